@@ -5,27 +5,25 @@ import io.davit.operator.runtime.api.CachedJson;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.api.Unreadable;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the objects of a large cache as compressed JSON, and decodes them on use. The most recently stored or decoded
- * ones also stay decoded, because a reconciliation reads each of its objects several times.
+ * Holds the objects of a large cache as compressed JSON, and decodes them on use. A decoded object is reused until
+ * it is garbage collected, because a reconciliation reads each of its objects several times. A stronger reference would
+ * promote it to the old generation, which only a full GC reclaims.
  */
 final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
-    /** The size below which a cache is not compressed, and the number of compressed objects that stay decoded. */
-    static final int DECODED_CACHE_SIZE = 100;
+    /** The size below which a cache is not compressed. */
+    static final int COMPRESSION_THRESHOLD = 100;
 
     private final ApiClient api;
     private final Class<T> type;
     private final String fieldManager;
     private final JsonCompressor compressor = new JsonCompressor();
-    private final Queue<Entry> recentlyDecoded = new ArrayDeque<>();
     private volatile boolean compressionDisabled;
 
     /** @param fieldManager the field manager whose applied fields are digested; empty for none */
@@ -45,11 +43,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         if (shouldStoreUncompressed(object, cachedCount)) {
             return () -> object;
         }
-        Entry entry = new Entry(
-                compressor.compress(CachedJson.withoutManagedFields(json)),
-                object.getMetadata() instanceof ObservedMeta meta ? meta.appliedDigest() : 0);
-        cacheDecoded(entry, object);
-        return entry;
+        return new Entry(object, compressor.compress(CachedJson.withoutManagedFields(json)));
     }
 
     @Override
@@ -64,7 +58,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     private boolean shouldStoreUncompressed(T object, int cachedCount) {
         return compressionDisabled
-                || cachedCount < DECODED_CACHE_SIZE
+                || cachedCount < COMPRESSION_THRESHOLD
                 || Unreadable.findMarker(object).isPresent();
     }
 
@@ -78,14 +72,6 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         compressor.close();
     }
 
-    private synchronized void cacheDecoded(Entry entry, T object) {
-        entry.decoded = object;
-        recentlyDecoded.add(entry);
-        if (recentlyDecoded.size() > DECODED_CACHE_SIZE) {
-            recentlyDecoded.remove().decoded = null;
-        }
-    }
-
     /** Holds the JSON with its managed fields, and becomes an {@link Entry} on first use. */
     private final class DeferredEntry implements Supplier<T> {
         private volatile Supplier<T> delegate;
@@ -94,7 +80,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
             delegate = () -> {
                 byte[] json = compressor.decompress(compressed);
                 T object = CachedJson.decodeAndDigest(api, json, type, fieldManager);
-                delegate = store(object, ByteBuffer.wrap(json), DECODED_CACHE_SIZE);
+                delegate = store(object, ByteBuffer.wrap(json), COMPRESSION_THRESHOLD);
                 return object;
             };
         }
@@ -109,19 +95,20 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
         private final byte[] compressed;
         private final long appliedDigest;
-        private volatile @Nullable T decoded;
+        private volatile WeakReference<T> decoded;
 
-        Entry(byte[] compressed, long appliedDigest) {
+        Entry(T object, byte[] compressed) {
             this.compressed = compressed;
-            this.appliedDigest = appliedDigest;
+            this.appliedDigest = object.getMetadata() instanceof ObservedMeta meta ? meta.appliedDigest() : 0;
+            this.decoded = new WeakReference<>(object);
         }
 
         @Override
         public T get() {
-            T object = decoded;
+            T object = decoded.get();
             if (object == null) {
                 object = CachedJson.decode(api, compressor.decompress(compressed), type, appliedDigest);
-                cacheDecoded(this, object);
+                decoded = new WeakReference<>(object);
             }
             return object;
         }

@@ -14,6 +14,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class CompactStorageTest {
 
     private static final Kind<ConfigMap> CONFIG_MAP_KIND = Kind.of(ConfigMap.class);
-    private static final int OBJECT_COUNT = 3 * CompactStorage.DECODED_CACHE_SIZE;
+    private static final int OBJECT_COUNT = 3 * CompactStorage.COMPRESSION_THRESHOLD;
 
     private static ConfigMap applyConfigMap(ApiClient api, int number, String color) {
         ObjectNode tree = api.tree(new ConfigMapBuilder()
@@ -70,7 +71,13 @@ class CompactStorageTest {
                         .isEqualTo(written.stream()
                                 .map(CompactStorageTest::appliedDigest)
                                 .toList());
-                assertThat(cache.get(cold).orElseThrow()).isNotSameAs(first);
+                WeakReference<ConfigMap> unused =
+                        new WeakReference<>(cache.all().getLast());
+                TestServer.await("an unused object is garbage collected", () -> {
+                    System.gc();
+                    return unused.get() == null;
+                });
+                assertThat(cache.all()).isEqualTo(written);
                 assertThat(plain.get(cold)).containsSame(plain.all().get(OBJECT_COUNT / 2));
 
                 List<ObjectChange<ConfigMap>> changes = new CopyOnWriteArrayList<>();
