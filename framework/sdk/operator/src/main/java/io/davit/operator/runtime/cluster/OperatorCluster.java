@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs all operators of an application against one cluster, like controller-runtime's manager.
  *
- * <p>Caches sync before this replica becomes the leader, so that failover is immediate. With sharding, every
+ * <p>A standby replica keeps its caches synced, so that failover is immediate. With sharding, every
  * replica runs the annotated operators for its shards, and the leader also runs the other controllers.
  */
 public final class OperatorCluster implements AutoCloseable {
@@ -51,6 +51,7 @@ public final class OperatorCluster implements AutoCloseable {
     private final List<RunningController> controllers;
     private final Gauges gauges;
     private volatile boolean started;
+    private boolean leadershipStarted;
 
     /**
      * @param name the cluster's name, if there are several
@@ -166,16 +167,29 @@ public final class OperatorCluster implements AutoCloseable {
         return name;
     }
 
-    /** Syncs all caches, and starts reconciling as soon as this replica is the leader. */
+    /**
+     * Blocks until all caches have synced. An annotated operator reconciles as soon as its own caches have synced and
+     * this replica is the leader. With sharding it waits for the others, because a shard is acquired for all of them.
+     */
     public void start() {
         operators.forEach(RunningOperator::discoverOptionalKinds);
-        informerFactory.start(
-                operators.stream().flatMap(RunningOperator::informerCaches).toList(), settings.cacheSyncTimeout());
-        operators.forEach(RunningOperator::start);
+        new CacheSync(informerFactory, settings.cacheSyncTimeout()).forEachWhenSynced(operators, operator -> {
+            operator.start();
+            if (sharding == null) {
+                startLeadership();
+            }
+        });
         josdkReconcilers.start();
         controllers.forEach(controller -> controller.start(settings.cacheSyncTimeout()));
         started = true;
-        leadership.start();
+        startLeadership();
+    }
+
+    private void startLeadership() {
+        if (!leadershipStarted) {
+            leadershipStarted = true;
+            leadership.start();
+        }
     }
 
     public boolean isStarted() {

@@ -50,7 +50,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     private final Controller.Reconciler reconciler;
     private @Nullable String primaryKind;
     private volatile boolean registrationClosed;
-    private boolean started;
+    private volatile boolean started;
 
     /**
      * Lets the controller register its watches, without starting them.
@@ -85,6 +85,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         }
         startupActions.forEach(Runnable::run);
         startupActions.clear();
+        loop.resume();
     }
 
     SharedRuntime runtime() {
@@ -252,8 +253,9 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
         @Override
         public boolean isSuspended(Key key) {
-            return !sharedRuntime.namespaces().isEmpty()
-                    && watchedCaches.stream().anyMatch(cache -> cache.isForbidden(key.namespace()));
+            return !started
+                    || (!sharedRuntime.namespaces().isEmpty()
+                            && watchedCaches.stream().anyMatch(cache -> cache.isForbidden(key.namespace())));
         }
 
         @Override

@@ -107,6 +107,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 .startPolling(reason -> operator.resourceCache().keys().forEach(key -> enqueueKey(key, reason)));
         addToBacklog(operator.resourceCache().keys().stream(), outdatedResources::contains);
         outdatedResources.clear();
+        loop.resume();
     }
 
     private boolean isOutdated(P resource) {
@@ -192,6 +193,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
      * leader.
      */
     public void enqueueUnwatchedForFinalization() {
+        if (!started) {
+            loop.addToBacklog(UNWATCHED_SCAN_KEY); // suspended until the caches have synced
+            return;
+        }
         try {
             new UnwatchedResources<>(operator, operator.finalizer()).forEach(key -> {
                 if (shards.isOpen(key) && operator.resourceCache().get(key).isEmpty()) {
@@ -436,11 +441,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             return operator.kind().name();
         }
 
-        /** An object that is missing from such a cache would be mistaken for a deleted one. */
+        /** An object that is missing from an unsynced or forbidden cache would be mistaken for a deleted one. */
         @Override
         public boolean isSuspended(Key key) {
-            return !operator.namespaces().isEmpty()
-                    && informerCaches().anyMatch(cache -> cache.isForbidden(key.namespace()));
+            return !started
+                    || (!operator.namespaces().isEmpty()
+                            && informerCaches().anyMatch(cache -> cache.isForbidden(key.namespace())));
         }
 
         @Override
