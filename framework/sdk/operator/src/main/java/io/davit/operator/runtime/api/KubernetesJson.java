@@ -142,6 +142,7 @@ public final class KubernetesJson {
         @Override
         public BeanDeserializerBuilder updateBuilder(
                 DeserializationConfig config, BeanDescription description, BeanDeserializerBuilder builder) {
+            LazyModelDeserializer.install(description.getBeanClass(), builder);
             SettableBeanProperty status = builder.findProperty(PropertyName.construct("status"));
             if (status != null
                     && !(status instanceof CreatorProperty)
