@@ -2,6 +2,7 @@ package io.davit.operator.runtime.boot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.davit.operator.runtime.training.TrainingWorkload;
 import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,8 +18,8 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.StringUtils;
 
 /**
- * Supports the training run of an AOT cache, in which Spring exits before any operator starts. It needs no cluster, and
- * loads the classes that running operators need, so that the cache includes them.
+ * Supports the training run of an AOT cache, in which Spring exits before any operator starts. It needs no cluster: it
+ * loads the classes that running operators need, and runs the {@link TrainingWorkload}.
  *
  * <p>This bean has no condition, because Spring's AOT processing would evaluate it at build time.
  *
@@ -57,6 +58,20 @@ final class TrainingRun implements SmartInitializingSingleton {
                     .filter(name -> tryLoadClass(name, context.getClassLoader()))
                     .count();
             LOG.info("Loaded {} of {} operator runtime classes for the AOT cache", loaded, names.size());
+            runWorkload();
+        }
+    }
+
+    /** A failure only makes the cache less effective, so it does not fail the image build. */
+    private static void runWorkload() {
+        try {
+            if (!TrainingWorkload.run()) {
+                LOG.warn("The training workload timed out, so the AOT cache is incomplete");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | LinkageError e) {
+            LOG.warn("The training workload failed, so the AOT cache is incomplete: {}", e.toString());
         }
     }
 
