@@ -25,6 +25,9 @@ public final class CredentialRedactor {
     private CredentialRedactor() {}
 
     public static String redact(String text) {
+        if (text.indexOf('@') < 0 && text.indexOf('=') < 0) {
+            return text; // each pattern needs one of them
+        }
         String redacted = USER_INFO_PATTERN.matcher(text).replaceAll(MASK);
         redacted = ORACLE_JDBC_CREDENTIALS_PATTERN.matcher(redacted).replaceAll(MASK);
         return SECRET_PARAMETER_PATTERN.matcher(redacted).replaceAll("$1" + MASK);
