@@ -13,7 +13,8 @@ import org.rocksdb.RocksDBException;
  * Replaces a store with a snapshot. The snapshot is opened first to verify it; the previous database is moved to {@code
  * replaced-N}.
  *
- * <p>The revision is {@linkplain StoreRecovery#REVISION_BUMP advanced} far beyond the snapshot's, so that no client sees a known
+ * <p>The revision is {@linkplain StoreRecovery#REVISION_BUMP advanced} far beyond those of the snapshot and of the
+ * replaced store, so that no client sees a known
  * revision reused for a different object.
  */
 final class SnapshotRestorer {
@@ -70,7 +71,7 @@ final class SnapshotRestorer {
             revision = store.revision();
         }
         try (RocksDatabase rocks = RocksDatabase.open(prepared.resolve("db"), false)) {
-            StoreRecovery.bumpRevision(rocks, revision);
+            StoreRecovery.bumpRevision(rocks, Math.max(revision, StoreRecovery.readAcknowledgedRevision(directory)));
         } catch (RocksDBException e) {
             throw new StoreException("cannot write to " + prepared + ": " + e.getMessage(), e);
         }

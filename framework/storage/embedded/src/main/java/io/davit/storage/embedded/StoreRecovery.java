@@ -38,7 +38,7 @@ final class StoreRecovery {
     }
 
     private String run() throws IOException {
-        long acknowledged = readAcknowledgedRevision();
+        long acknowledged = readAcknowledgedRevision(directory);
         Path backupDirectory = backUpFiles();
         long last;
         try (RocksDatabase rocks = open()) {
@@ -67,7 +67,8 @@ final class StoreRecovery {
         rocks.putDurably(RowFormat.COMPACTED_REVISION_KEY, RowFormat.encodeLong(revision + REVISION_BUMP));
     }
 
-    private long readAcknowledgedRevision() {
+    /** Returns the last revision that the store acknowledged, or 0 if its marker is missing or corrupt. */
+    static long readAcknowledgedRevision(DataDirectory directory) {
         try (DurabilityMarker mark = DurabilityMarker.open(directory.markerFile())) {
             return mark.revision();
         } catch (IOException | DamagedException e) {

@@ -45,6 +45,20 @@ class SnapshotRestorerTest {
     }
 
     @Test
+    void reusesNoRevisionWhenTheSameSnapshotIsRestoredTwice() {
+        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+        long lastRevision;
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
+            store.compareAndSet("/c", 0, new byte[] {3});
+            lastRevision = store.revision();
+        }
+
+        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+
+        assertThat(readRevision(dataDirectory)).isGreaterThan(lastRevision);
+    }
+
+    @Test
     void restoresIntoANewDirectory() {
         Path fresh = tempDir.resolve("fresh");
 
