@@ -28,7 +28,10 @@ record FilterResult(List<NodeInfo> feasibleNodes, Map<NodeInfo, List<Reason>> re
         String nominated = pod.nominatedNode();
         if (!nominated.isEmpty()) {
             for (NodeInfo node : nodes) {
-                if (node.name().equals(nominated) && filterRunner.isFeasible(node)) {
+                if (node.name().equals(nominated)
+                        && filterRunner.isFeasible(node)
+                        && !runExtenders(pod, List.of(node), profile, new LinkedHashMap<>())
+                                .isEmpty()) {
                     return new FilterResult(List.of(node), Map.of());
                 }
             }
@@ -48,9 +51,15 @@ record FilterResult(List<NodeInfo> feasibleNodes, Map<NodeInfo, List<Reason>> re
             }
         }
         schedulerRandom.recordEvaluatedNodes(evaluatedCount);
+        return new FilterResult(runExtenders(pod, feasible, profile, rejected), rejected);
+    }
+
+    private static List<NodeInfo> runExtenders(
+            PodInfo pod, List<NodeInfo> nodes, Profile profile, Map<NodeInfo, List<Reason>> rejected) {
+        List<NodeInfo> feasible = nodes;
         for (Extender extender : profile.extenders()) {
             feasible = extender.filter(pod, feasible, rejected);
         }
-        return new FilterResult(feasible, rejected);
+        return feasible;
     }
 }

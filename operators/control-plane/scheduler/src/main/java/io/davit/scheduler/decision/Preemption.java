@@ -150,6 +150,9 @@ final class Preemption {
                 .filter(other -> !pdbViolatingUids.contains(other.uid()))
                 .filter(other -> !reprievePod(trial, other))
                 .forEach(victims::add);
+        if (victims.isEmpty()) {
+            return NO_VICTIMS_REASONS; // only an extender rejected the node
+        }
         candidates.add(new Candidate(node, List.copyOf(victims), violations));
         return List.of();
     }

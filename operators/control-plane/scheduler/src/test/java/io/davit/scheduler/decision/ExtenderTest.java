@@ -11,6 +11,7 @@ import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
 import io.davit.scheduler.profile.Extender;
 import io.davit.scheduler.profile.Profile;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,6 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ExtenderTest {
+
+    private static final String REJECT_ALL_RESPONSE = """
+            {"Nodes": {"items": []}, "FailedNodes": {"a": "too warm", "b": "too warm", "c": "too warm"}}""";
 
     private final Map<String, JsonNode> requestsByPath = new ConcurrentHashMap<>();
     private final ClusterFixture clusterFixture = new ClusterFixture();
@@ -110,6 +114,30 @@ class ExtenderTest {
                         .path("name")
                         .asText())
                 .isEqualTo("a");
+    }
+
+    @Test
+    void filtersTheNominatedNode() {
+        stubResponse("/x/filter", 200, REJECT_ALL_RESPONSE);
+        PodInfo nominated =
+                PodInfo.of(new PodBuilder(clusterFixture.newPod("", "").pod())
+                        .withNewStatus()
+                        .withNominatedNodeName("a")
+                        .endStatus()
+                        .build());
+
+        assertThat(schedule(nominated, "filterVerb: filter")).isInstanceOf(Decision.Unschedulable.class);
+    }
+
+    @Test
+    void preemptsNothingOnNodesThatOnlyTheExtenderRejects() {
+        stubResponse("/x/filter", 200, REJECT_ALL_RESPONSE);
+        clusterFixture.nodes.forEach(node -> node.addPod(clusterFixture.newPod("", "priority: 1")));
+
+        assertThat(schedule(clusterFixture.newPod("", "priority: 10"), "filterVerb: filter"))
+                .isInstanceOfSatisfying(
+                        Decision.Unschedulable.class,
+                        decision -> assertThat(decision.message()).contains("3 No preemption victims found"));
     }
 
     @Test
