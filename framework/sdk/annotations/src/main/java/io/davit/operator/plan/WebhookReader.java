@@ -81,6 +81,11 @@ final class WebhookReader {
             return false;
         }
         String group = HasMetadata.getGroup(kind);
+        if (group == null) {
+            errors.add("%s: %s has no API group; annotate it with @Group"
+                    .formatted(qualifiedName(method), kind.getSimpleName()));
+            return false;
+        }
         if (FORBIDDEN_GROUPS.contains(group) || ADMISSION_REGISTRATION_GROUP.equals(group)) {
             errors.add("%s: webhooks cannot intercept %s, because a failing one would lock out all users"
                     .formatted(qualifiedName(method), kind.getSimpleName()));

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.authentication.TokenReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
+import io.fabric8.kubernetes.model.annotation.Version;
 import org.junit.jupiter.api.Test;
 
 class WebhookPlanTest {
@@ -75,6 +76,21 @@ class WebhookPlanTest {
 
     @Webhook(name = "empty")
     static class Empty {}
+
+    @Version("v1")
+    static class Ungrouped extends GenericKubernetesResource {}
+
+    @Webhook(name = "ungrouped")
+    static class UngroupedWebhook {
+        @Check
+        void check(Ungrouped object) {}
+    }
+
+    @Test
+    void rejectsAKindWithoutAGroup() {
+        assertThatThrownBy(() -> WebhookPlan.of(UngroupedWebhook.class))
+                .hasMessageContaining("Ungrouped has no API group; annotate it with @Group");
+    }
 
     @Test
     void reportsAllErrorsAtOnce() {
