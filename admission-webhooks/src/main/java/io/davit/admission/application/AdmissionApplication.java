@@ -50,14 +50,14 @@ import org.springframework.context.annotation.Import;
 
 /**
  * Evaluates admission policies as a webhook, and scans a cluster's existing objects. With the argument {@code
- * watchdog}, runs the {@linkplain WatchdogApplication watchdog} instead, and with {@code test NAME}, the {@link ConnectionCheck}.
+ * watchdog}, runs the {@linkplain WatchdogApplication watchdog} instead, and with {@code test NAME}, the {@link WebhookConnectivityCheck}.
  *
  * <p>An application that imports this class may add beans: {@link JavaPolicy Java policies}, and any {@code @Webhook}.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @EnableConfigurationProperties({AdmissionProperties.class, ImageVerificationProperties.class})
-@Import({ReportRoutes.class, ServiceEvents.class, AdmissionApplication.PolicyWebhooks.class})
+@Import({ReportRoutes.class, ServiceEventRecorder.class, AdmissionApplication.PolicyWebhookFactory.class})
 public class AdmissionApplication {
 
     static final String APPLICATION_NAME_PROPERTY = "spring.application.name=davit-admission-webhooks";
@@ -68,7 +68,7 @@ public class AdmissionApplication {
 
     public static void main(String... arguments) {
         if (arguments.length == 2 && arguments[0].equals("test")) {
-            System.exit(ConnectionCheck.run(arguments[1]));
+            System.exit(WebhookConnectivityCheck.run(arguments[1]));
         }
         (List.of(arguments).contains("watchdog") ? WatchdogApplication.builder() : builder()).run(arguments);
     }
@@ -164,7 +164,8 @@ public class AdmissionApplication {
     }
 
     @Bean
-    WebhookMonitor webhookMonitor(ObjectProvider<WebhookStatus> webhooks, ServiceEvents events, MeterRegistry meters) {
+    WebhookMonitor webhookMonitor(
+            ObjectProvider<WebhookStatus> webhooks, ServiceEventRecorder events, MeterRegistry meters) {
         WebhookMonitor monitor = new WebhookMonitor(webhooks::getIfAvailable, events, Clock.systemUTC());
         Gauge.builder("davit.admission.unregistered.timestamp", monitor::lastUnregisteredEpochSeconds)
                 .description("Time at which the watchdog last unregistered the webhooks")
@@ -229,8 +230,8 @@ public class AdmissionApplication {
     }
 
     @Bean
-    PolicyWebhook.Lookups lookups(ClusterClient api, WatchedObjects watched) {
-        return new PolicyWebhook.Lookups(
+    PolicyWebhook.ClusterAccess lookups(ClusterClient api, WatchedObjects watched) {
+        return new PolicyWebhook.ClusterAccess(
                 watched.knownObjects(),
                 watched::getNamespace,
                 user -> new SubjectAccessReviewAuthorizer(api, user),
@@ -239,9 +240,9 @@ public class AdmissionApplication {
     }
 
     /** Creates the webhooks, which share everything but their phase. */
-    record PolicyWebhooks(
+    record PolicyWebhookFactory(
             ActivePolicies policies,
-            PolicyWebhook.Lookups lookups,
+            PolicyWebhook.ClusterAccess lookups,
             AdmissionProperties properties,
             ViolationRecorder violations,
             MeterRegistry meters) {
@@ -257,18 +258,18 @@ public class AdmissionApplication {
     }
 
     @Bean
-    PolicyWebhook validatingPolicies(PolicyWebhooks webhooks) {
+    PolicyWebhook validatingPolicies(PolicyWebhookFactory webhooks) {
         return webhooks.forPhase(Phase.VALIDATING);
     }
 
     @Bean
-    PolicyWebhook mutatingPolicies(PolicyWebhooks webhooks) {
+    PolicyWebhook mutatingPolicies(PolicyWebhookFactory webhooks) {
         return webhooks.forPhase(Phase.MUTATING);
     }
 
     /** Declared after {@link #mutatingPolicies}, because webhooks are registered in the order of their beans. */
     @Bean
-    PolicyWebhook reinvokedPolicies(PolicyWebhooks webhooks) {
+    PolicyWebhook reinvokedPolicies(PolicyWebhookFactory webhooks) {
         return webhooks.forPhase(Phase.REINVOKED);
     }
 

@@ -33,7 +33,7 @@ final class BackgroundScan implements Runnable {
     private final Clock clock;
     private final MultiGauge resultGauges;
     private volatile @Nullable ScanReports lastReports;
-    private volatile Map<ScanReports.CountKey, Long> resultCounts = Map.of();
+    private volatile Map<ScanReports.PolicyStatusKey, Long> resultCounts = Map.of();
 
     /** @param reportWriter null if reports are not stored in the cluster */
     BackgroundScan(

@@ -8,7 +8,7 @@ import io.davit.admission.manifest.UnreadableManifestException;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.JavaPolicy;
 import io.davit.admission.verdict.PolicyException;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
@@ -78,8 +78,8 @@ final class ConfiguredPolicies {
 
     private static List<Manifest> validate(
             List<Manifest> manifests, AdmissionProperties properties, List<JavaPolicy> javaPolicies) {
-        List<Manifest> valid =
-                PolicyFiles.validate(PolicyObjects.withMissingBindings(manifests, properties.action()), javaPolicies);
+        List<Manifest> valid = PolicyManifestValidator.validate(
+                PolicyObjects.withMissingBindings(manifests, properties.action()), javaPolicies);
         for (Manifest each : valid) {
             Meta meta = Meta.of(each.object());
             if (properties.allowExistingViolations()

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Import;
 /** Unregisters the service's webhooks when they stop responding. It runs no server and loads no policies. */
 @ImportAutoConfiguration(OperatorAutoConfiguration.class)
 @EnableConfigurationProperties(AdmissionProperties.class)
-@Import(ServiceEvents.class)
+@Import(ServiceEventRecorder.class)
 final class WatchdogApplication {
 
     static SpringApplicationBuilder builder() {
@@ -31,7 +31,7 @@ final class WatchdogApplication {
             KubernetesClient client,
             @Value("${davit.webhook.name:}") String name,
             AdmissionProperties properties,
-            ServiceEvents events) {
+            ServiceEventRecorder events) {
         if (name.isEmpty()) {
             throw new FailureAnalyzedException(
                     "No webhook is configured for the watchdog to monitor.", "Set davit.webhook.name.");

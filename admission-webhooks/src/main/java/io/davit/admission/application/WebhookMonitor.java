@@ -15,13 +15,13 @@ final class WebhookMonitor {
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(15);
 
     private final Supplier<@Nullable WebhookStatus> webhookStatus;
-    private final ServiceEvents events;
+    private final ServiceEventRecorder events;
     private final Clock clock;
     private @Nullable Instant failingSince;
     private volatile WebhookState state = new WebhookState.Unknown();
 
     /** @param webhookStatus returns null if they are disabled */
-    WebhookMonitor(Supplier<@Nullable WebhookStatus> webhookStatus, ServiceEvents events, Clock clock) {
+    WebhookMonitor(Supplier<@Nullable WebhookStatus> webhookStatus, ServiceEventRecorder events, Clock clock) {
         this.webhookStatus = webhookStatus;
         this.events = events;
         this.clock = clock;

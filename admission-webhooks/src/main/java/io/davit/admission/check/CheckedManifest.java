@@ -39,7 +39,7 @@ public record CheckedManifest(Manifest manifest, List<Finding> findings, boolean
     }
 
     /** Returns a copy in which a gap in the check is a failure. */
-    public CheckedManifest asStrict() {
+    public CheckedManifest withUncheckedAsFailures() {
         return new CheckedManifest(
                 manifest,
                 findings.stream()

@@ -52,7 +52,7 @@ final class DryRunApiServer implements AutoCloseable {
 
     private final String token = UUID.randomUUID().toString();
     private final Store store = MemoryStore.create();
-    private final MutationStep mutationStep = new MutationStep();
+    private final MutatingPolicyAdmissionStep mutationStep = new MutatingPolicyAdmissionStep();
     private final DavitServer server;
     private final HttpClient client;
     private final Map<GroupVersionKind, Resource> resourcesByKind = new HashMap<>();
@@ -127,7 +127,7 @@ final class DryRunApiServer implements AutoCloseable {
         return ServedResource.discover(reader());
     }
 
-    MutationStep mutationStep() {
+    MutatingPolicyAdmissionStep mutationStep() {
         return mutationStep;
     }
 

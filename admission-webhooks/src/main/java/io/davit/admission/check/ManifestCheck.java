@@ -9,7 +9,7 @@ import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyException;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ManifestCheck implements AutoCloseable {
 
     private final DryRunApiServer api = new DryRunApiServer();
-    private final UnknownKinds unknownKinds = new UnknownKinds(api);
+    private final UnknownKindHandler unknownKinds = new UnknownKindHandler(api);
 
     /**
      * Returns one result for each manifest, in order, followed by the warnings about policies that can match nothing.
@@ -86,7 +86,8 @@ public final class ManifestCheck implements AutoCloseable {
                         manifests.stream()
                                 .map(each -> new CheckedManifest(
                                         each, collectFindings(each, admission.admit(each), evaluation))),
-                        new IneffectivePolicies(activePolicies, servedResources, unknownKinds).findWarnings().stream())
+                        new IneffectivePolicyDetector(activePolicies, servedResources, unknownKinds)
+                                .findWarnings().stream())
                 .toList();
     }
 
@@ -100,7 +101,7 @@ public final class ManifestCheck implements AutoCloseable {
     /** Returns a policy, binding or parameter with its defaults, which affect its meaning. */
     private Optional<Manifest> toDefaultedPolicy(Manifest policy, Response response) {
         if (api.findResource(policy.kind()) == null || unknownKinds.hasPlaceholder(policy.kind())) {
-            PolicyFiles.rejectMisspelledKind(policy);
+            PolicyManifestValidator.rejectMisspelledKind(policy);
             if (!response.isOk()) {
                 Finding finding = unknownKinds.unknownKindFinding(policy.kind());
                 if (finding.rejected() && !unknownKinds.hasPlaceholder(policy.kind())) {
@@ -140,7 +141,10 @@ public final class ManifestCheck implements AutoCloseable {
                             ? Finding.notChecked("it is encrypted with SOPS")
                             : Finding.invalid(response.message()));
         }
-        evaluation.policies().validate(createRequest(resource.resource(), object), evaluation.knownObjects()).stream()
+        evaluation
+                .policies()
+                .validate(buildCreateRequest(resource.resource(), object), evaluation.knownObjects())
+                .stream()
                 .flatMap(result -> result.nonExemptViolations().stream()
                         .map(each -> each.message().contains(ImageVerifier.OFFLINE_MESSAGE)
                                         && evaluation
@@ -151,17 +155,17 @@ public final class ManifestCheck implements AutoCloseable {
                                 : new Finding(result.policy(), each.action() == Action.Deny, each.message())))
                 .distinct()
                 .forEach(findings::add);
-        findings.addAll(findUnconvertedPolicies(resource.resource(), object, evaluation));
+        findings.addAll(findPoliciesNeedingConversion(resource.resource(), object, evaluation));
         return findings;
     }
 
-    private ReviewedRequest createRequest(GroupVersionResource resource, ObjectNode object) {
+    private ReviewedRequest buildCreateRequest(GroupVersionResource resource, ObjectNode object) {
         return ReviewedRequest.forCreate(
                 resource, object, namespace -> api.ensureNamespace(namespace).body());
     }
 
     /** Names the policies for which a cluster would convert the object to another version. */
-    private List<Finding> findUnconvertedPolicies(
+    private List<Finding> findPoliciesNeedingConversion(
             GroupVersionResource resource, ObjectNode object, EvaluationContext evaluation) {
         List<Finding> findings = new ArrayList<>();
         for (ServedResource other : evaluation.servedResources()) {
@@ -177,7 +181,9 @@ public final class ManifestCheck implements AutoCloseable {
                 }
                 unconverted.forEach((name, constraints) -> {
                     if (matchesOnlyEquivalentVersion(
-                            constraints, createRequest(other.resource(), object), createRequest(resource, object))) {
+                            constraints,
+                            buildCreateRequest(other.resource(), object),
+                            buildCreateRequest(resource, object))) {
                         findings.add(Finding.partlyChecked("the policy " + name + " is written for "
                                 + other.kind().apiVersion() + ", and the check does not convert objects"));
                     }

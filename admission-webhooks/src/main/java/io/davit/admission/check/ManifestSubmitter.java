@@ -38,7 +38,7 @@ final class ManifestSubmitter {
     private final List<Manifest> manifests;
     private final Map<Manifest, Response> responses = new IdentityHashMap<>();
 
-    ManifestSubmitter(DryRunApiServer api, UnknownKinds unknownKinds, List<Manifest> manifests) {
+    ManifestSubmitter(DryRunApiServer api, UnknownKindHandler unknownKinds, List<Manifest> manifests) {
         this.api = api;
         this.manifests = manifests;
         api.mutationStep().configure(null);
@@ -46,27 +46,27 @@ final class ManifestSubmitter {
         unknownKinds.createMissingCrds(manifests.stream()
                 .filter(each -> !each.kind().equals(PolicyException.KIND))
                 .toList());
-        if (MutationStep.isNeededFor(manifests)) {
-            api.mutationStep().configure(createMutationSetup());
+        if (MutatingPolicyAdmissionStep.isNeededFor(manifests)) {
+            api.mutationStep().configure(createMutationConfig());
         } else {
             createMutatingPolicies();
         }
         createObjectsOfKinds(KnownObjects.NAMESPACE::equals);
     }
 
-    private static boolean isMutating(GroupVersionKind kind) {
+    private static boolean isMutatingPolicyOrBinding(GroupVersionKind kind) {
         return PolicyObjects.isPolicyOrBinding(kind) && kind.kind().startsWith(PolicyObjects.MUTATING_KIND);
     }
 
     /** Parameters and lookups are the objects among the manifests, before mutation. */
-    private MutationStep.Setup createMutationSetup() {
+    private MutatingPolicyAdmissionStep.Config createMutationConfig() {
         PolicySet policies = new PolicySet(
-                defaultedManifestsOfKinds(kind -> isMutating(kind) || kind.equals(PolicyException.KIND)),
+                defaultedManifestsOfKinds(kind -> isMutatingPolicyOrBinding(kind) || kind.equals(PolicyException.KIND)),
                 List.of(),
                 Clock.systemUTC());
         Set<GroupVersionKind> requiredKinds =
                 policies.requiredObjects().stream().map(RequiredObjects::kind).collect(Collectors.toSet());
-        return new MutationStep.Setup(
+        return new MutatingPolicyAdmissionStep.Config(
                 policies,
                 KnownObjects.of(defaultedManifestsOfKinds(requiredKinds::contains).stream()
                         .map(Manifest::object)
@@ -94,7 +94,7 @@ final class ManifestSubmitter {
                         .contains(kind.group()))
                 .collect(Collectors.toSet());
         createObjectsOfKinds(parameters::contains);
-        createObjectsOfKinds(ManifestSubmitter::isMutating);
+        createObjectsOfKinds(ManifestSubmitter::isMutatingPolicyOrBinding);
     }
 
     private void createObjectsOfKinds(Predicate<GroupVersionKind> kindFilter) {

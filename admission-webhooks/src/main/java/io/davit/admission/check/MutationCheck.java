@@ -68,7 +68,7 @@ public final class MutationCheck {
         try (DryRunApiServer api = new DryRunApiServer()) {
             ManifestSubmitter admission = new ManifestSubmitter(
                     api,
-                    new UnknownKinds(api),
+                    new UnknownKindHandler(api),
                     Stream.concat(context.stream(), objects.stream()).toList());
             return objects.stream().map(admission::admit).toList();
         }

@@ -83,7 +83,7 @@ final class ServiceValidator {
         }
 
         @Override
-        public String allocateAddress(String address) {
+        public String allocateAddressOrGetError(String address) {
             return "";
         }
 
@@ -93,7 +93,7 @@ final class ServiceValidator {
         }
 
         @Override
-        public String allocatePort(int port) {
+        public String allocatePortOrGetError(int port) {
             return "";
         }
     }

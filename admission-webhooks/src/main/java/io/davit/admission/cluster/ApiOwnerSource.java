@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads owners from the API server. A cache would often lack one, because controllers react within milliseconds. */
-public final class ApiOwnerSource implements WorkloadOwnerResolver.Source {
+public final class ApiOwnerSource implements WorkloadOwnerResolver.WorkloadReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiOwnerSource.class);
 

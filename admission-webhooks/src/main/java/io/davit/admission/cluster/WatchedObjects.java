@@ -41,7 +41,7 @@ public final class WatchedObjects implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchedObjects.class);
     private static final Duration INITIAL_SYNC_TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration UNTRACKED_RETRY_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration WATCH_SUSPENSION_DURATION = Duration.ofMinutes(5);
 
     private final ClusterClient api;
     private final ClusterReader cluster;
@@ -133,7 +133,7 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     /** Stops all other watches, and drops the objects that only they cached. */
-    public synchronized void retainWatches(Set<RequiredObjects> required) {
+    public synchronized void stopWatchesExcept(Set<RequiredObjects> required) {
         for (RequiredObjects each : List.copyOf(informers.keySet())) {
             if (!required.contains(each)) {
                 // A narrower watch takes over before the wider one ends.
@@ -221,7 +221,7 @@ public final class WatchedObjects implements AutoCloseable {
     }
 
     private void suspendWatches(GroupVersionKind kind) {
-        suspendedUntil.putIfAbsent(kind, clock.instant().plus(UNTRACKED_RETRY_INTERVAL));
+        suspendedUntil.putIfAbsent(kind, clock.instant().plus(WATCH_SUSPENSION_DURATION));
         informers.keySet().stream().filter(each -> each.kind().equals(kind)).forEach(this::stopWatch);
     }
 

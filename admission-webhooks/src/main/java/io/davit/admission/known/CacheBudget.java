@@ -30,18 +30,18 @@ public final class CacheBudget {
     private static final Logger LOG = LoggerFactory.getLogger(CacheBudget.class);
 
     /** What this class and an informer hold for each object, even an evicted one, apart from its name. */
-    private static final int TRACKING_BYTES_PER_OBJECT = 600;
+    private static final int OVERHEAD_BYTES_PER_OBJECT = 600;
 
     private final KnownObjects knownObjects;
     private final long maxBytes;
-    private final Map<RequiredObjects, Usage> usageByCollection = new HashMap<>();
+    private final Map<RequiredObjects, MemoryUsage> usageByCollection = new HashMap<>();
     private final Set<GroupVersionKind> untrackedKinds = new HashSet<>();
     private long cachedBytes;
     private long trackingBytes;
 
     private record Entry(String version, long bytes) {}
 
-    private static final class Usage {
+    private static final class MemoryUsage {
         final Map<String, Entry> entries = new HashMap<>();
         long bytes;
         long trackingBytes;
@@ -64,7 +64,7 @@ public final class CacheBudget {
         if (untrackedKinds.contains(collection.kind())) {
             return;
         }
-        Usage usage = usageByCollection.computeIfAbsent(collection, any -> new Usage());
+        MemoryUsage usage = usageByCollection.computeIfAbsent(collection, any -> new MemoryUsage());
         Meta meta = Meta.of(object);
         Entry entry = new Entry(meta.resourceVersion(), estimateSize(object));
         updateUsage(usage, meta.name(), usage.entries.put(meta.name(), entry), -1);
@@ -73,7 +73,7 @@ public final class CacheBudget {
             knownObjects.put(object);
         }
         if (trackingBytes > maxBytes / 2) {
-            untrackMostNumerousKind();
+            stopTrackingLargestKind();
         }
         while (estimatedBytes() > maxBytes) {
             evictLargest();
@@ -82,7 +82,7 @@ public final class CacheBudget {
 
     public synchronized void remove(ObjectNode object) {
         RequiredObjects collection = collectionOf(object);
-        Usage usage = usageByCollection.get(collection);
+        MemoryUsage usage = usageByCollection.get(collection);
         if (usage != null) {
             String name = Meta.of(object).name();
             updateUsage(usage, name, usage.entries.remove(name), -1);
@@ -94,9 +94,9 @@ public final class CacheBudget {
         }
     }
 
-    private void updateUsage(Usage usage, String name, @Nullable Entry entry, long sign) {
+    private void updateUsage(MemoryUsage usage, String name, @Nullable Entry entry, long sign) {
         if (entry != null) {
-            long tracking = sign * (TRACKING_BYTES_PER_OBJECT + 2L * name.length());
+            long tracking = sign * (OVERHEAD_BYTES_PER_OBJECT + 2L * name.length());
             usage.bytes += sign * entry.bytes();
             usage.trackingBytes += tracking;
             trackingBytes += tracking;
@@ -105,7 +105,7 @@ public final class CacheBudget {
     }
 
     private void evictLargest() {
-        Map.Entry<RequiredObjects, Usage> largest = usageByCollection.entrySet().stream()
+        Map.Entry<RequiredObjects, MemoryUsage> largest = usageByCollection.entrySet().stream()
                 .filter(each -> each.getValue().cached)
                 .max(Comparator.comparingLong(each -> each.getValue().bytes))
                 .orElseThrow();
@@ -114,7 +114,7 @@ public final class CacheBudget {
         evict(largest.getKey());
     }
 
-    private void untrackMostNumerousKind() {
+    private void stopTrackingLargestKind() {
         Map<GroupVersionKind, Long> kinds = new HashMap<>();
         usageByCollection.forEach(
                 (collection, usage) -> kinds.merge(collection.kind(), usage.trackingBytes, Long::sum));
@@ -147,7 +147,7 @@ public final class CacheBudget {
     /** Records that all required objects of a kind have been put. */
     public synchronized void markSynced(GroupVersionKind kind) {
         RequiredObjects all = new RequiredObjects(kind, "");
-        if (!untrackedKinds.contains(kind) && isComplete(all)) {
+        if (!untrackedKinds.contains(kind) && isFullyCached(all)) {
             knownObjects.markRestored(all);
         }
     }
@@ -156,7 +156,7 @@ public final class CacheBudget {
     public synchronized void removeCollections(Predicate<RequiredObjects> selected) {
         for (RequiredObjects each :
                 usageByCollection.keySet().stream().filter(selected).toList()) {
-            Usage usage = Objects.requireNonNull(usageByCollection.remove(each));
+            MemoryUsage usage = Objects.requireNonNull(usageByCollection.remove(each));
             trackingBytes -= usage.trackingBytes;
             cachedBytes -= usage.cached ? usage.bytes : 0;
             knownObjects.in(each.kind(), each.namespace()).forEach(knownObjects::remove);
@@ -173,16 +173,16 @@ public final class CacheBudget {
      */
     public void reloadEvicted(BiConsumer<RequiredObjects, Consumer<ObjectNode>> lister) {
         for (RequiredObjects each : List.copyOf(knownObjects.evicted())) {
-            if (tryReserve(each)) {
-                lister.accept(each, this::putIfCurrent);
-                completeRestore(each);
+            if (tryReserveMemory(each)) {
+                lister.accept(each, this::putIfResourceVersionMatches);
+                finishReload(each);
             }
         }
     }
 
     /** Leaves a tenth of the budget free, so that the next write does not evict the collection again. */
-    private synchronized boolean tryReserve(RequiredObjects collection) {
-        Usage usage = usageByCollection.get(collection);
+    private synchronized boolean tryReserveMemory(RequiredObjects collection) {
+        MemoryUsage usage = usageByCollection.get(collection);
         if (usage != null && !usage.cached && estimatedBytes() + usage.bytes <= maxBytes - maxBytes / 10) {
             usage.cached = true;
             cachedBytes += usage.bytes;
@@ -191,8 +191,8 @@ public final class CacheBudget {
     }
 
     /** Any other version is either outdated or still to be reported by the watch. */
-    private synchronized void putIfCurrent(ObjectNode object) {
-        Usage usage = usageByCollection.get(collectionOf(object));
+    private synchronized void putIfResourceVersionMatches(ObjectNode object) {
+        MemoryUsage usage = usageByCollection.get(collectionOf(object));
         Entry entry = usage == null || !usage.cached
                 ? null
                 : usage.entries.get(Meta.of(object).name());
@@ -201,15 +201,15 @@ public final class CacheBudget {
         }
     }
 
-    private synchronized void completeRestore(RequiredObjects collection) {
-        if (usageByCollection.containsKey(collection) && isComplete(collection)) {
+    private synchronized void finishReload(RequiredObjects collection) {
+        if (usageByCollection.containsKey(collection) && isFullyCached(collection)) {
             knownObjects.markRestored(collection);
             LOG.info("The {} are cached again", collection);
         }
     }
 
-    private boolean isComplete(RequiredObjects collection) {
-        Usage usage = usageByCollection.get(collection);
+    private boolean isFullyCached(RequiredObjects collection) {
+        MemoryUsage usage = usageByCollection.get(collection);
         return usage == null
                 || usage.entries.size()
                         == knownObjects

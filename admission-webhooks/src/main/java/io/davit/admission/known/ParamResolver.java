@@ -38,7 +38,7 @@ public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObj
     }
 
     /** Returns whether the reference can be resolved without a cluster. */
-    public static boolean isSupplied(KnownObjects supplied, GroupVersionKind kind, ParamReference reference) {
+    public static boolean isResolvableOffline(KnownObjects supplied, GroupVersionKind kind, ParamReference reference) {
         return !findParams(supplied, kind, reference, reference.namespace()).isEmpty();
     }
 

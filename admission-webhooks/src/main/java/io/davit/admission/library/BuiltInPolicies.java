@@ -101,7 +101,7 @@ public final class BuiltInPolicies {
             List<ObjectNode> objects = new ArrayList<>(loadPolicyWithBinding(name, action));
             Action baseline = actions.get(BASELINE_POLICY_NAME);
             if (name.equals(RESTRICTED_POLICY_NAME) && (baseline == action || baseline == Action.Deny)) {
-                omitBaseline(objects.getFirst());
+                removeBaselineValidations(objects.getFirst());
             }
             Optional.ofNullable(parameters.get(POD_SECURITY_VERSION))
                     .ifPresent(version -> setPodSecurityVersion(objects.getFirst(), version));
@@ -116,7 +116,7 @@ public final class BuiltInPolicies {
     }
 
     /** Leaves the baseline's validations to its own policy, so that each violation is reported once. */
-    private static void omitBaseline(ObjectNode restricted) {
+    private static void removeBaselineValidations(ObjectNode restricted) {
         JsonNode baseline = readPolicy(BASELINE_POLICY_NAME).at("/spec/validations");
         restricted
                 .withArray("/spec/validations")

@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class PolicySource {
 
     private static final String CONTAINERS_EXPRESSION = "variables.containers";
-    private static final String DEFAULT_OFFENDER_EXPRESSION = "has(it.name) ? 'container ' + it.name : 'the pod'";
+    private static final String DEFAULT_VIOLATOR_NAME_EXPRESSION = "has(it.name) ? 'container ' + it.name : 'the pod'";
 
     private PolicySource() {}
 
@@ -38,7 +38,7 @@ final class PolicySource {
             if (each instanceof ObjectNode validation && validation.has("require")) {
                 String list = removeField(validation, "forEach", CONTAINERS_EXPRESSION);
                 String test = removeField(validation, "require", "");
-                String offender = removeField(validation, "offender", DEFAULT_OFFENDER_EXPRESSION);
+                String offender = removeField(validation, "offender", DEFAULT_VIOLATOR_NAME_EXPRESSION);
                 String message = removeField(
                         validation,
                         "messageExpression",

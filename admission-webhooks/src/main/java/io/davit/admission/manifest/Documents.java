@@ -79,7 +79,7 @@ public final class Documents {
     }
 
     private void add(String file, YamlBody document) {
-        if (!document.duplicateKeyErrors().isEmpty() && resemblesObject(document.root())) {
+        if (!document.duplicateKeyErrors().isEmpty() && looksLikeKubernetesObject(document.root())) {
             String reason = "has duplicate keys: " + String.join(", ", document.duplicateKeyErrors());
             skip(new SkippedDocument(file, document.startLine(), reason, true));
         } else if (!document.root().isNull()) {
@@ -96,10 +96,10 @@ public final class Documents {
             } else {
                 add(new Manifest(file, line, object));
             }
-        } else if (node.isArray() && node.valueStream().anyMatch(Documents::resemblesObject)) {
+        } else if (node.isArray() && node.valueStream().anyMatch(Documents::looksLikeKubernetesObject)) {
             String reason = "is an array of objects: separate them with ---, or make them the items of a List";
             skip(new SkippedDocument(file, line, reason, true));
-        } else if (item || resemblesObject(node)) {
+        } else if (item || looksLikeKubernetesObject(node)) {
             String reason = "has no " + String.join(" and no ", missingFields(node)) + "; "
                     + (node.isObject() ? "its fields are " + String.join(", ", node.propertyNames()) : "not an object");
             skip(new SkippedDocument(file, line, reason, true));
@@ -128,7 +128,7 @@ public final class Documents {
     }
 
     /** Chart.yaml has only an {@code apiVersion}, and chart values may have a {@code kind}, so one is not enough. */
-    private static boolean resemblesObject(JsonNode node) {
+    private static boolean looksLikeKubernetesObject(JsonNode node) {
         return Stream.of("apiVersion", "kind", "metadata", "spec", "items")
                         .filter(field -> node.propertyNames().stream().anyMatch(field::equalsIgnoreCase))
                         .count()

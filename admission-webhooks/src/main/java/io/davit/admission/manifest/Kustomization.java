@@ -30,10 +30,10 @@ final class Kustomization {
 
     private static final List<String> FILE_NAMES = List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
     private static final List<String> RESOURCE_FIELDS = List.of("resources", "bases", "components");
-    private static final List<String> DESCRIPTIVE_FIELDS = List.of("apiVersion", "kind", "metadata");
+    private static final List<String> METADATA_FIELDS = List.of("apiVersion", "kind", "metadata");
 
     /** The fields that list file names or inline documents. */
-    private static final List<String> INPUT_FIELDS =
+    private static final List<String> FILE_REFERENCE_FIELDS =
             List.of("patchesStrategicMerge", "transformers", "generators", "validators", "configurations", "crds");
 
     private static final Pattern REMOTE_REFERENCE = Pattern.compile("://|^git(@|::)|^[\\w-]+(\\.[\\w-]+)+[/:].");
@@ -45,8 +45,8 @@ final class Kustomization {
     private final Set<Path> includedKustomizations = new HashSet<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> remoteReferences = new ArrayList<>();
-    private boolean changesObjects;
-    private boolean component;
+    private boolean transformsResources;
+    private boolean isComponent;
 
     /** Signals that the objects of a kustomization are unknown. */
     static final class BuildException extends Exception {
@@ -70,7 +70,7 @@ final class Kustomization {
     static Optional<Kustomization> read(Path file) {
         return parse(file).map(root -> {
             Kustomization kustomization = new Kustomization(file);
-            kustomization.component = root.path("kind").asString("").equals("Component");
+            kustomization.isComponent = root.path("kind").asString("").equals("Component");
             kustomization.collectReferences(file, root, false);
             return kustomization;
         });
@@ -93,14 +93,14 @@ final class Kustomization {
         root.forEachEntry((field, value) -> {
             if (RESOURCE_FIELDS.contains(field)) {
                 value.forEach(each -> followReference(from, each.asString(""), input));
-            } else if (!DESCRIPTIVE_FIELDS.contains(field) && !(value.isContainer() && value.isEmpty())) {
-                changesObjects = true;
-                inputNames(field, value).forEach(each -> followReference(from, each, true));
+            } else if (!METADATA_FIELDS.contains(field) && !(value.isContainer() && value.isEmpty())) {
+                transformsResources = true;
+                referencedFileNames(field, value).forEach(each -> followReference(from, each, true));
             }
         });
     }
 
-    private static Stream<String> inputNames(String field, JsonNode value) {
+    private static Stream<String> referencedFileNames(String field, JsonNode value) {
         Stream<JsonNode> names = switch (field) {
             case "patches", "patchesJson6902", "replacements" ->
                 value.valueStream().map(each -> each.isString() ? each : each.path("path"));
@@ -111,7 +111,7 @@ final class Kustomization {
                                 each.path("envs").valueStream()));
             case "helmCharts" -> value.valueStream().map(each -> each.path("valuesFile"));
             case "openapi" -> Stream.of(value.path("path"));
-            default -> INPUT_FIELDS.contains(field) ? value.valueStream() : Stream.empty();
+            default -> FILE_REFERENCE_FIELDS.contains(field) ? value.valueStream() : Stream.empty();
         };
         return names.map(each -> each.asString(""))
                 .filter(each -> !each.isEmpty() && !each.contains("\n") && !each.startsWith("{"))
@@ -126,7 +126,7 @@ final class Kustomization {
                 remoteReferences.add(name);
             } else if (input) {
                 // Files with credentials are often kept out of a repository.
-                changesObjects = true;
+                transformsResources = true;
             } else {
                 problems.add("refers to " + target.normalize() + ", which does not exist");
             }
@@ -202,13 +202,13 @@ final class Kustomization {
     }
 
     /** Returns false if a build would yield exactly the objects in {@link #resources}. */
-    boolean changesObjects() {
-        return changesObjects || !remoteReferences.isEmpty();
+    boolean transformsResources() {
+        return transformsResources || !remoteReferences.isEmpty();
     }
 
     /** Returns the output of {@code kustomize build}, or else of {@code kubectl kustomize}. Plugins are disabled. */
     byte[] build() throws BuildException {
-        if (component) {
+        if (isComponent) {
             throw new BuildException("no kustomization among the files uses this component");
         }
         if (!remoteReferences.isEmpty()) {

@@ -66,7 +66,7 @@ public final class ManifestTreeReader {
         Map<Path, String> skipReasonsByFile = new LinkedHashMap<>();
         for (Kustomization each : kustomizations) {
             // A base is checked as its overlays change it, unless it is named too.
-            if (!included.contains(each.realPath()) || isExplicit(each)) {
+            if (!included.contains(each.realPath()) || isExplicitlyListed(each)) {
                 buildKustomization(each, consumedFiles, skipReasonsByFile);
             }
         }
@@ -84,7 +84,7 @@ public final class ManifestTreeReader {
         return documents;
     }
 
-    private boolean isExplicit(Kustomization kustomization) {
+    private boolean isExplicitlyListed(Kustomization kustomization) {
         return explicitPaths.contains(kustomization.file()) || explicitPaths.contains(kustomization.directory());
     }
 
@@ -139,7 +139,7 @@ public final class ManifestTreeReader {
         consumedFiles.addAll(kustomization.includedKustomizations());
         if (!kustomization.problems().isEmpty()) {
             skip(kustomization.file(), kustomization.problems().getFirst(), true);
-        } else if (kustomization.changesObjects()) {
+        } else if (kustomization.transformsResources()) {
             try {
                 addBuildOutput(
                         kustomization, Documents.parse(kustomization.file().toString(), kustomization.build()));

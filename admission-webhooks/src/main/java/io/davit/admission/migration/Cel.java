@@ -58,7 +58,7 @@ final class Cel {
             case 1 -> required.getFirst();
             default ->
                 required.stream()
-                        .map(each -> CelSyntax.isLogical(each) ? parenthesize(each) : each)
+                        .map(each -> CelSyntax.isLogicalExpression(each) ? parenthesize(each) : each)
                         .collect(Collectors.joining(" " + operator + " "));
         };
     }
@@ -74,22 +74,22 @@ final class Cel {
                 return operator.equals(OR) ? all(negated) : any(negated);
             }
         }
-        if (term.endsWith(".size() > 0") && !CelSyntax.isLogical(term)) {
+        if (term.endsWith(".size() > 0") && !CelSyntax.isLogicalExpression(term)) {
             return term.replaceFirst("> 0$", "== 0");
         }
         Matcher comparison = COMPARISON_PATTERN.matcher(CelSyntax.maskNestedContent(term));
-        if (!CelSyntax.isLogical(term) && comparison.find()) {
+        if (!CelSyntax.isLogicalExpression(term) && comparison.find()) {
             return term.substring(0, comparison.start(1))
                     + NEGATED_OPERATORS.get(comparison.group(1))
                     + term.substring(comparison.end(1));
         }
-        return term.startsWith("!") && CelSyntax.isPrimary(term.substring(1))
+        return term.startsWith("!") && CelSyntax.isPrimaryExpression(term.substring(1))
                 ? CelSyntax.stripParentheses(term.substring(1))
-                : "!" + toOperand(term);
+                : "!" + parenthesizeIfNeeded(term);
     }
 
     /** Removes the operands of one conjunction from another. */
-    static String withoutOperands(String conjunction, String removedConjunction) {
+    static String removeConjuncts(String conjunction, String removedConjunction) {
         List<String> rest = new ArrayList<>(CelSyntax.splitOperands(conjunction, AND));
         rest.removeAll(CelSyntax.splitOperands(removedConjunction, AND));
         return all(rest);
@@ -132,16 +132,16 @@ final class Cel {
     }
 
     /** Returns a test that fails with a reason for the data on which it could differ from Kyverno's. */
-    static String unsupportedIf(String condition, String reason, String test) {
+    static String failAsUnsupportedIf(String condition, String reason, String test) {
         return conditional(condition, "{}[" + stringLiteral(reason) + "] == true", test);
     }
 
     static String compare(String left, String operator, String right) {
-        return toOperand(left) + " " + operator + " " + toOperand(right);
+        return parenthesizeIfNeeded(left) + " " + operator + " " + parenthesizeIfNeeded(right);
     }
 
     static String call(String receiver, String function, String... arguments) {
-        return toOperand(receiver) + "." + function + "(" + String.join(", ", arguments) + ")";
+        return parenthesizeIfNeeded(receiver) + "." + function + "(" + String.join(", ", arguments) + ")";
     }
 
     static String concat(List<String> lists) {
@@ -155,8 +155,8 @@ final class Cel {
     }
 
     /** Adds parentheses if the term has an operator. */
-    static String toOperand(String term) {
-        return CelSyntax.isPrimary(term) ? term : parenthesize(term);
+    static String parenthesizeIfNeeded(String term) {
+        return CelSyntax.isPrimaryExpression(term) ? term : parenthesize(term);
     }
 
     /** A comment would swallow a parenthesis on its line. */
@@ -169,7 +169,7 @@ final class Cel {
             case 0 -> FALSE;
             case 1 -> compare(value, "==", stringLiteral(candidates.getFirst()));
             default ->
-                toOperand(value) + " in "
+                parenthesizeIfNeeded(value) + " in "
                         + candidates.stream().map(Cel::stringLiteral).toList();
         };
     }
@@ -188,8 +188,8 @@ final class Cel {
 
     /** Tests labels against a label selector. */
     static String matchesSelectorExpr(JsonNode selector, String labels) {
-        Fields.allowOnly(selector, "selector", "matchLabels", "matchExpressions");
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(selector, "selector", "matchLabels", "matchExpressions");
+        Fields.rejectUnknownFields(
                 selector.path("matchLabels"),
                 "matchLabels",
                 selector.path("matchLabels").propertyNames().toArray(String[]::new));

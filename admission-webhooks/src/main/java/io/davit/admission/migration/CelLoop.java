@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,56 +34,58 @@ final class CelLoop {
     private final String itemsExpr;
     private final String elementPlaceholder = "_element" + PLACEHOLDER_COUNTER.incrementAndGet() + "_";
     private final String indexPlaceholder = "_index" + PLACEHOLDER_COUNTER.incrementAndGet() + "_";
-    private final Term element;
+    private final CelValue element;
     private final String preferredName;
 
     /** Iterates over a list, or not at all if it is null. */
-    CelLoop(Term list) {
+    CelLoop(CelValue list) {
         itemsExpr = list.orElse(Cel.EMPTY_LIST);
-        Shape shape = list.shape().element();
-        element = Term.of(elementPlaceholder, shape)
-                .presentIf(shape.presence() == Shape.Presence.NULLABLE ? elementPlaceholder + " != null" : Cel.TRUE);
+        JsonShape shape = list.shape().element();
+        element = CelValue.of(elementPlaceholder, shape)
+                .withValueIf(
+                        shape.presence() == JsonShape.Presence.NULLABLE ? elementPlaceholder + " != null" : Cel.TRUE);
         Matcher plural = PLURAL_NAME_PATTERN.matcher(CelSyntax.maskNestedContent(list.cel()));
         String singular = plural.find() ? plural.group(1).toLowerCase(Locale.ROOT) : "item";
         preferredName = RESERVED_NAMES.contains(singular) ? "item" : singular;
     }
 
-    static CelLoop overKeys(Term map) {
-        return new CelLoop(
-                Term.of(map.orElse("{}"), Shape.listOf(Shape.of(map.shape().keyKind()))));
+    static CelLoop overKeys(CelValue map) {
+        return new CelLoop(CelValue.of(
+                map.orElse("{}"), JsonShape.listOf(JsonShape.of(map.shape().keyKind()))));
     }
 
     /** Returns the values of a map, sorted by key if the map is a lookup. */
-    static Term values(Term map) {
-        return Term.projection(
+    static CelValue values(CelValue map) {
+        return CelValue.projection(
                 Cel.call(map.orElse("{}"), "transformList", "key", "value", "value"),
                 map.shape().element(),
-                map.presentExpr());
+                map.hasValueExpr());
     }
 
     /** Returns a list as it is, and any other value as a list of one. */
-    static Term asList(Term value) {
+    static CelValue asList(CelValue value) {
         return switch (value.kind()) {
             case LIST -> value;
             case ANY ->
-                Term.projection("[" + value.orElse("dyn([])") + "].flatten(1)", Shape.UNKNOWN, value.presentExpr());
-            default -> Term.list(List.of(value.assumePresent())).presentIf(value.presentExpr());
+                CelValue.projection(
+                        "[" + value.orElse("dyn([])") + "].flatten(1)", JsonShape.UNKNOWN, value.hasValueExpr());
+            default -> CelValue.list(List.of(value.assumePresent())).withValueIf(value.hasValueExpr());
         };
     }
 
-    static String allOf(Term list, Function<Term, String> test) {
+    static String allOf(CelValue list, Function<CelValue, String> test) {
         CelLoop loop = new CelLoop(list);
         return singleElement(list).map(test).orElseGet(() -> loop.all(test.apply(loop.element)));
     }
 
-    static String anyOf(Term list, Function<Term, String> test) {
+    static String anyOf(CelValue list, Function<CelValue, String> test) {
         CelLoop loop = new CelLoop(list);
         return singleElement(list).map(test).orElseGet(() -> loop.exists(test.apply(loop.element)));
     }
 
-    private static Optional<Term> singleElement(Term list) {
+    private static Optional<CelValue> singleElement(CelValue list) {
         return list.listElements()
-                .filter(each -> each.size() == 1 && list.presentExpr().equals(Cel.TRUE))
+                .filter(each -> each.size() == 1 && list.hasValueExpr().equals(Cel.TRUE))
                 .map(List::getFirst);
     }
 
@@ -91,15 +93,15 @@ final class CelLoop {
         return itemsExpr;
     }
 
-    Term element() {
+    CelValue element() {
         return element;
     }
 
-    Term index() {
-        return Term.of(indexPlaceholder, Kind.NUMBER);
+    CelValue index() {
+        return CelValue.of(indexPlaceholder, Kind.NUMBER);
     }
 
-    boolean iteratesOver(Term list) {
+    boolean iteratesOver(CelValue list) {
         return itemsExpr.equals(list.cel()) || itemsExpr.equals(list.orElse(Cel.EMPTY_LIST));
     }
 

@@ -58,7 +58,7 @@ final class CelSyntax {
         return source.contains("//") && maskNestedContent(source).contains("#");
     }
 
-    static boolean isPrimary(String source) {
+    static boolean isPrimaryExpression(String source) {
         return PRIMARY_PATTERN.matcher(maskNestedContent(source)).matches();
     }
 
@@ -66,7 +66,7 @@ final class CelSyntax {
         return maskNestedContent(source).contains("?");
     }
 
-    static boolean isLogical(String source) {
+    static boolean isLogicalExpression(String source) {
         return Stream.of("?", "&&", "||", "#").anyMatch(maskNestedContent(source)::contains);
     }
 

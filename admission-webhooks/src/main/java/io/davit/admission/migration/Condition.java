@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -44,7 +44,7 @@ record Condition(String validityExpr, String expression) {
         if (conditions.isArray()) {
             return conditions.valueStream().toList();
         }
-        Fields.allowOnly(conditions, "conditions", "any", "all");
+        Fields.rejectUnknownFields(conditions, "conditions", "any", "all");
         List<JsonNode> any = Fields.list(conditions, "any");
         return Stream.concat(any.stream().filter(_ -> any.size() == 1), Fields.list(conditions, "all").stream())
                 .toList();
@@ -55,20 +55,20 @@ record Condition(String validityExpr, String expression) {
         return OPERATION_PATTERN.matcher(condition.path("key").asString("")).matches()
                         && !condition.path("value").toString().contains("{{")
                 ? ConditionOperators.translate(
-                        Term.constant(operation),
+                        CelValue.constant(operation),
                         condition.path("operator").asString(""),
-                        Term.constant(condition.path("value")))
+                        CelValue.constant(condition.path("value")))
                 : "";
     }
 
     private static Condition translateCondition(JsonNode condition, VariableScope scope) {
-        Fields.allowOnly(condition, "a condition", "key", "operator", "value", "message");
+        Fields.rejectUnknownFields(condition, "a condition", "key", "operator", "value", "message");
         if (scope.operations().stream()
                 .allMatch(each -> evaluateForOperation(condition, each).equals(Cel.TRUE))) {
             return new Condition(Cel.TRUE, Cel.TRUE);
         }
-        Term key = Template.translate(condition.path("key"), scope);
-        Term value = Template.translate(condition.path("value"), scope);
+        CelValue key = VariableTemplate.translate(condition.path("key"), scope);
+        CelValue value = VariableTemplate.translate(condition.path("value"), scope);
         String operator = condition.path("operator").asString("");
         if (scope.depth() == 0
                 && ConditionOperators.translate(key, operator, value).length() > MAX_INLINE_LENGTH) {
@@ -80,7 +80,7 @@ record Condition(String validityExpr, String expression) {
     }
 
     /** Moves an operand into a variable that is named after its last field, unless that would hide its type. */
-    private static Term extractVariable(Term operand, JsonNode source, VariableScope scope) {
+    private static CelValue extractVariable(CelValue operand, JsonNode source, VariableScope scope) {
         if (operand.cel().matches("(variables|request)\\.\\w+")
                 || (operand.kind() == Kind.ANY && CelSyntax.isConditional(operand.cel()))) {
             return operand;
@@ -100,7 +100,7 @@ record Condition(String validityExpr, String expression) {
         String valid = Cel.TRUE;
         for (Condition each : conditions.reversed()) {
             valid = Cel.all(
-                    each.validityExpr, Cel.implies(each.expression, Cel.withoutOperands(valid, each.validityExpr)));
+                    each.validityExpr, Cel.implies(each.expression, Cel.removeConjuncts(valid, each.validityExpr)));
         }
         return new Condition(
                 valid, Cel.all(conditions.stream().map(Condition::expression).toList()));
@@ -115,7 +115,7 @@ record Condition(String validityExpr, String expression) {
     }
 
     /** Returns an expression that fails where Kyverno reports an error. */
-    String toExprOrFail() {
+    String toExprFailingIfInvalid() {
         return Cel.failUnless(validityExpr, expression);
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import java.util.Locale;
 import java.util.function.BiFunction;
 
@@ -14,28 +14,29 @@ final class ConditionOperators {
 
     private ConditionOperators() {}
 
-    static String translate(Term key, String operator, Term value) {
+    static String translate(CelValue key, String operator, CelValue value) {
         String name = operator.toLowerCase(Locale.ROOT);
-        BiFunction<Term, Term, String> test = switch (name) {
+        BiFunction<CelValue, CelValue, String> test = switch (name) {
             case "equal", "equals" -> ConditionOperators::equalExpr;
             case "notequal", "notequals" -> ConditionOperators::notEqualExpr;
             case "greaterthan" -> (left, right) -> compareExpr(left, ">", right);
             case "greaterthanorequals" -> (left, right) -> compareExpr(left, ">=", right);
             case "lessthan" -> (left, right) -> compareExpr(left, "<", right);
             case "lessthanorequals" -> (left, right) -> compareExpr(left, "<=", right);
-            case "anyin" -> SetOperator.ANY_IN::translate;
-            case "allin" -> SetOperator.ALL_IN::translate;
-            case "anynotin" -> SetOperator.ANY_NOT_IN::translate;
-            case "allnotin" -> SetOperator.ALL_NOT_IN::translate;
-            case "in" -> SetOperator.ALL_IN::translateDeprecated;
-            case "notin" -> SetOperator.ANY_NOT_IN::translateDeprecated;
+            case "anyin" -> MembershipOperator.ANY_IN::translate;
+            case "allin" -> MembershipOperator.ALL_IN::translate;
+            case "anynotin" -> MembershipOperator.ANY_NOT_IN::translate;
+            case "allnotin" -> MembershipOperator.ALL_NOT_IN::translate;
+            case "in" -> MembershipOperator.ALL_IN::translateLegacyInOperator;
+            case "notin" -> MembershipOperator.ANY_NOT_IN::translateLegacyInOperator;
             default -> throw new NotConvertibleException("the operator '" + operator + "' is not supported");
         };
         String ifValueIsNull = String.valueOf(name.startsWith("notequal"));
-        return key.testExpr(left -> value.testExpr(right -> test.apply(left, right), ifValueIsNull), Cel.FALSE);
+        return key.testOrDefaultExpr(
+                left -> value.testOrDefaultExpr(right -> test.apply(left, right), ifValueIsNull), Cel.FALSE);
     }
 
-    private static String equalExpr(Term key, Term value) {
+    private static String equalExpr(CelValue key, CelValue value) {
         if (value.kind() == Kind.NAME
                 || value.kind() == Kind.BOOL
                 || value.kind().isContainer()) {
@@ -43,26 +44,26 @@ final class ConditionOperators {
         }
         return Cel.any(
                 key.kind().isString() || value.kind().isString() ? Cel.FALSE : JmesPath.equalExpr(key, value),
-                key.ifKindExpr(
+                key.testIfKindExpr(
                         Kind.STRING,
                         left -> Cel.any(
-                                value.ifKindExpr(Kind.STRING, right -> equalStringsExpr(left, right)),
-                                value.ifKindExpr(
+                                value.testIfKindExpr(Kind.STRING, right -> equalStringsExpr(left, right)),
+                                value.testIfKindExpr(
                                         Kind.NUMBER,
                                         right -> Cel.all(
                                                 TypedComparisons.isDurationExpr(left),
                                                 TypedComparisons.compareDurationsExpr(
                                                         left, "==", TypedComparisons.secondsToDuration(right)))))),
-                key.ifKindExpr(
+                key.testIfKindExpr(
                         Kind.NUMBER,
-                        left -> value.ifKindExpr(
+                        left -> value.testIfKindExpr(
                                 Kind.STRING,
                                 right -> Cel.all(
                                         TypedComparisons.isNumberExpr(right),
                                         TypedComparisons.compareNumbersExpr(left, "==", right)))));
     }
 
-    private static String equalStringsExpr(Term key, Term value) {
+    private static String equalStringsExpr(CelValue key, CelValue value) {
         if (key.kind() == Kind.NAME || !TypedComparisons.canMatchQuantityOrDuration(value)) {
             return Wildcards.matchesExpr(key, value);
         }
@@ -78,12 +79,12 @@ final class ConditionOperators {
     }
 
     /** A quantity is neither equal nor unequal to a non-empty string that is not one. */
-    private static String notEqualExpr(Term key, Term value) {
+    private static String notEqualExpr(CelValue key, CelValue value) {
         String incomparable = key.kind() == Kind.NAME
                 ? Cel.FALSE
-                : key.ifKindExpr(
+                : key.testIfKindExpr(
                         Kind.STRING,
-                        left -> value.ifKindExpr(
+                        left -> value.testIfKindExpr(
                                 Kind.STRING,
                                 right -> Cel.all(
                                         TypedComparisons.isQuantityExpr(left),
@@ -93,22 +94,22 @@ final class ConditionOperators {
         return Cel.not(Cel.any(equalExpr(key, value), incomparable));
     }
 
-    private static String areDurationsExpr(Term key, Term value) {
+    private static String areDurationsExpr(CelValue key, CelValue value) {
         return Cel.all(TypedComparisons.isQuantityExpr(key), TypedComparisons.isQuantityExpr(value))
                         .equals(Cel.TRUE)
                 ? Cel.FALSE
                 : Cel.all(TypedComparisons.isDurationExpr(key), TypedComparisons.isDurationExpr(value));
     }
 
-    private static String compareExpr(Term key, String operator, Term value) {
+    private static String compareExpr(CelValue key, String operator, CelValue value) {
         return Cel.any(
-                key.ifKindExpr(
+                key.testIfKindExpr(
                         Kind.NUMBER,
                         left -> Cel.any(
-                                value.ifKindExpr(
+                                value.testIfKindExpr(
                                         Kind.NUMBER,
                                         right -> TypedComparisons.compareNumbersExpr(left, operator, right)),
-                                value.ifKindExpr(
+                                value.testIfKindExpr(
                                         Kind.STRING,
                                         right -> Cel.booleanConditional(
                                                 TypedComparisons.isDurationExpr(right),
@@ -117,10 +118,10 @@ final class ConditionOperators {
                                                 Cel.all(
                                                         TypedComparisons.isNumberExpr(right),
                                                         TypedComparisons.compareNumbersExpr(left, operator, right)))))),
-                key.ifKindExpr(
+                key.testIfKindExpr(
                         Kind.STRING,
                         left -> Cel.any(
-                                value.ifKindExpr(
+                                value.testIfKindExpr(
                                         Kind.NUMBER,
                                         right -> Cel.booleanConditional(
                                                 TypedComparisons.isDurationExpr(left),
@@ -129,10 +130,11 @@ final class ConditionOperators {
                                                 Cel.all(
                                                         TypedComparisons.isNumberExpr(left),
                                                         TypedComparisons.compareNumbersExpr(left, operator, right)))),
-                                value.ifKindExpr(Kind.STRING, right -> compareStringsExpr(left, operator, right)))));
+                                value.testIfKindExpr(
+                                        Kind.STRING, right -> compareStringsExpr(left, operator, right)))));
     }
 
-    private static String compareStringsExpr(Term key, String operator, Term value) {
+    private static String compareStringsExpr(CelValue key, String operator, CelValue value) {
         return Cel.any(
                 Cel.all(areDurationsExpr(key, value), TypedComparisons.compareDurationsExpr(key, operator, value)),
                 Cel.all(

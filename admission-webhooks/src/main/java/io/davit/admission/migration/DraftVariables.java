@@ -67,7 +67,7 @@ final class DraftVariables {
                     .toList()
                     .reversed()) {
                 result = result.substring(0, each.start())
-                        + Cel.toOperand(definitions
+                        + Cel.parenthesizeIfNeeded(definitions
                                 .getOrDefault(each.group(1), each.group())
                                 .strip())
                         + result.substring(each.end());

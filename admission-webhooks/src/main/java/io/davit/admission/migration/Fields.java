@@ -9,7 +9,7 @@ final class Fields {
     private Fields() {}
 
     /** Rejects every other field that has a value, because ignoring it could change the policy's meaning. */
-    static void allowOnly(JsonNode node, String path, String... fields) {
+    static void rejectUnknownFields(JsonNode node, String path, String... fields) {
         if (!node.isObject() && !node.isMissingNode() && !node.isNull()) {
             throw new NotConvertibleException(path + " must be an object");
         }

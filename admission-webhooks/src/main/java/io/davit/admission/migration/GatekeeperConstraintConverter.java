@@ -31,7 +31,7 @@ final class GatekeeperConstraintConverter {
         JsonNode target = template.object().at("/spec/targets/0");
         JsonNode source = requireCelSource(template);
         JsonNode spec = constraint.object().path("spec");
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 source,
                 "source",
                 "validations",
@@ -40,7 +40,8 @@ final class GatekeeperConstraintConverter {
                 "matchCondition",
                 "failurePolicy",
                 "generateVAP");
-        Fields.allowOnly(spec, "spec", "match", "parameters", "enforcementAction", "scopedEnforcementActions");
+        Fields.rejectUnknownFields(
+                spec, "spec", "match", "parameters", "enforcementAction", "scopedEnforcementActions");
         PolicyDraft draft = new PolicyDraft(
                 PolicyObjects.VALIDATING_KIND,
                 constraint.kind().kind() + "-" + Meta.of(constraint.object()).name(),
@@ -58,7 +59,8 @@ final class GatekeeperConstraintConverter {
                 .put("name", "params")
                 .put(
                         "expression",
-                        Term.constant(parametersWithDefaults(spec, template)).dynExpr());
+                        CelValue.constant(parametersWithDefaults(spec, template))
+                                .dynExpr());
         variables.addAll(Fields.list(source, "variables"));
         draft.setValidations(Fields.list(source, "validations"), "");
         draft.addBinding(translateActions(spec));
@@ -89,7 +91,7 @@ final class GatekeeperConstraintConverter {
     }
 
     private static void translateMatch(PolicyDraft draft, JsonNode match, List<String> operations, KindResolver kinds) {
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 match,
                 "spec.match",
                 "kinds",
@@ -156,7 +158,7 @@ final class GatekeeperConstraintConverter {
         List<JsonNode> entries = Fields.list(match, "kinds");
         List<Target> targets = new ArrayList<>();
         for (JsonNode entry : entries.isEmpty() ? List.<JsonNode>of(Json.object()) : entries) {
-            Fields.allowOnly(entry, "spec.match.kinds", "apiGroups", "kinds");
+            Fields.rejectUnknownFields(entry, "spec.match.kinds", "apiGroups", "kinds");
             for (String kind : orWildcard(Fields.strings(entry, "kinds"))) {
                 List<String> groups = orWildcard(Fields.strings(entry, "apiGroups"));
                 List<Target> found = groups.stream()

@@ -1,7 +1,7 @@
 package io.davit.admission.migration;
 
+import io.davit.admission.migration.JsonShape.Kind;
 import io.davit.admission.migration.KindResolver.Target;
-import io.davit.admission.migration.Shape.Kind;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +16,7 @@ final class ImageReferenceExpressions {
     private ImageReferenceExpressions() {}
 
     /** Returns Kyverno's {@code images}, which maps each type of container and each container name to an image. */
-    static Term imagesVariable(VariableScope scope) {
+    static CelValue imagesVariable(VariableScope scope) {
         if (!scope.targets().stream().allMatch(Target::isPod)) {
             throw new NotConvertibleException("the variable images is supported only in rules for pods");
         }
@@ -35,15 +35,16 @@ final class ImageReferenceExpressions {
         String images = spec
                 + ".transformMap(field, containers, field in ['containers', 'initContainers', 'ephemeralContainers'],"
                 + " containers.transformMapEntry(i, container, {container.name: " + parts + "}))";
-        Shape reference = Shape.of(Kind.MAP, part -> switch (part) {
-            case "registry", "path", "name" -> Shape.of(Kind.LITERAL).withPresence(Shape.Presence.REQUIRED);
-            case "tag", "digest" -> Shape.of(Kind.LITERAL);
+        JsonShape reference = JsonShape.of(Kind.MAP, part -> switch (part) {
+            case "registry", "path", "name" -> JsonShape.of(Kind.LITERAL).withPresence(JsonShape.Presence.REQUIRED);
+            case "tag", "digest" -> JsonShape.of(Kind.LITERAL);
             default ->
                 throw new NotConvertibleException("the field '" + part + "' of the variable images is not supported");
         });
-        return Term.of(
+        return CelValue.of(
                 scope.draft().variables().declare("images", images),
-                Shape.of(Kind.MAP, _ -> Shape.of(Kind.MAP, _ -> reference)).withRequiredField("containers"));
+                JsonShape.of(Kind.MAP, _ -> JsonShape.of(Kind.MAP, _ -> reference))
+                        .withRequiredField("containers"));
     }
 
     /** Translates a method of the images in Kyverno's CEL library, which spells out Docker Hub's defaults. */

@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,18 +14,19 @@ import java.util.stream.Stream;
 final class JmesFunction {
 
     private final String name;
-    private final List<Term> arguments;
-    private final List<Term> consumedArguments = new ArrayList<>();
+    private final List<CelValue> arguments;
+    private final List<CelValue> consumedArguments = new ArrayList<>();
 
-    JmesFunction(String name, List<Term> arguments) {
+    JmesFunction(String name, List<CelValue> arguments) {
         this.name = name;
         this.arguments = arguments;
     }
 
-    Term translate() {
-        Term result = switch (name) {
+    CelValue translate() {
+        CelValue result = switch (name) {
             case "length" ->
-                Term.of(Cel.call(nextArgument(Kind.STRING, Kind.LIST, Kind.MAP).cel(), "size"), Kind.NUMBER);
+                CelValue.of(
+                        Cel.call(nextArgument(Kind.STRING, Kind.LIST, Kind.MAP).cel(), "size"), Kind.NUMBER);
             case "contains" -> translateContains(nextArgument(Kind.STRING, Kind.LIST), nextNullableArgument());
             case "keys" -> translateKeys(nextArgument(Kind.MAP));
             case "values" -> CelLoop.values(nextArgument(Kind.MAP));
@@ -40,15 +41,16 @@ final class JmesFunction {
             case "add" -> translateArithmetic("+");
             case "subtract" -> translateArithmetic("-");
             case "multiply" -> translateArithmetic("*");
-            case "starts_with" -> Term.of(Cel.call(nextString(), "startsWith", nextString()), Kind.BOOL);
-            case "ends_with" -> Term.of(Cel.call(nextString(), "endsWith", nextString()), Kind.BOOL);
+            case "starts_with" -> CelValue.of(Cel.call(nextString(), "startsWith", nextString()), Kind.BOOL);
+            case "ends_with" -> CelValue.of(Cel.call(nextString(), "endsWith", nextString()), Kind.BOOL);
             case "to_lower" -> changeCase(nextArgument(Kind.STRING), "lowerAscii");
             case "to_upper" -> changeCase(nextArgument(Kind.STRING), "upperAscii");
             case "join" -> translateJoin(nextString(), nextArgument(Kind.LIST));
             case "split" -> translateSplit(nextArgument(Kind.STRING), nextString());
-            case "replace_all" -> Term.of(Cel.call(nextString(), "replace", nextString(), nextString()), Kind.STRING);
+            case "replace_all" ->
+                CelValue.of(Cel.call(nextString(), "replace", nextString(), nextString()), Kind.STRING);
             case "replace" ->
-                Term.of(
+                CelValue.of(
                         Cel.call(
                                 nextString(),
                                 "replace",
@@ -69,10 +71,10 @@ final class JmesFunction {
         if (consumedArguments.size() != arguments.size()) {
             throw unsupportedFunctionError("has too many arguments");
         }
-        return result.dependingOn(consumedArguments);
+        return result.validIfAllValid(consumedArguments);
     }
 
-    private Term nextNullableArgument() {
+    private CelValue nextNullableArgument() {
         if (consumedArguments.size() == arguments.size()) {
             throw unsupportedFunctionError("has too few arguments");
         }
@@ -80,11 +82,11 @@ final class JmesFunction {
         return consumedArguments.getLast();
     }
 
-    private Term nextArgument(Kind... kinds) {
-        Term argument = nextNullableArgument().withNullAsError();
-        String accepted = argument.testExpr(
+    private CelValue nextArgument(Kind... kinds) {
+        CelValue argument = nextNullableArgument().withNullAsError();
+        String accepted = argument.testOrDefaultExpr(
                 value -> Cel.any(Stream.of(kinds)
-                        .map(kind -> value.ifKindExpr(kind, _ -> Cel.TRUE))
+                        .map(kind -> value.testIfKindExpr(kind, _ -> Cel.TRUE))
                         .toList()),
                 Cel.FALSE);
         if (accepted.equals(Cel.FALSE)) {
@@ -106,7 +108,7 @@ final class JmesFunction {
         return text;
     }
 
-    private Term requireScalar(Term term) {
+    private CelValue requireScalar(CelValue term) {
         if (term.kind() == Kind.ANY || term.kind().isContainer()) {
             throw unsupportedFunctionError("is supported only for fields that are known to be scalars");
         }
@@ -117,92 +119,96 @@ final class JmesFunction {
         return new NotConvertibleException("the JMESPath function " + name + " " + reason);
     }
 
-    private static Term translateKeys(Term map) {
-        return Term.of(
+    private static CelValue translateKeys(CelValue map) {
+        return CelValue.of(
                 Cel.call(map.cel(), "map", "key", "key"),
-                Shape.listOf(Shape.of(map.shape().keyKind())));
+                JsonShape.listOf(JsonShape.of(map.shape().keyKind())));
     }
 
     /** Tests whether a list has a value. For the keys of a map, the map itself is tested. */
-    static String isElementExpr(String value, Term list) {
+    static String listContainsExpr(String value, CelValue list) {
         return Cel.compare(
                 value,
                 "in",
-                CelSyntax.isPrimary(list.cel()) ? list.cel().replaceFirst("\\.map\\(key, key\\)$", "") : list.cel());
+                CelSyntax.isPrimaryExpression(list.cel())
+                        ? list.cel().replaceFirst("\\.map\\(key, key\\)$", "")
+                        : list.cel());
     }
 
-    private static Term translateContains(Term subject, Term search) {
-        return Term.of(
-                search.testExpr(
+    private static CelValue translateContains(CelValue subject, CelValue search) {
+        return CelValue.of(
+                search.testOrDefaultExpr(
                         value -> Cel.any(
-                                subject.ifKindExpr(
+                                subject.testIfKindExpr(
                                         Kind.STRING,
-                                        text -> value.ifKindExpr(
+                                        text -> value.testIfKindExpr(
                                                 Kind.STRING, part -> Cel.call(text.cel(), "contains", part.cel()))),
-                                subject.ifKindExpr(Kind.LIST, list -> isElementExpr(value.cel(), list))),
+                                subject.testIfKindExpr(Kind.LIST, list -> listContainsExpr(value.cel(), list))),
                         Cel.FALSE),
                 Kind.BOOL);
     }
 
-    private static Term translateItems(Term map, String key, String value) {
+    private static CelValue translateItems(CelValue map, String key, String value) {
         CelLoop loop = new CelLoop(translateSort(translateKeys(map)));
-        Term entry = Term.map(List.of(
-                Map.entry(Term.constant(key), loop.element()),
-                Map.entry(Term.constant(value), map.field(loop.element()).assumePresent())));
-        return Term.of(
+        CelValue entry = CelValue.map(List.of(
+                Map.entry(CelValue.constant(key), loop.element()),
+                Map.entry(CelValue.constant(value), map.field(loop.element()).assumePresent())));
+        return CelValue.of(
                 loop.map(Cel.TRUE, entry.cel()),
-                Shape.listOf(entry.shape().withRequiredField(key).withRequiredField(value)));
+                JsonShape.listOf(entry.shape().withRequiredField(key).withRequiredField(value)));
     }
 
-    private static Term translateLabelMatch(Term selector, Term labels) {
+    private static CelValue translateLabelMatch(CelValue selector, CelValue labels) {
         CelLoop keys = CelLoop.overKeys(selector);
-        return Term.of(
+        return CelValue.of(
                 keys.all(JmesPath.equalExpr(
                         labels.field(keys.element()),
                         selector.field(keys.element()).assumePresent())),
                 Kind.BOOL);
     }
 
-    private static Term translateSort(Term list) {
-        return Term.of("dyn(" + list.cel() + ").sort()", list.shape());
+    private static CelValue translateSort(CelValue list) {
+        return CelValue.of("dyn(" + list.cel() + ").sort()", list.shape());
     }
 
-    private Term translateMinOrMax(Term list) {
-        return Term.of(Cel.call("dyn(" + list.cel() + ")", name), list.shape().element())
-                .presentIf(list.truthyExpr());
+    private CelValue translateMinOrMax(CelValue list) {
+        return CelValue.of(
+                        Cel.call("dyn(" + list.cel() + ")", name), list.shape().element())
+                .withValueIf(list.truthyExpr());
     }
 
-    private Term translateNotNull() {
-        Term first = nextNullableArgument();
+    private CelValue translateNotNull() {
+        CelValue first = nextNullableArgument();
         return consumedArguments.size() == arguments.size()
                 ? first
-                : Term.choice(first.presentExpr(), first.assumePresent(), translateNotNull());
+                : CelValue.conditional(first.hasValueExpr(), first.assumePresent(), translateNotNull());
     }
 
-    private static Term toArray(Term value) {
-        Term list = CelLoop.asList(value.assumePresent());
-        return value.presentExpr().equals(Cel.TRUE)
+    private static CelValue toArray(CelValue value) {
+        CelValue list = CelLoop.asList(value.assumePresent());
+        return value.hasValueExpr().equals(Cel.TRUE)
                 ? list
-                : Term.of(
-                        Cel.conditional(value.presentExpr(), list.cel(), "[dyn(null)]"),
-                        Shape.listOf(list.shape().element().withPresence(Shape.Presence.NULLABLE)));
+                : CelValue.of(
+                        Cel.conditional(value.hasValueExpr(), list.cel(), "[dyn(null)]"),
+                        JsonShape.listOf(list.shape().element().withPresence(JsonShape.Presence.NULLABLE)));
     }
 
-    private static Term toNumber(Term value) {
+    private static CelValue toNumber(CelValue value) {
         return value.kind() == Kind.NUMBER
                 ? value
-                : Term.of("double(" + value.cel() + ")", Kind.NUMBER)
-                        .presentIf(value.testExpr(each -> TypedComparisons.isNumberExpr(each.asText()), Cel.FALSE));
+                : CelValue.of("double(" + value.cel() + ")", Kind.NUMBER)
+                        .withValueIf(value.testOrDefaultExpr(
+                                each -> TypedComparisons.isNumberExpr(each.asText()), Cel.FALSE));
     }
 
-    private Term translateArithmetic(String operator) {
-        Term left = nextArgument(Kind.NUMBER);
-        Term right = nextArgument(Kind.NUMBER);
+    private CelValue translateArithmetic(String operator) {
+        CelValue left = nextArgument(Kind.NUMBER);
+        CelValue right = nextArgument(Kind.NUMBER);
         if (left.kind().or(right.kind()) != Kind.NUMBER) {
             throw unsupportedFunctionError("is supported only for fields that are known to be numbers");
         }
         boolean integers = Stream.of(left, right).allMatch(each -> each.cel().matches("-?\\d+|.*\\.size\\(\\)"));
-        return Term.of(
+        return CelValue.of(
                 integers
                         ? Cel.compare(left.cel(), operator, right.cel())
                         : "double(%s) %s double(%s)".formatted(left.cel(), operator, right.cel()),
@@ -210,28 +216,29 @@ final class JmesFunction {
     }
 
     /** Returns the kind of a string that is derived from another one. */
-    private static Kind derivedStringKind(Term text) {
+    private static Kind derivedStringKind(CelValue text) {
         return text.kind() == Kind.STRING || text.kind() == Kind.ANY ? Kind.STRING : Kind.LITERAL;
     }
 
-    private Term changeCase(Term text, String function) {
+    private CelValue changeCase(CelValue text, String function) {
         if (derivedStringKind(text) == Kind.STRING) {
             throw unsupportedFunctionError(
                     "is supported only for names and label values, because CEL changes only ASCII letters");
         }
-        return Term.of(Cel.call(text.cel(), function), derivedStringKind(text));
+        return CelValue.of(Cel.call(text.cel(), function), derivedStringKind(text));
     }
 
-    private static Term translateJoin(String separator, Term list) {
-        return Term.of(Cel.call(list.cel(), "join", separator), Kind.STRING);
+    private static CelValue translateJoin(String separator, CelValue list) {
+        return CelValue.of(Cel.call(list.cel(), "join", separator), Kind.STRING);
     }
 
-    private static Term translateSplit(Term text, String separator) {
-        return Term.of(Cel.call(text.cel(), "split", separator), Shape.listOf(Shape.of(derivedStringKind(text))));
+    private static CelValue translateSplit(CelValue text, String separator) {
+        return CelValue.of(
+                Cel.call(text.cel(), "split", separator), JsonShape.listOf(JsonShape.of(derivedStringKind(text))));
     }
 
-    private static Term trimPrefix(Term text, String prefix) {
-        return Term.of(
+    private static CelValue trimPrefix(CelValue text, String prefix) {
+        return CelValue.of(
                 Cel.conditional(
                         Cel.call(text.cel(), "startsWith", prefix),
                         Cel.call(text.cel(), "substring", Cel.call(prefix, "size")),
@@ -239,8 +246,8 @@ final class JmesFunction {
                 derivedStringKind(text));
     }
 
-    private static Term truncate(Term text, String length) {
-        return Term.of(
+    private static CelValue truncate(CelValue text, String length) {
+        return CelValue.of(
                 Cel.conditional(
                         Cel.compare(Cel.call(text.cel(), "size"), ">", length),
                         Cel.call(text.cel(), "substring", "0", length),
@@ -248,16 +255,16 @@ final class JmesFunction {
                 derivedStringKind(text));
     }
 
-    private static Term translateRegexMatch(String regex, Term value) {
-        return Term.of(Cel.call(value.asText().cel(), "matches", regex), Kind.BOOL);
+    private static CelValue translateRegexMatch(String regex, CelValue value) {
+        return CelValue.of(Cel.call(value.asText().cel(), "matches", regex), Kind.BOOL);
     }
 
-    private static Term translatePatternMatch(Term pattern, Term value) {
-        return Term.of(Wildcards.matchesExpr(value.asText(), pattern), Kind.BOOL);
+    private static CelValue translatePatternMatch(CelValue pattern, CelValue value) {
+        return CelValue.of(Wildcards.matchesExpr(value.asText(), pattern), Kind.BOOL);
     }
 
     /** CEL can find a match, but not its position or groups. A last group that copies the rest of the text needs neither. */
-    private Term replacePrefix(String regex, String text, String replacement) {
+    private CelValue replacePrefix(String regex, String text, String replacement) {
         boolean expands = !name.endsWith("literal");
         String structure = regex.replaceAll("\\\\.", "x")
                 .replaceAll("\\[\\^?]?[^]]*]", "x")
@@ -276,7 +283,7 @@ final class JmesFunction {
             throw unsupportedFunctionError("is supported only to replace the start of a string by a constant");
         }
         String rest = Cel.call(text, "substring", Cel.call(text, "find", Cel.stringLiteral(regex)) + ".size()");
-        return Term.of(
+        return CelValue.of(
                 Cel.conditional(
                         Cel.call(text, "matches", Cel.stringLiteral(regex)),
                         Cel.stringLiteral(replacement) + " + " + rest,

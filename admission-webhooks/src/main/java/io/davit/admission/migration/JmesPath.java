@@ -1,7 +1,7 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
-import io.davit.admission.migration.Shape.Presence;
+import io.davit.admission.migration.JsonShape.Kind;
+import io.davit.admission.migration.JsonShape.Presence;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import java.util.HashMap;
@@ -46,14 +46,14 @@ final class JmesPath {
             Pattern.compile("(?s)'(?:\\\\'|[^'])*+'|`(?:\\\\.|[^`])*+`|\"(?:\\\\.|[^\"])*+\"");
 
     private final VariableScope scope;
-    private final Template template;
+    private final VariableTemplate template;
 
     /** Quoted tokens can contain variables, so the parser gets identifiers in their place. */
-    private final Map<String, Term> literals = new HashMap<>();
+    private final Map<String, CelValue> literals = new HashMap<>();
 
-    private final Map<String, Term> quotedNames = new HashMap<>();
+    private final Map<String, CelValue> quotedNames = new HashMap<>();
 
-    JmesPath(VariableScope scope, Template template) {
+    JmesPath(VariableScope scope, VariableTemplate template) {
         this.scope = scope;
         this.template = template;
     }
@@ -63,12 +63,12 @@ final class JmesPath {
      *
      * @param input the value that it applies to; null for the scope
      */
-    static Term translateQuery(String expression, @Nullable Term input, VariableScope scope) {
-        Template template = new Template(scope);
+    static CelValue translateQuery(String expression, @Nullable CelValue input, VariableScope scope) {
+        VariableTemplate template = new VariableTemplate(scope);
         return new JmesPath(scope, template).translate(template.maskVariables(expression), input);
     }
 
-    Term translate(String masked, @Nullable Term input) {
+    CelValue translate(String masked, @Nullable CelValue input) {
         if (masked.length() > MAX_LENGTH) {
             throw new NotConvertibleException("a JMESPath expression is longer than " + MAX_LENGTH + " characters");
         }
@@ -80,7 +80,7 @@ final class JmesPath {
             throw new NotConvertibleException(
                     "'" + PolicyDraft.toSingleLine(masked) + "' is not a valid JMESPath expression");
         }
-        return translateExpression(parsed, input).dependingOn(template.variablesIn(masked));
+        return translateExpression(parsed, input).validIfAllValid(template.variablesIn(masked));
     }
 
     private String registerQuotedToken(String token) {
@@ -94,19 +94,19 @@ final class JmesPath {
         return name;
     }
 
-    private Term translateString(String masked) {
+    private CelValue translateString(String masked) {
         return template.translateMasked(masked).asText().assumeValid();
     }
 
-    private Term translateJsonLiteral(String masked) {
+    private CelValue translateJsonLiteral(String masked) {
         if (masked.startsWith("_") && !template.translateMasked(masked).kind().isString()) {
             return template.translateMasked(masked).assumeValid();
         }
-        return Template.translateTree(Json.parse(masked), this::translateString);
+        return VariableTemplate.translateTree(Json.parse(masked), this::translateString);
     }
 
-    private Term translateExpression(JmespathExpression expression, @Nullable Term input) {
-        Term term = translateUnchecked(expression, input);
+    private CelValue translateExpression(JmespathExpression expression, @Nullable CelValue input) {
+        CelValue term = translateWithoutTypeCheck(expression, input);
         term.shape()
                 .requireKnown("the JMESPath expression"
                         + (expression instanceof FieldExpression field
@@ -115,7 +115,7 @@ final class JmesPath {
         return term;
     }
 
-    private Term translateUnchecked(JmespathExpression expression, @Nullable Term input) {
+    private CelValue translateWithoutTypeCheck(JmespathExpression expression, @Nullable CelValue input) {
         return switch (expression) {
             case FieldExpression field -> translateField(field.getName(), input);
             case CurrentExpression _ -> requireCurrentNode(input);
@@ -130,12 +130,12 @@ final class JmesPath {
             when each.getRight() instanceof Subexpression ->
                 throw new NotConvertibleException("only one field can follow .* in a JMESPath expression");
             case ObjectProjectionExpression each -> {
-                Term map = translateExpression(each.getLeft(), input)
+                CelValue map = translateExpression(each.getLeft(), input)
                         .withErrorsAsNull()
                         .narrowTo(Kind.MAP);
                 yield map.kind() == Kind.MAP
                         ? translateProjection(CelLoop.values(map), null, each.getRight())
-                        : Term.NULL;
+                        : CelValue.NULL;
             }
             case ProjectionExpression each ->
                 translateProjection(translateOperand(each.getLeft(), input), null, each.getRight());
@@ -149,8 +149,8 @@ final class JmesPath {
             case AndExpression and ->
                 translateAnd(translateOperand(and.getLeft(), input), translateOperand(and.getRight(), input));
             case NotExpression not -> {
-                Term operand = translateOperand(not.getExpression(), input);
-                yield Term.of(Cel.not(operand.truthyExpr()), Kind.BOOL).validIf(operand.validityExpr());
+                CelValue operand = translateOperand(not.getExpression(), input);
+                yield CelValue.of(Cel.not(operand.truthyExpr()), Kind.BOOL).validIf(operand.validityExpr());
             }
             case ComparatorExpression each ->
                 translateComparison(
@@ -160,11 +160,11 @@ final class JmesPath {
             case FunctionExpression call ->
                 new JmesFunction(call.getName(), translateOperands(call.getArguments(), input)).translate();
             case MultiSelectListExpression list ->
-                propagateNull(input, Term.list(translateOperands(list.getExpressions(), input)));
+                propagateNull(input, CelValue.list(translateOperands(list.getExpressions(), input)));
             case MultiSelectHashExpression hash ->
                 propagateNull(
                         input,
-                        Term.map(hash.getExpressions().entrySet().stream()
+                        CelValue.map(hash.getExpressions().entrySet().stream()
                                 .map(each -> Map.entry(
                                         translateKey(each.getKey()), translateOperand(each.getValue(), input)))
                                 .toList()));
@@ -172,31 +172,31 @@ final class JmesPath {
         };
     }
 
-    private Term translateOperand(JmespathExpression expression, @Nullable Term input) {
+    private CelValue translateOperand(JmespathExpression expression, @Nullable CelValue input) {
         return translateExpression(expression, input).withMissingAsNull();
     }
 
-    private List<Term> translateOperands(List<JmespathExpression> expressions, @Nullable Term input) {
+    private List<CelValue> translateOperands(List<JmespathExpression> expressions, @Nullable CelValue input) {
         return expressions.stream().map(each -> translateOperand(each, input)).toList();
     }
 
-    private static Term propagateNull(@Nullable Term input, Term result) {
-        return input == null ? result : result.presentIf(input.presentExpr());
+    private static CelValue propagateNull(@Nullable CelValue input, CelValue result) {
+        return input == null ? result : result.withValueIf(input.hasValueExpr());
     }
 
-    private static Term requireCurrentNode(@Nullable Term input) {
+    private static CelValue requireCurrentNode(@Nullable CelValue input) {
         if (input == null) {
             throw new NotConvertibleException("the variable @ is not supported; name the field instead");
         }
         return input;
     }
 
-    private Term translateKey(String name) {
+    private CelValue translateKey(String name) {
         return quotedNames.getOrDefault(name, translateString(name));
     }
 
-    private Term translateField(String name, @Nullable Term input) {
-        Term literal = literals.get(name);
+    private CelValue translateField(String name, @Nullable CelValue input) {
+        CelValue literal = literals.get(name);
         if (literal != null) {
             return literal;
         }
@@ -204,8 +204,8 @@ final class JmesPath {
         // Policies often have "" or false where their authors meant a literal.
         if (variable != null
                 && variable.matches("|true|false|null")
-                && (input == null || input.shape().field(variable).equals(Shape.UNDEFINED))) {
-            return Term.MISSING;
+                && (input == null || input.shape().field(variable).equals(JsonShape.UNDEFINED))) {
+            return CelValue.MISSING;
         }
         if (input != null) {
             return input.narrowTo(Kind.MAP).field(translateKey(name));
@@ -216,7 +216,7 @@ final class JmesPath {
         return scope.resolveVariable(variable);
     }
 
-    private Term translatePath(Subexpression path, @Nullable Term input) {
+    private CelValue translatePath(Subexpression path, @Nullable CelValue input) {
         JmespathExpression right = path.getRight();
         if (!path.isPipe() && right instanceof Subexpression rest && !rest.isPipe()) {
             return translatePath(
@@ -229,29 +229,30 @@ final class JmesPath {
             return scope.resolveVariable(
                     "request." + translateKey(field.getName()).constantString());
         }
-        Term left =
+        CelValue left =
                 path.isPipe() ? translateOperand(path.getLeft(), input) : translateExpression(path.getLeft(), input);
-        Term result = right instanceof FieldExpression || right instanceof IndexExpression
+        CelValue result = right instanceof FieldExpression || right instanceof IndexExpression
                 ? translateExpression(right, left)
                 : translateExpression(right, left.assumeValid())
-                        .foundIf(left.foundExpr())
+                        .fieldExistsIf(left.fieldExistsExpr())
                         .validIf(left.validityExpr());
         return path.isPipe() ? result.withMissingAsNull() : result;
     }
 
     /** Flattens a list. Null elements may be dropped, because a projection always follows. */
-    private static Term flatten(Term list) {
+    private static CelValue flatten(CelValue list) {
         if (list.listElements().isPresent()) {
-            List<Term> parts = list.listElements().orElseThrow().stream()
+            List<CelValue> parts = list.listElements().orElseThrow().stream()
                     .map(CelLoop::asList)
                     .toList();
-            Shape element = Shape.union(parts.stream().map(each -> each.shape().element()));
-            return Term.of(
+            JsonShape element =
+                    JsonShape.union(parts.stream().map(each -> each.shape().element()));
+            return CelValue.of(
                             Cel.concat(parts.stream()
                                     .map(each -> each.orElse(Cel.EMPTY_LIST))
                                     .toList()),
-                            Shape.listOf(element))
-                    .presentIf(list.presentExpr());
+                            JsonShape.listOf(element))
+                    .withValueIf(list.hasValueExpr());
         }
         Kind element = list.shape().element().kind();
         if (list.kind() != Kind.LIST || (element != Kind.LIST && element != Kind.ANY)) {
@@ -259,77 +260,81 @@ final class JmesPath {
         }
         CelLoop loop = new CelLoop(list);
         // Without a depth, the type checker would guess the type of the elements.
-        return Term.projection(
-                Cel.call(loop.filter(loop.element().presentExpr()), "flatten", "1"),
+        return CelValue.projection(
+                Cel.call(loop.filter(loop.element().hasValueExpr()), "flatten", "1"),
                 list.shape().element().element(),
-                list.presentExpr());
+                list.hasValueExpr());
     }
 
-    private Term translateProjection(Term input, @Nullable JmespathExpression filter, JmespathExpression projection) {
-        Term list = input.narrowTo(Kind.LIST);
+    private CelValue translateProjection(
+            CelValue input, @Nullable JmespathExpression filter, JmespathExpression projection) {
+        CelValue list = input.narrowTo(Kind.LIST);
         if (list.kind() != Kind.LIST) {
-            return Term.NULL.validIf(list.validityExpr());
+            return CelValue.NULL.validIf(list.validityExpr());
         }
         CelLoop loop = new CelLoop(list);
-        Term selected = filter == null ? Term.constant(BooleanNode.TRUE) : translateOperand(filter, loop.element());
-        Term value = translateOperand(projection, loop.element());
-        return Term.projection(
-                        loop.map(Cel.all(selected.truthyExpr(), value.presentExpr()), value.cel()),
+        CelValue selected =
+                filter == null ? CelValue.constant(BooleanNode.TRUE) : translateOperand(filter, loop.element());
+        CelValue value = translateOperand(projection, loop.element());
+        return CelValue.projection(
+                        loop.map(Cel.all(selected.truthyExpr(), value.hasValueExpr()), value.cel()),
                         value.shape().withPresence(Presence.OPTIONAL),
-                        list.presentExpr())
+                        list.hasValueExpr())
                 .validIf(loop.all(
                         Cel.all(selected.validityExpr(), Cel.implies(selected.truthyExpr(), value.validityExpr()))))
                 .validIf(list.validityExpr());
     }
 
-    private static Term translateOr(Term left, Term right) {
+    private static CelValue translateOr(CelValue left, CelValue right) {
         if (left.cel().equals(VariableScope.OPERATION_VARIABLE)) {
             return left;
         }
-        Shape shape = left.shape().or(right.shape());
+        JsonShape shape = left.shape().or(right.shape());
         boolean sameType = shape.kind() != Kind.ANY
-                && Cel.all(right.presentExpr(), right.validityExpr()).equals(Cel.TRUE);
+                && Cel.all(right.hasValueExpr(), right.validityExpr()).equals(Cel.TRUE);
         if (sameType
                 && (right.truthyExpr().equals(Cel.FALSE)
                         || left.assumePresent().truthyExpr().equals(Cel.TRUE))) {
-            return Term.of(left.orElse(right.cel()), shape).validIf(left.validityExpr());
+            return CelValue.of(left.orElse(right.cel()), shape).validIf(left.validityExpr());
         }
-        Term first = left.kind() == Kind.BOOL ? Term.constant(BooleanNode.TRUE) : left.assumePresent();
-        return Term.choice(left.truthyExpr(), first, right).validIf(left.validityExpr());
+        CelValue first = left.kind() == Kind.BOOL ? CelValue.constant(BooleanNode.TRUE) : left.assumePresent();
+        return CelValue.conditional(left.truthyExpr(), first, right).validIf(left.validityExpr());
     }
 
-    private static Term translateAnd(Term left, Term right) {
-        if (left.kind() == Kind.BOOL && left.presentExpr().equals(Cel.TRUE)) {
-            return Term.choice(left.truthyExpr(), right, Term.constant(BooleanNode.FALSE))
+    private static CelValue translateAnd(CelValue left, CelValue right) {
+        if (left.kind() == Kind.BOOL && left.hasValueExpr().equals(Cel.TRUE)) {
+            return CelValue.conditional(left.truthyExpr(), right, CelValue.constant(BooleanNode.FALSE))
                     .validIf(left.validityExpr());
         }
-        return Term.choice(left.truthyExpr(), right, left.assumeValid()).validIf(left.validityExpr());
+        return CelValue.conditional(left.truthyExpr(), right, left.assumeValid())
+                .validIf(left.validityExpr());
     }
 
-    private static Term translateComparison(Term left, ComparatorType comparator, Term right) {
-        Term result = switch (comparator) {
-            case EQUAL -> Term.of(equalExpr(left, right), Kind.BOOL);
-            case NOT_EQUAL -> Term.of(Cel.not(equalExpr(left, right)), Kind.BOOL);
+    private static CelValue translateComparison(CelValue left, ComparatorType comparator, CelValue right) {
+        CelValue result = switch (comparator) {
+            case EQUAL -> CelValue.of(equalExpr(left, right), Kind.BOOL);
+            case NOT_EQUAL -> CelValue.of(Cel.not(equalExpr(left, right)), Kind.BOOL);
             default ->
-                Term.of(Cel.compare(left.cel(), comparator.toString(), right.cel()), Kind.BOOL)
-                        .presentIf(Cel.all(isNumberExpr(left), isNumberExpr(right)));
+                CelValue.of(Cel.compare(left.cel(), comparator.toString(), right.cel()), Kind.BOOL)
+                        .withValueIf(Cel.all(isNumberExpr(left), isNumberExpr(right)));
         };
-        return result.dependingOn(List.of(left, right));
+        return result.validIfAllValid(List.of(left, right));
     }
 
-    private static String isNumberExpr(Term term) {
-        return term.testExpr(each -> each.ifKindExpr(Kind.NUMBER, _ -> Cel.TRUE), Cel.FALSE);
+    private static String isNumberExpr(CelValue term) {
+        return term.testOrDefaultExpr(each -> each.testIfKindExpr(Kind.NUMBER, _ -> Cel.TRUE), Cel.FALSE);
     }
 
     /** Tests two values for equality, without conversions. */
-    static String equalExpr(Term left, Term right) {
-        if (!left.presentExpr().equals(Cel.TRUE) && !right.presentExpr().equals(Cel.TRUE)) {
+    static String equalExpr(CelValue left, CelValue right) {
+        if (!left.hasValueExpr().equals(Cel.TRUE) && !right.hasValueExpr().equals(Cel.TRUE)) {
             return Cel.compare(left.dynExpr(), "==", right.dynExpr());
         }
-        return left.testExpr(first -> right.testExpr(second -> equalNonNullExpr(first, second), Cel.FALSE), Cel.FALSE);
+        return left.testOrDefaultExpr(
+                first -> right.testOrDefaultExpr(second -> equalNonNullExpr(first, second), Cel.FALSE), Cel.FALSE);
     }
 
-    private static String equalNonNullExpr(Term left, Term right) {
+    private static String equalNonNullExpr(CelValue left, CelValue right) {
         if (left.kind() == Kind.NUMBER && right.kind() == Kind.NUMBER) {
             return TypedComparisons.compareNumbersExpr(left, "==", right);
         }

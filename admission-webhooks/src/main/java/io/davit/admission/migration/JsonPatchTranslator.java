@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import io.davit.kinds.codec.YamlBody;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,19 +21,19 @@ final class JsonPatchTranslator {
     private static final Pattern QUOTED_VARIABLE_PATTERN = Pattern.compile("(?<=['\"])__variable\\d+__(?=['\"])");
 
     private final VariableScope scope;
-    private final MutateRuleTranslator.@Nullable Iteration iteration;
-    private final Template template;
+    private final MutateRuleTranslator.@Nullable ForEachLoop iteration;
+    private final VariableTemplate template;
     private final List<Patch> patches = new ArrayList<>();
 
     /** The paths that earlier operations have set or removed, and the lists whose elements they have shifted. */
     private final Set<String> replacedPaths = new HashSet<>();
 
-    private final Set<String> shiftedLists = new HashSet<>();
+    private final Set<String> listsWithShiftedIndexes = new HashSet<>();
 
-    JsonPatchTranslator(VariableScope scope, MutateRuleTranslator.@Nullable Iteration iteration) {
+    JsonPatchTranslator(VariableScope scope, MutateRuleTranslator.@Nullable ForEachLoop iteration) {
         this.scope = scope;
         this.iteration = iteration;
-        this.template = new Template(scope);
+        this.template = new VariableTemplate(scope);
     }
 
     List<Patch> translate(JsonNode patchYaml) {
@@ -62,14 +62,14 @@ final class JsonPatchTranslator {
             throw new NotConvertibleException(
                     "patchesJson6902 is supported only with add, replace and remove, and paths that start with /");
         }
-        List<Term> segments = Stream.of(path.substring(1).split("/", -1))
+        List<CelValue> segments = Stream.of(path.substring(1).split("/", -1))
                 .map(this::translateSegment)
                 .toList();
-        PatchLocation parent = PatchLocation.root(scope.objectTerm());
+        PatchLocation parent = PatchLocation.root(scope.objectValue());
         PatchLocation target = parent;
         boolean stale = false;
         boolean isElement = false;
-        for (Term segment : segments) {
+        for (CelValue segment : segments) {
             if (stale) {
                 throw dependentOperationError();
             }
@@ -79,29 +79,31 @@ final class JsonPatchTranslator {
             if (op.equals("add") && !replacedPaths.contains(parent.pathExpr()) && !patches.contains(creation)) {
                 patches.add(creation);
             }
-            stale = replacedPaths.contains(parent.pathExpr()) || shiftedLists.contains(parent.pathExpr());
+            stale = replacedPaths.contains(parent.pathExpr()) || listsWithShiftedIndexes.contains(parent.pathExpr());
             target = isElement ? elementLocation(parent, segment) : parent.field(segment.asText());
         }
         if (!op.equals("add")
-                && (stale || replacedPaths.contains(target.pathExpr()) || shiftedLists.contains(target.pathExpr()))) {
+                && (stale
+                        || replacedPaths.contains(target.pathExpr())
+                        || listsWithShiftedIndexes.contains(target.pathExpr()))) {
             throw dependentOperationError();
         }
         if (op.equals("remove")) {
             requireDistinctRemovals(target, segments.getLast(), isElement);
             patches.add(target.removeIfPresent());
         } else {
-            Term value = Template.translateTree(operation.path("value"), template::translateMasked)
+            CelValue value = VariableTemplate.translateTree(operation.path("value"), template::translateMasked)
                     .failingIfInvalid();
             // Kubernetes would replace a missing field, but Kyverno reports an error.
             patches.add(target.writePatch(
                     op,
                     Cel.failUnless(
-                            op.equals("add") ? Cel.TRUE : target.value().presentExpr(),
-                            value.presentExpr().equals(Cel.TRUE) ? value.cel() : value.dynExpr())));
+                            op.equals("add") ? Cel.TRUE : target.value().hasValueExpr(),
+                            value.hasValueExpr().equals(Cel.TRUE) ? value.cel() : value.dynExpr())));
             replacedPaths.add(target.pathExpr());
         }
         if (op.equals("remove") || (isElement && op.equals("add"))) {
-            shiftedLists.add(isElement ? parent.pathExpr() : target.pathExpr());
+            listsWithShiftedIndexes.add(isElement ? parent.pathExpr() : target.pathExpr());
         }
     }
 
@@ -110,7 +112,7 @@ final class JsonPatchTranslator {
                 "an operation of patchesJson6902 depends on an earlier one; use separate rules");
     }
 
-    private void requireDistinctRemovals(PatchLocation target, Term last, boolean isElement) {
+    private void requireDistinctRemovals(PatchLocation target, CelValue last, boolean isElement) {
         if (iteration != null
                 && (!iteration.loop().isUsedBy(target.pathExpr())
                         || (isElement && iteration.loop().isUsedBy(last.cel()) && !iteration.descending()))) {
@@ -119,21 +121,21 @@ final class JsonPatchTranslator {
         }
     }
 
-    private Term translateSegment(String masked) {
-        Term segment = template.translateMasked(masked.replace("~1", "/").replace("~0", "~"));
-        if (template.variablesIn(masked).stream().anyMatch(Wildcards::canOccurIn)) {
+    private CelValue translateSegment(String masked) {
+        CelValue segment = template.translateMasked(masked.replace("~1", "/").replace("~0", "~"));
+        if (template.variablesIn(masked).stream().anyMatch(Wildcards::mayContainWildcard)) {
             throw new NotConvertibleException(
                     "a variable in a path of patchesJson6902 must be an index, a name or a label value");
         }
         return segment;
     }
 
-    private static boolean isIndex(Term segment) {
+    private static boolean isIndex(CelValue segment) {
         return segment.kind() == Kind.NUMBER
                 || (segment.constantString() instanceof String text && text.matches("-|-?\\d{1,9}"));
     }
 
-    private PatchLocation elementLocation(PatchLocation list, Term index) {
+    private PatchLocation elementLocation(PatchLocation list, CelValue index) {
         if (iteration != null
                 && index.cel().equals(iteration.loop().index().cel())
                 && iteration.loop().iteratesOver(list.value())) {
@@ -141,6 +143,6 @@ final class JsonPatchTranslator {
         }
         String text = index.constantString();
         return list.element(
-                index, "-".equals(text) ? Term.MISSING : list.value().element(text == null ? index.cel() : text));
+                index, "-".equals(text) ? CelValue.MISSING : list.value().element(text == null ? index.cel() : text));
     }
 }

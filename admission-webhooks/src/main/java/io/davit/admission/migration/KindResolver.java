@@ -1,7 +1,7 @@
 package io.davit.admission.migration;
 
 import io.davit.admission.manifest.Manifest;
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import io.davit.builtin.BuiltInKinds;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.Subresource;
@@ -22,7 +22,7 @@ final class KindResolver {
 
     static final String WILDCARD = "*";
 
-    private static final Shape SUBRESOURCE_SHAPE = Shape.of(Kind.MAP, _ -> Shape.UNKNOWN);
+    private static final JsonShape SUBRESOURCE_SHAPE = JsonShape.of(Kind.MAP, _ -> JsonShape.UNKNOWN);
 
     private final List<KindMapping> kindMappings = new ArrayList<>();
     private final Set<String> builtInGroups;
@@ -34,10 +34,10 @@ final class KindResolver {
             String kind,
             String resource,
             boolean namespaced,
-            Function<String, Shape> shapeBySubresource) {}
+            Function<String, JsonShape> shapeBySubresource) {}
 
     /** A resource that a policy reads. */
-    record LookupResource(String apiVersion, String kind, String resource, boolean namespaced, Shape shape) {}
+    record LookupResource(String apiVersion, String kind, String resource, boolean namespaced, JsonShape shape) {}
 
     /**
      * What a policy matches.
@@ -105,10 +105,10 @@ final class KindResolver {
         for (Manifest each : manifests) {
             if (each.kind().kind().equals("CustomResourceDefinition")) {
                 JsonNode spec = each.object().path("spec");
-                Shape shape = spec.path("versions")
+                JsonShape shape = spec.path("versions")
                         .valueStream()
                         .map(version -> SchemaShapes.ofCustom(version.at("/schema/openAPIV3Schema")))
-                        .reduce(Shape::or)
+                        .reduce(JsonShape::or)
                         .orElseGet(SchemaShapes::ofAnyResource);
                 kindMappings.add(new KindMapping(
                         spec.path("group").asString(""),
@@ -121,7 +121,7 @@ final class KindResolver {
         }
     }
 
-    private static Shape builtInShape(ResourceDefinition definition, String name) {
+    private static JsonShape builtInShape(ResourceDefinition definition, String name) {
         Subresource subresource = definition.subresource(name);
         StructType type = TypeTable.get().findByKind(subresource == null ? definition.kind() : subresource.kind());
         return type == null || (subresource == null && !name.isEmpty())
@@ -129,7 +129,7 @@ final class KindResolver {
                 : SchemaShapes.ofBuiltIn(type);
     }
 
-    private Shape unknownShape(Target target) {
+    private JsonShape unknownShape(Target target) {
         return isCustom(target) ? SchemaShapes.ofCustom(Json.object()) : SchemaShapes.ofAnyResource();
     }
 
@@ -142,17 +142,17 @@ final class KindResolver {
                                 || each.version().equals(version)));
     }
 
-    Shape shapeOf(Target target) {
+    JsonShape shapeOf(Target target) {
         return findMappings(target.group(), target.version(), target.resource())
                 .map(each -> each.shapeBySubresource().apply(target.subresource()))
-                .reduce(Shape::or)
+                .reduce(JsonShape::or)
                 .orElseGet(() -> target.subresource().isEmpty() ? unknownShape(target) : SUBRESOURCE_SHAPE);
     }
 
     /** Returns whether a target matches only custom resources. */
     boolean isCustom(Target target) {
         return target.group().equals(WILDCARD)
-                ? !Wildcards.occurIn(target.kind())
+                ? !Wildcards.containsWildcard(target.kind())
                 : !builtInGroups.contains(target.group());
     }
 
@@ -176,7 +176,7 @@ final class KindResolver {
      */
     List<Target> resolve(String group, String version, String kind, String subresource) {
         if (List.of(group, version, subresource).stream()
-                .anyMatch(each -> Wildcards.occurIn(each) && !each.equals(WILDCARD))) {
+                .anyMatch(each -> Wildcards.containsWildcard(each) && !each.equals(WILDCARD))) {
             throw new NotConvertibleException("the kind " + kind + " has a partial wildcard in its group or version");
         }
         List<Target> targets = kindMappings.stream()
@@ -187,7 +187,7 @@ final class KindResolver {
                 .distinct()
                 .toList();
         boolean closed = builtInGroups.contains(group) || (!group.equals(WILDCARD) && !group.contains("."));
-        if (!targets.isEmpty() || (closed && !Wildcards.occurIn(kind))) {
+        if (!targets.isEmpty() || (closed && !Wildcards.containsWildcard(kind))) {
             return targets;
         }
         if (!subresource.isEmpty() && !kind.equals(WILDCARD)) {

@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -74,15 +74,15 @@ final class KyvernoLibraryRewriter {
         Matcher next = MEMBER_PATTERN.matcher(rest);
         String member = next.lookingAt() ? next.group(1) : "";
         String afterMember = member.isEmpty() ? rest : rest.substring(next.end());
-        String first = Cel.toOperand(arguments.getFirst());
+        String first = Cel.parenthesizeIfNeeded(arguments.getFirst());
         return switch (function + "/" + arguments.size()) {
             case "resource.Get/4" ->
                 translateLookup(arguments).get(parseArgument(arguments.get(3))).cel() + rest;
             case "resource.List/3" -> {
-                Term items = translateLookup(arguments).list();
+                CelValue items = translateLookup(arguments).list();
                 yield member.equals("items")
                         ? items.dynExpr() + afterMember
-                        : Term.singleFieldObject("items", items).dynExpr() + rest;
+                        : CelValue.singleFieldObject("items", items).dynExpr() + rest;
             }
             case "parseServiceAccount/1" ->
                 member.matches("Name|Namespace")
@@ -91,7 +91,7 @@ final class KyvernoLibraryRewriter {
                                 + serviceAccountPartExpr(first, false) + "}" + rest;
             case "image/1", "parseImageReference/1" ->
                 ImageReferenceExpressions.translateMethod(first, member)
-                        .map(each -> Cel.toOperand(each) + afterMember)
+                        .map(each -> Cel.parenthesizeIfNeeded(each) + afterMember)
                         .orElseGet(() -> ImageReferenceExpressions.partsExpr(first) + rest);
             default ->
                 throw new NotConvertibleException(
@@ -110,9 +110,11 @@ final class KyvernoLibraryRewriter {
                 draft, kindResolver.lookupResource(apiVersion, resource), parseArgument(arguments.get(2)));
     }
 
-    private static Term parseArgument(String cel) {
+    private static CelValue parseArgument(String cel) {
         Matcher string = STRING_LITERAL_PATTERN.matcher(cel);
-        return string.matches() ? Term.constant(string.group(2)) : Term.of(Cel.toOperand(cel), Kind.NAME);
+        return string.matches()
+                ? CelValue.constant(string.group(2))
+                : CelValue.of(Cel.parenthesizeIfNeeded(cel), Kind.NAME);
     }
 
     /** Returns the name or the namespace in a service account's user name, and the empty string for other users. */

@@ -37,7 +37,7 @@ final class KyvernoMatch {
     private static List<JsonNode> parseFilters(JsonNode match) {
         for (String operator : List.of("any", "all")) {
             if (Fields.isSet(match.path(operator))) {
-                Fields.allowOnly(match, "next to " + operator + ", match", operator);
+                Fields.rejectUnknownFields(match, "next to " + operator + ", match", operator);
                 return Fields.list(match, operator);
             }
         }
@@ -102,7 +102,7 @@ final class KyvernoMatch {
      * @param relevant selects the operations on which the rule can have an effect
      * @return the matched operations
      */
-    List<String> addTo(PolicyDraft draft, Predicate<String> relevant) {
+    List<String> addRulesAndConditionsTo(PolicyDraft draft, Predicate<String> relevant) {
         if (targets().isEmpty()) {
             throw new NotConvertibleException("match has no kinds");
         }
@@ -152,7 +152,7 @@ final class KyvernoMatch {
             JsonNode selector = resources.path(NAMESPACE_SELECTOR_FIELD);
             if (targets.stream().allMatch(Target::namespaced)
                     && Fields.isSet(selector)
-                    && !Wildcards.occurIn(selector.toString())) {
+                    && !Wildcards.containsWildcard(selector.toString())) {
                 draft.matchConstraints().set(NAMESPACE_SELECTOR_FIELD, resources.remove(NAMESPACE_SELECTOR_FIELD));
             }
             if (targets.stream().allMatch(Target::isExact)
@@ -185,9 +185,9 @@ final class KyvernoMatch {
     }
 
     private String translateFilter(JsonNode filter, PolicyDraft draft) {
-        Fields.allowOnly(filter, "match or exclude", RESOURCES_FIELD, "subjects", "roles", "clusterRoles");
+        Fields.rejectUnknownFields(filter, "match or exclude", RESOURCES_FIELD, "subjects", "roles", "clusterRoles");
         JsonNode resources = filter.path(RESOURCES_FIELD);
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 resources,
                 RESOURCES_FIELD,
                 "kinds",

@@ -43,7 +43,7 @@ final class KyvernoPolicyConverter {
         requireAdmissionPolicy(spec);
         PolicyDraft draft = newDraft(source, type.equals(MUTATE_FIELD), nameSuffix(spec, rule));
         KyvernoMatch match = new KyvernoMatch(rule, kinds);
-        List<String> operations = match.addTo(
+        List<String> operations = match.addRulesAndConditionsTo(
                 draft,
                 operation -> Condition.canMatchOperation(rule.path(PRECONDITIONS_FIELD), operation)
                         && (!operation.equals(VariableScope.DELETE_OPERATION)
@@ -70,13 +70,13 @@ final class KyvernoPolicyConverter {
         }
         validate.at("/cel/variables")
                 .forEach(each -> draft.variables().reserveName(each.path("name").asString("")));
-        VariableScope scope = ContextEntries.addToScope(
+        VariableScope scope = KyvernoContextTranslator.addToScope(
                 new VariableScope(draft, kinds, match.targets(), operations, Map.of(), 0), rule);
         List<ObjectNode> bindings =
                 draft.isMutating() ? List.of(draft.addBinding(List.of())) : addBindings(draft, spec, validate, match);
         Condition preconditions = Condition.of(rule.path(PRECONDITIONS_FIELD), scope);
         if (!ValidateRuleTranslator.VALIDATION_TYPES.contains(type) && !type.equals(MUTATE_FIELD)) {
-            draft.addMatchCondition(PRECONDITIONS_FIELD, preconditions.toExprOrFail());
+            draft.addMatchCondition(PRECONDITIONS_FIELD, preconditions.toExprFailingIfInvalid());
         }
         switch (type) {
             case MUTATE_FIELD -> MutateRuleTranslator.translate(rule.path(type), preconditions, scope);
@@ -119,7 +119,7 @@ final class KyvernoPolicyConverter {
                 .filter(each -> Fields.isSet(rule.path(each)))
                 .findFirst()
                 .orElse("validate");
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 rule,
                 "",
                 "name",
@@ -136,7 +136,7 @@ final class KyvernoPolicyConverter {
             List<String> types = Stream.concat(
                             ValidateRuleTranslator.VALIDATION_TYPES.stream(), Stream.of(CEL_FIELD, POD_SECURITY_FIELD))
                     .toList();
-            Fields.allowOnly(
+            Fields.rejectUnknownFields(
                     rule.path(action),
                     action,
                     Stream.concat(
@@ -170,7 +170,7 @@ final class KyvernoPolicyConverter {
     /** Kyverno does not apply {@code allowExistingViolations} to CEL expressions. */
     private static void copyCel(JsonNode rule, PolicyDraft draft, List<ObjectNode> bindings) {
         JsonNode cel = rule.at("/validate/cel");
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 cel,
                 "validate.cel",
                 "expressions",
@@ -194,7 +194,7 @@ final class KyvernoPolicyConverter {
     }
 
     private static void requireAdmissionPolicy(JsonNode spec) {
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 spec,
                 "spec",
                 "rules",
@@ -211,7 +211,7 @@ final class KyvernoPolicyConverter {
                 "useServerSideApply",
                 "generateExisting",
                 "mutateExistingOnPolicyUpdate");
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 spec.path(WEBHOOK_CONFIGURATION_FIELD),
                 WEBHOOK_CONFIGURATION_FIELD,
                 "failurePolicy",
@@ -279,11 +279,11 @@ final class KyvernoPolicyConverter {
         List<ObjectNode> bindings = new ArrayList<>(List.of(draft.addBinding(translateActions(action, warn))));
         List<String> overridden = new ArrayList<>();
         for (JsonNode each : overrides) {
-            Fields.allowOnly(each, "an override of the failure action", "action", "namespaces");
+            Fields.rejectUnknownFields(each, "an override of the failure action", "action", "namespaces");
             List<String> namespaces = Fields.strings(each, "namespaces").stream()
                     .filter(name -> !overridden.contains(name))
                     .toList();
-            if (namespaces.stream().anyMatch(Wildcards::occurIn)
+            if (namespaces.stream().anyMatch(Wildcards::containsWildcard)
                     || !match.targets().stream().allMatch(Target::namespaced)) {
                 throw new NotConvertibleException(
                         "the failure action can be overridden only for namespaced kinds, and without wildcards");
@@ -340,7 +340,7 @@ final class KyvernoPolicyConverter {
     static PolicyDraft convertCelPolicy(Manifest source, KindResolver kinds) {
         boolean mutates = source.kind().kind().endsWith("MutatingPolicy");
         JsonNode spec = source.object().path("spec").deepCopy();
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 spec,
                 "spec",
                 Stream.concat(
@@ -356,15 +356,16 @@ final class KyvernoPolicyConverter {
                                         ? Stream.of("mutations", "reinvocationPolicy")
                                         : Stream.of("validations", "auditAnnotations", "validationActions"))
                         .toArray(String[]::new));
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 spec.path("evaluation"), "spec.evaluation", "mode", "admission", "background", "mutateExisting");
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 spec.path("autogen"),
                 "spec.autogen",
                 "podControllers",
                 "validatingAdmissionPolicy",
                 "mutatingAdmissionPolicy");
-        Fields.allowOnly(spec.path(WEBHOOK_CONFIGURATION_FIELD), WEBHOOK_CONFIGURATION_FIELD, "timeoutSeconds");
+        Fields.rejectUnknownFields(
+                spec.path(WEBHOOK_CONFIGURATION_FIELD), WEBHOOK_CONFIGURATION_FIELD, "timeoutSeconds");
         if (!spec.at("/evaluation/mode").asString("Kubernetes").equals("Kubernetes")
                 || !spec.at("/evaluation/admission/enabled").asBoolean(true)) {
             throw new NotConvertibleException("with this spec.evaluation, it does not apply to admission requests");

@@ -24,7 +24,7 @@ final class MutateRuleTranslator {
      *
      * @param precondition the preconditions for an element
      */
-    record Iteration(CelLoop loop, String precondition, boolean descending) {}
+    record ForEachLoop(CelLoop loop, String precondition, boolean descending) {}
 
     private MutateRuleTranslator() {}
 
@@ -33,7 +33,7 @@ final class MutateRuleTranslator {
             throw new NotConvertibleException(
                     "with mutate.targets, it changes existing objects; write an operator instead");
         }
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 mutate,
                 "mutate",
                 STRATEGIC_MERGE_FIELD,
@@ -42,19 +42,19 @@ final class MutateRuleTranslator {
                 "mutateExistingOnPolicyUpdate");
         PolicyDraft draft = scope.draft();
         draft.spec().put("reinvocationPolicy", "Never");
-        Condition applies = preconditions.andThen(substitutionCondition(mutate, scope));
-        draft.addMatchCondition(PRECONDITIONS_FIELD, applies.toExprOrFail());
+        Condition applies = preconditions.andThen(variablesResolveCondition(mutate, scope));
+        draft.addMatchCondition(PRECONDITIONS_FIELD, applies.toExprFailingIfInvalid());
         switch (Fields.requireOneOf(mutate, MUTATION_TYPES)) {
             case STRATEGIC_MERGE_FIELD -> {
-                StrategicMerge.Result result =
-                        new StrategicMerge(scope, null).translate(mutate.path(STRATEGIC_MERGE_FIELD));
+                StrategicMergeTranslator.Result result =
+                        new StrategicMergeTranslator(scope, null).translate(mutate.path(STRATEGIC_MERGE_FIELD));
                 // A false condition would outweigh the error of the preconditions.
                 draft.addMatchCondition("anchors", Cel.implies(applies.validityExpr(), result.condition()));
                 addMutation(result.patches(), draft);
             }
             case JSON_PATCH_FIELD ->
                 addMutation(new JsonPatchTranslator(scope, null).translate(mutate.path(JSON_PATCH_FIELD)), draft);
-            default -> translateDeclarations(Fields.list(mutate, FOREACH_FIELD), scope);
+            default -> translateForEachEntries(Fields.list(mutate, FOREACH_FIELD), scope);
         }
     }
 
@@ -62,7 +62,7 @@ final class MutateRuleTranslator {
      * Each declaration sees the changes of the earlier ones, but the context does not. Variables are evaluated again
      * for each mutation, so independent declarations share one.
      */
-    private static void translateDeclarations(List<JsonNode> declarations, VariableScope scope) {
+    private static void translateForEachEntries(List<JsonNode> declarations, VariableScope scope) {
         PolicyDraft draft = scope.draft();
         List<Patch> applied = new ArrayList<>();
         List<Patch> pending = new ArrayList<>();
@@ -85,9 +85,10 @@ final class MutateRuleTranslator {
     }
 
     /** Kyverno substitutes all variables first, also in the parts of a patch that anchors then skip. */
-    private static Condition substitutionCondition(JsonNode owner, VariableScope scope) {
+    private static Condition variablesResolveCondition(JsonNode owner, VariableScope scope) {
         JsonNode patch = owner.path(STRATEGIC_MERGE_FIELD);
-        return new Condition(Anchor.occursIn(patch) ? Template.canSubstituteExpr(patch, scope) : Cel.TRUE, Cel.TRUE);
+        return new Condition(
+                Anchor.occursIn(patch) ? VariableTemplate.canSubstituteExpr(patch, scope) : Cel.TRUE, Cel.TRUE);
     }
 
     private static boolean dependsOn(String expression, List<Patch> patches) {
@@ -108,7 +109,7 @@ final class MutateRuleTranslator {
     }
 
     private static List<Patch> translateForEach(JsonNode declaration, VariableScope outer) {
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 declaration,
                 FOREACH_FIELD,
                 "list",
@@ -119,27 +120,27 @@ final class MutateRuleTranslator {
                 JSON_PATCH_FIELD,
                 FOREACH_FIELD);
         String type = Fields.requireOneOf(declaration, MUTATION_TYPES);
-        Term list = ValidateRuleTranslator.translateList(declaration, outer).withMissingAsError();
+        CelValue list = ValidateRuleTranslator.translateList(declaration, outer).withMissingAsError();
         CelLoop loop = new CelLoop(CelLoop.asList(list));
-        VariableScope scope = ContextEntries.addToScope(outer.enterLoop(loop), declaration);
+        VariableScope scope = KyvernoContextTranslator.addToScope(outer.enterLoop(loop), declaration);
         boolean descending = declaration
                 .path("order")
                 .asString(type.equals(STRATEGIC_MERGE_FIELD) ? "Descending" : "")
                 .equals("Descending");
         String selected = Cel.all(
-                loop.element().presentExpr(),
+                loop.element().hasValueExpr(),
                 Condition.of(declaration.path(PRECONDITIONS_FIELD), scope)
-                        .andThen(substitutionCondition(declaration, scope))
-                        .toExprOrFail());
-        Iteration iteration = new Iteration(loop, selected, descending);
+                        .andThen(variablesResolveCondition(declaration, scope))
+                        .toExprFailingIfInvalid());
+        ForEachLoop iteration = new ForEachLoop(loop, selected, descending);
         List<Patch> patches;
         if (type.equals(STRATEGIC_MERGE_FIELD)) {
             if (outer.depth() > 0 || !descending) {
                 throw new NotConvertibleException(
                         STRATEGIC_MERGE_FIELD + " is not supported in a nested or ascending foreach");
             }
-            StrategicMerge.Result result =
-                    new StrategicMerge(scope, iteration).translate(declaration.path(STRATEGIC_MERGE_FIELD));
+            StrategicMergeTranslator.Result result =
+                    new StrategicMergeTranslator(scope, iteration).translate(declaration.path(STRATEGIC_MERGE_FIELD));
             if (!result.condition().equals(Cel.TRUE)) {
                 throw new NotConvertibleException(
                         "in a foreach, conditional anchors are supported only in lists; use preconditions");
@@ -156,7 +157,7 @@ final class MutateRuleTranslator {
     }
 
     /** All operations are computed from the unchanged object, so those that must not repeat are taken out of the loop. */
-    private static List<Patch> repeatPerElement(List<Patch> patches, Iteration iteration, boolean idempotent) {
+    private static List<Patch> repeatPerElement(List<Patch> patches, ForEachLoop iteration, boolean idempotent) {
         CelLoop loop = iteration.loop;
         List<Patch> before = new ArrayList<>();
         List<Patch> body = new ArrayList<>();

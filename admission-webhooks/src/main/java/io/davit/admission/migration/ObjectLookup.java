@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import java.util.List;
 import java.util.Set;
 
@@ -13,35 +13,36 @@ final class ObjectLookup {
             "variables.resource.metadata.namespace",
             "namespaceObject.metadata.name");
 
-    private final Term namespace;
-    private final Term objects;
+    private final CelValue namespace;
+    private final CelValue objects;
 
     /** Whether the lookup has all namespaces, one of which is selected at run time. */
     private final boolean dynamicNamespace;
 
     /** @param namespace the empty string for all namespaces */
-    ObjectLookup(PolicyDraft draft, KindResolver.LookupResource resource, Term namespace) {
+    ObjectLookup(PolicyDraft draft, KindResolver.LookupResource resource, CelValue namespace) {
         this.namespace = namespace;
         String constant = namespace.constantString();
         boolean implied = !resource.namespaced() || REQUEST_NAMESPACE_EXPRESSIONS.contains(namespace.cel());
         dynamicNamespace = !implied && constant == null;
         String watched = implied ? "" : constant == null || constant.isEmpty() ? KindResolver.WILDCARD : constant;
-        Shape shape = resource.shape()
+        JsonShape shape = resource.shape()
                 .withField("metadata", resource.shape().field("metadata").withRequiredField("name"));
-        objects = Term.of(draft.variables().declareLookup(resource, watched), Shape.of(Kind.MAP, _ -> shape));
+        objects = CelValue.of(draft.variables().declareLookup(resource, watched), JsonShape.of(Kind.MAP, _ -> shape));
     }
 
     /** Returns an object, whose absence is an error. */
-    Term get(Term name) {
-        Term key = dynamicNamespace ? Template.join(List.of(namespace, Term.constant("/"), name)) : name;
-        return objects.field(key).withNullAsError().dependingOn(List.of(namespace, name));
+    CelValue get(CelValue name) {
+        CelValue key =
+                dynamicNamespace ? VariableTemplate.join(List.of(namespace, CelValue.constant("/"), name)) : name;
+        return objects.field(key).withNullAsError().validIfAllValid(List.of(namespace, name));
     }
 
-    Term list() {
-        Term all = CelLoop.values(objects);
+    CelValue list() {
+        CelValue all = CelLoop.values(objects);
         CelLoop loop = new CelLoop(all);
         return dynamicNamespace
-                ? Term.of(
+                ? CelValue.of(
                         loop.filter(Cel.compare(
                                 namespace.cel(),
                                 "in",

@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -13,39 +13,39 @@ import java.util.stream.Stream;
  * @param region the outermost field on the way that is optional or not an object; empty if there is none. Changes in
  *     different regions are independent.
  */
-record PatchLocation(Term value, List<Term> pointerSegments, String region) {
+record PatchLocation(CelValue value, List<CelValue> pointerSegments, String region) {
 
-    static PatchLocation root(Term object) {
+    static PatchLocation root(CelValue object) {
         return new PatchLocation(object, List.of(), "");
     }
 
-    PatchLocation field(Term name) {
+    PatchLocation field(CelValue name) {
         String text = name.constantString();
-        Term child = value.field(name);
+        CelValue child = value.field(name);
         if (value.kind() == Kind.ANY) {
             value.shape().requireKnown("the patch at " + pathExpr());
         }
-        Term segment = text == null
-                ? Term.of("jsonpatch.escapeKey(" + name.cel() + ")", Kind.NAME)
-                : Term.constant(text.replace("~", "~0").replace("/", "~1"));
-        boolean fixed = child.kind() == Kind.MAP && child.presentExpr().equals(Cel.TRUE);
+        CelValue segment = text == null
+                ? CelValue.of("jsonpatch.escapeKey(" + name.cel() + ")", Kind.NAME)
+                : CelValue.constant(text.replace("~", "~0").replace("/", "~1"));
+        boolean fixed = child.kind() == Kind.MAP && child.hasValueExpr().equals(Cel.TRUE);
         return new PatchLocation(
                 child,
                 childPointer(segment),
                 region.isEmpty() && !fixed ? Objects.requireNonNullElse(text, "object") : region);
     }
 
-    PatchLocation element(Term index, Term element) {
+    PatchLocation element(CelValue index, CelValue element) {
         return new PatchLocation(element, childPointer(index), region);
     }
 
-    private List<Term> childPointer(Term segment) {
-        return Stream.concat(pointerSegments.stream(), Stream.of(Term.constant("/"), segment))
+    private List<CelValue> childPointer(CelValue segment) {
+        return Stream.concat(pointerSegments.stream(), Stream.of(CelValue.constant("/"), segment))
                 .toList();
     }
 
     String pathExpr() {
-        return Template.join(pointerSegments).cel();
+        return VariableTemplate.join(pointerSegments).cel();
     }
 
     Patch writePatch(String operation, String newValue) {
@@ -61,11 +61,14 @@ record PatchLocation(Term value, List<Term> pointerSegments, String region) {
     }
 
     Patch createIfAbsent(String empty) {
-        return new Patch(Cel.not(value.presentExpr()), addPatch(empty).operationsExpr(), Patch.Effect.PREPARE, region);
+        return new Patch(Cel.not(value.hasValueExpr()), addPatch(empty).operationsExpr(), Patch.Effect.PREPARE, region);
     }
 
     Patch removeIfPresent() {
         return new Patch(
-                value.presentExpr(), "[JSONPatch{op: 'remove', path: " + pathExpr() + "}]", Patch.Effect.WRITE, region);
+                value.hasValueExpr(),
+                "[JSONPatch{op: 'remove', path: " + pathExpr() + "}]",
+                Patch.Effect.WRITE,
+                region);
     }
 }

@@ -42,7 +42,7 @@ final class PodSecurityRuleTranslator {
     private PodSecurityRuleTranslator() {}
 
     static void translate(JsonNode rule, PolicyDraft draft) {
-        Fields.allowOnly(rule, "podSecurity", "level", "version", "exclude");
+        Fields.rejectUnknownFields(rule, "podSecurity", "level", "version", "exclude");
         String level = rule.path("level").asString("");
         String version = rule.path("version").asString("latest");
         if (!level.matches("baseline|restricted") || !version.matches("latest|v1\\.(2[5-9]|[3-9]\\d)")) {
@@ -61,7 +61,7 @@ final class PodSecurityRuleTranslator {
 
     /** An exclusion with images is for the fields of containers, and one without them for the fields of the pod. */
     private static void applyExclusions(String name, List<JsonNode> exclusions, ArrayNode validations) {
-        exclusions.forEach(each -> Fields.allowOnly(each, "podSecurity.exclude", "controlName", "images"));
+        exclusions.forEach(each -> Fields.rejectUnknownFields(each, "podSecurity.exclude", "controlName", "images"));
         List<String> images = exclusions.stream()
                 .flatMap(each -> Fields.strings(each, "images").stream())
                 .toList();

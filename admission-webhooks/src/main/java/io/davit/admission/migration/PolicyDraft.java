@@ -74,7 +74,7 @@ final class PolicyDraft {
         if (rules.valueStream().noneMatch(rule::equals)) {
             rules.add(rule);
         }
-        if (target.resource().equals(KindResolver.WILDCARD) && !Wildcards.occurIn(target.kind())) {
+        if (target.resource().equals(KindResolver.WILDCARD) && !Wildcards.containsWildcard(target.kind())) {
             addNote("matches the kind " + target.kind() + " by name among all resources of the group " + target.group()
                     + "; add its CRD to the files for a narrower rule");
         }
@@ -89,7 +89,7 @@ final class PolicyDraft {
     /** Adds match conditions. Names that Kubernetes would reject are adapted. */
     void addMatchConditions(List<JsonNode> others) {
         for (JsonNode each : others) {
-            Fields.allowOnly(each, "a condition", "name", "expression");
+            Fields.rejectUnknownFields(each, "a condition", "name", "expression");
             String sanitizedName = each.path("name").asString("").replaceAll("[^A-Za-z0-9_.]+", "-");
             addMatchCondition(
                     sanitizedName
@@ -179,7 +179,7 @@ final class PolicyDraft {
         return resource;
     }
 
-    private void declareGuard(String guard) {
+    private void declareGuardVariable(String guard) {
         spec().withArrayProperty("variables")
                 .addObject()
                 .put("name", "isInScope")
@@ -194,7 +194,7 @@ final class PolicyDraft {
             throw new NotConvertibleException(
                     "it has several mutations, and a condition that reads both the object and other objects");
         }
-        declareGuard(guard);
+        declareGuardVariable(guard);
         for (JsonNode each : mutations) {
             boolean isPatch = each.has("jsonPatch");
             if (each.path(isPatch ? "jsonPatch" : "applyConfiguration") instanceof ObjectNode mutation) {
@@ -213,7 +213,7 @@ final class PolicyDraft {
                         field + " cannot be combined with conditions that read variables or namespace labels");
             }
         }
-        declareGuard(guard);
+        declareGuardVariable(guard);
         for (JsonNode each : spec().path("validations")) {
             if (each instanceof ObjectNode validation) {
                 String expression = validation.path("expression").asString("");
@@ -221,7 +221,7 @@ final class PolicyDraft {
                         "expression",
                         expression.equals(Cel.FALSE)
                                 ? "!variables.isInScope"
-                                : "!variables.isInScope ||\n" + Cel.toOperand(expression));
+                                : "!variables.isInScope ||\n" + Cel.parenthesizeIfNeeded(expression));
                 // The default message would show the guard.
                 if (!validation.hasNonNull("message")) {
                     validation.put("message", "failed expression: " + toSingleLine(expression));
@@ -242,7 +242,7 @@ final class PolicyDraft {
     void setValidations(List<JsonNode> validations, String message) {
         ArrayNode copies = spec().putArray("validations");
         for (JsonNode each : validations) {
-            Fields.allowOnly(each, "a validation", "expression", "message", "messageExpression", "reason");
+            Fields.rejectUnknownFields(each, "a validation", "expression", "message", "messageExpression", "reason");
             ObjectNode copy = copies.addObject();
             each.forEachEntry((field, value) -> {
                 if (!value.asString("").isBlank()) {

@@ -3,7 +3,7 @@ package io.davit.admission.migration;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.UnreadableManifestException;
 import io.davit.admission.verdict.Action;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.model.meta.Meta;
@@ -143,7 +143,7 @@ public final class PolicyImport {
                     .toList();
             // Compiling finds functions that only the other engine has.
             new PolicySet(
-                            PolicyFiles.validate(PolicyResources.expand(converted, Action.Deny), List.of()),
+                            PolicyManifestValidator.validate(PolicyResources.expand(converted, Action.Deny), List.of()),
                             List.of(),
                             Clock.systemUTC())
                     .validatingConstraints();

@@ -1,7 +1,7 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
-import io.davit.admission.migration.Shape.Presence;
+import io.davit.admission.migration.JsonShape.Kind;
+import io.davit.admission.migration.JsonShape.Presence;
 import io.davit.kinds.type.Field;
 import io.davit.kinds.type.GoType;
 import io.davit.kinds.type.StructType;
@@ -17,12 +17,12 @@ import tools.jackson.databind.JsonNode;
 final class SchemaShapes {
 
     /** The names whose validation rules out wildcards. Images, capabilities and most references can be any text. */
-    private static final Pattern VALIDATED_NAME_FIELD_PATTERN = Pattern.compile(
+    private static final Pattern WILDCARD_FREE_FIELD_PATTERN = Pattern.compile(
             "(ObjectMeta|(Ephemeral)?Container|Volume(Mount)?|(Container|Service)Port)\\.(name|namespace|uid)"
                     + "|\\w+Spec\\.(serviceAccount|node|(priority|runtime|storage|ingress)Class)Name");
 
     private static final Set<String> LABEL_MAP_FIELDS = Set.of("labels", "matchLabels", "nodeSelector", "selector");
-    private static final Set<String> MAPS_WITH_VALIDATED_KEYS = Set.of("annotations", "data", "limits", "requests");
+    private static final Set<String> MAPS_WITH_WILDCARD_FREE_KEYS = Set.of("annotations", "data", "limits", "requests");
 
     /** The names of these kinds need only be path segments. */
     private static final Pattern PATH_SEGMENT_NAME_KINDS =
@@ -30,81 +30,81 @@ final class SchemaShapes {
 
     private SchemaShapes() {}
 
-    static Shape ofBuiltIn(StructType type) {
-        Shape shape = ofType(type, "");
+    static JsonShape ofBuiltIn(StructType type) {
+        JsonShape shape = ofType(type, "");
         for (String name : List.of("metadata", "spec")) {
             Field field = type.field(name);
-            if (field != null && field.isAlwaysWritten()) {
+            if (field != null && field.isSerializedWhenEmpty()) {
                 shape = shape.withRequiredField(name);
             }
         }
         return withTypeMeta(
-                PATH_SEGMENT_NAME_KINDS.matcher(type.simpleName()).matches() ? withPathSegmentName(shape) : shape);
+                PATH_SEGMENT_NAME_KINDS.matcher(type.simpleName()).matches() ? withUnrestrictedName(shape) : shape);
     }
 
     /** Returns the shape of a custom resource, whose OpenAPI schema may be missing. */
-    static Shape ofCustom(JsonNode schema) {
-        return withTypeMeta(Shape.of(Kind.MAP, ofSchema(schema).childShapes())
+    static JsonShape ofCustom(JsonNode schema) {
+        return withTypeMeta(JsonShape.of(Kind.MAP, ofSchema(schema).childShapes())
                 .withField(
                         "metadata",
                         ofType(TypeTable.get().requireMetaStruct("ObjectMeta"), "")
                                 .withPresence(Presence.REQUIRED)));
     }
 
-    static Shape ofAnyResource() {
-        return withPathSegmentName(ofCustom(Json.object()));
+    static JsonShape ofAnyResource() {
+        return withUnrestrictedName(ofCustom(Json.object()));
     }
 
-    private static Shape withPathSegmentName(Shape object) {
-        return object.withField("metadata", object.field("metadata").withField("name", Shape.of(Kind.STRING)));
+    private static JsonShape withUnrestrictedName(JsonShape object) {
+        return object.withField("metadata", object.field("metadata").withField("name", JsonShape.of(Kind.STRING)));
     }
 
-    private static Shape withTypeMeta(Shape object) {
-        Shape name = Shape.of(Kind.NAME).withPresence(Presence.REQUIRED);
+    private static JsonShape withTypeMeta(JsonShape object) {
+        JsonShape name = JsonShape.of(Kind.NAME).withPresence(Presence.REQUIRED);
         return object.withField("kind", name).withField("apiVersion", name);
     }
 
-    private static Shape ofSchema(JsonNode schema) {
-        Shape shape = switch (schema.path("type").asString("")) {
-            case "string" -> Shape.of(Kind.STRING);
-            case "integer", "number" -> Shape.of(Kind.NUMBER);
-            case "boolean" -> Shape.of(Kind.BOOL);
-            case "array" -> Shape.listOf(ofSchema(schema.path("items")));
+    private static JsonShape ofSchema(JsonNode schema) {
+        JsonShape shape = switch (schema.path("type").asString("")) {
+            case "string" -> JsonShape.of(Kind.STRING);
+            case "integer", "number" -> JsonShape.of(Kind.NUMBER);
+            case "boolean" -> JsonShape.of(Kind.BOOL);
+            case "array" -> JsonShape.listOf(ofSchema(schema.path("items")));
             case "object" -> ofObject(schema);
             default ->
                 schema.path("x-kubernetes-int-or-string").asBoolean(false)
-                        ? Shape.of(Kind.INT_OR_STRING)
-                        : Shape.UNKNOWN;
+                        ? JsonShape.of(Kind.INT_OR_STRING)
+                        : JsonShape.UNKNOWN;
         };
         return schema.path("nullable").asBoolean(false) ? shape.withPresence(Presence.NULLABLE) : shape;
     }
 
-    private static Shape ofObject(JsonNode schema) {
+    private static JsonShape ofObject(JsonNode schema) {
         JsonNode properties = schema.path("properties");
         boolean pruned = !schema.has("additionalProperties")
                 && !schema.path("x-kubernetes-preserve-unknown-fields").asBoolean(false);
-        Shape others = pruned ? Shape.UNDEFINED : ofSchema(schema.path("additionalProperties"));
-        return Shape.of(Kind.MAP, name -> properties.has(name) ? ofSchema(properties.path(name)) : others)
+        JsonShape others = pruned ? JsonShape.UNDEFINED : ofSchema(schema.path("additionalProperties"));
+        return JsonShape.of(Kind.MAP, name -> properties.has(name) ? ofSchema(properties.path(name)) : others)
                 .withKeyKind(pruned ? Kind.NAME : Kind.STRING);
     }
 
-    private static Shape ofType(GoType type, String name) {
+    private static JsonShape ofType(GoType type, String name) {
         return switch (type) {
             case GoType.Pointer pointer -> ofType(pointer.target(), name);
-            case GoType.ListOf list -> Shape.listOf(ofType(list.element(), name));
+            case GoType.ListOf list -> JsonShape.listOf(ofType(list.element(), name));
             case GoType.MapOf _
             when LABEL_MAP_FIELDS.contains(name) ->
-                Shape.of(Kind.MAP, _ -> Shape.of(Kind.LITERAL)).withKeyKind(Kind.LITERAL);
+                JsonShape.of(Kind.MAP, _ -> JsonShape.of(Kind.LITERAL)).withKeyKind(Kind.LITERAL);
             case GoType.MapOf map ->
-                Shape.of(Kind.MAP, _ -> ofType(map.value(), ""))
-                        .withKeyKind(MAPS_WITH_VALIDATED_KEYS.contains(name) ? Kind.LITERAL : Kind.STRING);
+                JsonShape.of(Kind.MAP, _ -> ofType(map.value(), ""))
+                        .withKeyKind(MAPS_WITH_WILDCARD_FREE_KEYS.contains(name) ? Kind.LITERAL : Kind.STRING);
             case StructType struct ->
-                Shape.of(Kind.MAP, field -> ofField(struct, struct.field(field)))
+                JsonShape.of(Kind.MAP, field -> ofField(struct, struct.field(field)))
                         .withKeyKind(Kind.NAME);
-            case GoType.Bytes _ -> Shape.of(Kind.LITERAL);
-            case GoType.Any _ -> Shape.UNKNOWN;
+            case GoType.Bytes _ -> JsonShape.of(Kind.LITERAL);
+            case GoType.Any _ -> JsonShape.UNKNOWN;
             case GoType.Basic basic ->
-                Shape.of(
+                JsonShape.of(
                         switch (basic.primitive()) {
                             case BOOL -> Kind.BOOL;
                             case STRING -> Kind.STRING;
@@ -112,34 +112,34 @@ final class SchemaShapes {
                         });
             case GoType.Custom custom ->
                 switch (custom.encoding()) {
-                    case QUANTITY -> Shape.of(Kind.QUANTITY);
-                    case INT_OR_STRING -> Shape.of(Kind.INT_OR_STRING);
-                    case TIME, MICRO_TIME -> Shape.of(Kind.NAME).withPresence(Presence.NULLABLE);
-                    default -> Shape.UNKNOWN;
+                    case QUANTITY -> JsonShape.of(Kind.QUANTITY);
+                    case INT_OR_STRING -> JsonShape.of(Kind.INT_OR_STRING);
+                    case TIME, MICRO_TIME -> JsonShape.of(Kind.NAME).withPresence(Presence.NULLABLE);
+                    default -> JsonShape.UNKNOWN;
                 };
         };
     }
 
-    private static Shape ofField(StructType owner, @Nullable Field field) {
+    private static JsonShape ofField(StructType owner, @Nullable Field field) {
         if (field == null) {
-            return Shape.UNDEFINED;
+            return JsonShape.UNDEFINED;
         }
-        Shape shape = ofType(field.type(), field.name());
+        JsonShape shape = ofType(field.type(), field.name());
         Kind kind = shape.kind();
         Presence presence = shape.presence();
-        if (field.isAlwaysWritten() && field.required() && presence == Presence.OPTIONAL) {
+        if (field.isSerializedWhenEmpty() && field.required() && presence == Presence.OPTIONAL) {
             presence = Presence.REQUIRED;
-        } else if (field.isAlwaysWritten() && (field.isPointer() || kind == Kind.LIST)) {
+        } else if (field.isSerializedWhenEmpty() && (field.isPointer() || kind == Kind.LIST)) {
             presence = Presence.NULLABLE;
         }
         if (kind.isString()
                 && (field.attributes().has("enum") || field.attributes().has("enum3"))) {
             kind = Kind.NAME;
-        } else if (VALIDATED_NAME_FIELD_PATTERN
+        } else if (WILDCARD_FREE_FIELD_PATTERN
                 .matcher(owner.simpleName() + "." + field.name())
                 .matches()) {
             kind = Kind.LITERAL;
         }
-        return new Shape(kind, presence, shape.keyKind(), shape.childShapes(), field.attributes());
+        return new JsonShape(kind, presence, shape.keyKind(), shape.childShapes(), field.attributes());
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import io.davit.model.quantity.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
@@ -26,33 +26,33 @@ final class TypedComparisons {
     }
 
     /** Returns false for a wildcard pattern with a character that no amount has. */
-    static boolean canMatchQuantityOrDuration(Term pattern) {
+    static boolean canMatchQuantityOrDuration(CelValue pattern) {
         return !(pattern.constantString() instanceof String text) || text.matches("[-+.0-9KMGTPEinumkesh*?]*");
     }
 
-    static String isQuantityExpr(Term string) {
+    static String isQuantityExpr(CelValue string) {
         return string.kind() == Kind.QUANTITY
                 ? Cel.TRUE
                 : matchesSyntaxExpr(string, QUANTITY_PATTERN, "isQuantity(" + string.cel() + ")");
     }
 
-    static String isDurationExpr(Term string) {
+    static String isDurationExpr(CelValue string) {
         return matchesSyntaxExpr(
                 string,
                 DURATION_PATTERN,
                 Cel.call(string.cel(), "matches", Cel.stringLiteral(DURATION_PATTERN.pattern())));
     }
 
-    static String isNumberExpr(Term string) {
+    static String isNumberExpr(CelValue string) {
         return matchesSyntaxExpr(
                 string, NUMBER_PATTERN, Cel.call(string.cel(), "matches", Cel.stringLiteral(NUMBER_PATTERN.pattern())));
     }
 
-    static String isVersionExpr(Term string) {
+    static String isVersionExpr(CelValue string) {
         return matchesSyntaxExpr(string, VERSION_PATTERN, "isSemver(" + string.cel() + ")");
     }
 
-    private static String matchesSyntaxExpr(Term string, Pattern syntax, String atRunTime) {
+    private static String matchesSyntaxExpr(CelValue string, Pattern syntax, String atRunTime) {
         String text = string.constantString();
         return text == null
                 ? atRunTime
@@ -61,7 +61,7 @@ final class TypedComparisons {
     }
 
     /** Compares two numbers, either of which may be written as a string. */
-    static String compareNumbersExpr(Term left, String operator, Term right) {
+    static String compareNumbersExpr(CelValue left, String operator, CelValue right) {
         String first = numberExpr(left);
         String second = numberExpr(right);
         if (NUMBER_PATTERN.matcher(first).matches()
@@ -77,7 +77,7 @@ final class TypedComparisons {
         return cel.startsWith("double(") || cel.matches("-?\\d+\\.\\d+");
     }
 
-    private static String numberExpr(Term term) {
+    private static String numberExpr(CelValue term) {
         String text = term.constantString();
         if (text != null && isNumberExpr(term).equals(Cel.TRUE)) {
             return new BigDecimal(text).stripTrailingZeros().toPlainString();
@@ -85,7 +85,7 @@ final class TypedComparisons {
         return term.kind() == Kind.NUMBER ? term.cel() : "double(" + term.cel() + ")";
     }
 
-    static String compareQuantitiesExpr(Term left, String operator, Term right) {
+    static String compareQuantitiesExpr(CelValue left, String operator, CelValue right) {
         String first = left.constantString();
         String second = right.constantString();
         if (first != null
@@ -96,16 +96,16 @@ final class TypedComparisons {
         return "quantity(%s).compareTo(quantity(%s)) %s 0".formatted(left.cel(), right.cel(), operator);
     }
 
-    static String compareDurationsExpr(Term left, String operator, Term right) {
+    static String compareDurationsExpr(CelValue left, String operator, CelValue right) {
         return "duration(%s) %s duration(%s)".formatted(left.cel(), operator, right.cel());
     }
 
     /** Converts a number into a duration string. */
-    static Term secondsToDuration(Term number) {
-        return Template.join(List.of(number, Term.constant("s")));
+    static CelValue secondsToDuration(CelValue number) {
+        return VariableTemplate.join(List.of(number, CelValue.constant("s")));
     }
 
-    static String compareVersionsExpr(Term left, String operator, Term right) {
+    static String compareVersionsExpr(CelValue left, String operator, CelValue right) {
         return "semver(%s).compareTo(semver(%s)) %s 0".formatted(left.cel(), right.cel(), operator);
     }
 

@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,7 +40,7 @@ final class ValidateRuleTranslator {
                                 String.valueOf(!ignoresErrors)));
         String expression = Cel.all(
                 ignoresErrors ? Cel.TRUE : preconditions.validityExpr(),
-                admitsExpr(validate, scope.objectTerm(), scope, String.valueOf(ignoresErrors)));
+                admitsExpr(validate, scope.objectValue(), scope, String.valueOf(ignoresErrors)));
         ObjectNode validation = scope.draft()
                 .spec()
                 .putArray("validations")
@@ -58,7 +58,9 @@ final class ValidateRuleTranslator {
                 validation.put(
                         "messageExpression",
                         CelFormatter.format("string("
-                                + Template.translate(message, scope).asText().cel() + ")"));
+                                + VariableTemplate.translate(message, scope)
+                                        .asText()
+                                        .cel() + ")"));
             } catch (NotConvertibleException e) {
                 scope.draft().addNote("the variables in its message are not substituted: " + e.getMessage());
             }
@@ -66,10 +68,10 @@ final class ValidateRuleTranslator {
     }
 
     /** @param onError the result if a variable cannot be substituted */
-    private static String admitsExpr(JsonNode check, Term subject, VariableScope scope, String onError) {
+    private static String admitsExpr(JsonNode check, CelValue subject, VariableScope scope, String onError) {
         String type = Fields.requireOneOf(check, VALIDATION_TYPES);
         if (type.equals("deny")) {
-            Fields.allowOnly(check.path(type), type, "conditions");
+            Fields.rejectUnknownFields(check.path(type), type, "conditions");
             Condition denied = Condition.of(check.at("/deny/conditions"), scope);
             return Cel.booleanConditional(denied.validityExpr(), Cel.not(denied.expression()), onError);
         }
@@ -82,24 +84,25 @@ final class ValidateRuleTranslator {
         if (patterns.isEmpty() || !patterns.stream().allMatch(JsonNode::isObject)) {
             throw new NotConvertibleException("a pattern must be an object");
         }
-        Template template = new Template(scope);
-        List<ObjectPattern.Match> matches = patterns.stream()
-                .map(each -> new ObjectPattern(template).match(subject, each))
+        VariableTemplate template = new VariableTemplate(scope);
+        List<KyvernoPatternTranslator.MatchExpressions> matches = patterns.stream()
+                .map(each -> new KyvernoPatternTranslator(template).match(subject, each))
                 .toList();
         String admitted = matches.size() == 1
                 ? matches.getFirst().admittedExpr()
                 : Cel.any(
                         Cel.any(matches.stream()
-                                .map(ObjectPattern.Match::passedExpr)
+                                .map(KyvernoPatternTranslator.MatchExpressions::passedExpr)
                                 .toList()),
                         Cel.all(matches.stream()
-                                .map(ObjectPattern.Match::skippedExpr)
+                                .map(KyvernoPatternTranslator.MatchExpressions::skippedExpr)
                                 .toList()));
         return Cel.booleanConditional(template.validityExpr(), admitted, onError);
     }
 
-    private static String translateForEach(JsonNode declaration, Term subject, VariableScope outer, String onError) {
-        Fields.allowOnly(
+    private static String translateForEach(
+            JsonNode declaration, CelValue subject, VariableScope outer, String onError) {
+        Fields.rejectUnknownFields(
                 declaration,
                 "foreach",
                 "list",
@@ -112,8 +115,8 @@ final class ValidateRuleTranslator {
                 "foreach");
         CelLoop loop =
                 new CelLoop(CelLoop.asList(translateList(declaration, outer).withErrorsAsNull()));
-        VariableScope scope = ContextEntries.addToScope(outer.enterLoop(loop), declaration);
-        Term element = loop.element();
+        VariableScope scope = KyvernoContextTranslator.addToScope(outer.enterLoop(loop), declaration);
+        CelValue element = loop.element();
         boolean isSubject =
                 declaration.path("elementScope").asBoolean(element.kind() == Kind.MAP || element.kind() == Kind.ANY);
         // Kyverno reports an error only for the last element.
@@ -121,18 +124,18 @@ final class ValidateRuleTranslator {
         Condition preconditions = Condition.of(declaration.path(PRECONDITIONS_FIELD), scope);
         String admitted = admitsExpr(declaration, isSubject ? element.assumePresent() : subject, scope, tolerated);
         return loop.all(Cel.implies(
-                element.presentExpr(),
+                element.hasValueExpr(),
                 Cel.booleanConditional(
                         preconditions.validityExpr(), Cel.implies(preconditions.expression(), admitted), tolerated)));
     }
 
     /** Returns the list of a {@code foreach} declaration, in which Kyverno substitutes no variables. */
-    static Term translateList(JsonNode declaration, VariableScope scope) {
+    static CelValue translateList(JsonNode declaration, VariableScope scope) {
         String expression = declaration.path("list").asString("");
         if (expression.contains("{{")) {
             throw new NotConvertibleException("foreach.list must be a JMESPath expression without {{ }}");
         }
-        Term list = JmesPath.translateQuery(expression, null, scope);
+        CelValue list = JmesPath.translateQuery(expression, null, scope);
         // A mutation must recognize the list that it iterates over.
         return scope.depth() == 0 && !scope.draft().isMutating() && list.cel().contains(" ")
                 ? list.asVariable(scope.draft()

@@ -1,7 +1,7 @@
 package io.davit.admission.migration;
 
+import io.davit.admission.migration.JsonShape.Kind;
 import io.davit.admission.migration.KindResolver.Target;
-import io.davit.admission.migration.Shape.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ record VariableScope(
         KindResolver kindResolver,
         List<Target> targets,
         List<String> operations,
-        Map<String, Term> bindings,
+        Map<String, CelValue> bindings,
         int depth) {
 
     static final String OPERATION_VARIABLE = "request.operation";
@@ -28,17 +28,17 @@ record VariableScope(
     static final String DELETE_OPERATION = "DELETE";
 
     /** Returns the object of a request that is not a deletion. */
-    Term objectTerm() {
-        Shape shape = Shape.union(targets.stream().map(kindResolver::shapeOf));
-        Shape metadata = shape.field("metadata");
+    CelValue objectValue() {
+        JsonShape shape = JsonShape.union(targets.stream().map(kindResolver::shapeOf));
+        JsonShape metadata = shape.field("metadata");
         if (metadata.kind() != Kind.MAP) {
-            return Term.of("object", shape);
+            return CelValue.of("object", shape);
         }
         if (!draft.isMutating()) {
             // The API server generates a name between mutation and validation.
             metadata = metadata.withRequiredField("name");
         }
-        return Term.of(
+        return CelValue.of(
                 "object",
                 shape.withField("metadata", isNamespaced() ? metadata.withRequiredField("namespace") : metadata));
     }
@@ -47,45 +47,48 @@ record VariableScope(
         return targets.stream().allMatch(Target::namespaced);
     }
 
-    Term resolveVariable(String name) {
-        Term term = bindings.get(name);
+    CelValue resolveVariable(String name) {
+        CelValue term = bindings.get(name);
         if (term != null) {
             return term;
         }
-        Term request = Term.of("request", Shape.of(Kind.MAP, _ -> Shape.of(Kind.NAME)));
+        CelValue request = CelValue.of("request", JsonShape.of(Kind.MAP, _ -> JsonShape.of(Kind.NAME)));
         return switch (name) {
             case OBJECT_VARIABLE ->
-                objectTerm().presentIf(operations.contains(DELETE_OPERATION) ? "object != null" : Cel.TRUE);
+                objectValue().withValueIf(operations.contains(DELETE_OPERATION) ? "object != null" : Cel.TRUE);
             case "request.oldObject" ->
-                objectTerm()
+                objectValue()
                         .asVariable("oldObject")
-                        .presentIf(
+                        .withValueIf(
                                 Set.of("UPDATE", DELETE_OPERATION).containsAll(operations)
                                         ? Cel.TRUE
                                         : "oldObject != null");
-            case OPERATION_VARIABLE -> Term.of(name, Kind.NAME);
+            case OPERATION_VARIABLE -> CelValue.of(name, Kind.NAME);
             case NAMESPACE_VARIABLE ->
-                isNamespaced() ? Term.of(name, Kind.LITERAL) : requestField("namespace", Kind.LITERAL);
+                isNamespaced() ? CelValue.of(name, Kind.LITERAL) : requestField("namespace", Kind.LITERAL);
             case "request.name" ->
                 requestField(
                         "name",
-                        Wildcards.canOccurIn(objectTerm().field("metadata").field("name"))
+                        Wildcards.mayContainWildcard(
+                                        objectValue().field("metadata").field("name"))
                                 ? Kind.STRING
                                 : Kind.LITERAL);
             case "request.subResource", "request.requestSubResource" ->
                 request.field(name.substring(name.indexOf('.') + 1));
             case "request.kind", "request.resource", "request.requestKind", "request.requestResource" ->
                 request.asVariable(name);
-            case "request.dryRun" -> Term.of(name, Kind.BOOL);
+            case "request.dryRun" -> CelValue.of(name, Kind.BOOL);
             case "request.userInfo" ->
-                Term.of(
+                CelValue.of(
                         name,
-                        Shape.of(Kind.MAP, _ -> Shape.of(Kind.STRING))
+                        JsonShape.of(Kind.MAP, _ -> JsonShape.of(Kind.STRING))
                                 .withRequiredField("username")
-                                .withField("groups", Shape.listOf(Shape.of(Kind.STRING)))
-                                .withField("extra", Shape.of(Kind.MAP, _ -> Shape.listOf(Shape.of(Kind.STRING)))));
+                                .withField("groups", JsonShape.listOf(JsonShape.of(Kind.STRING)))
+                                .withField(
+                                        "extra",
+                                        JsonShape.of(Kind.MAP, _ -> JsonShape.listOf(JsonShape.of(Kind.STRING)))));
             case "serviceAccountName", "serviceAccountNamespace" ->
-                Term.of(
+                CelValue.of(
                         draft.variables()
                                 .declare(
                                         name,
@@ -99,8 +102,9 @@ record VariableScope(
         };
     }
 
-    private static Term requestField(String name, Kind kind) {
-        return Term.of("request", Shape.of(Kind.MAP, _ -> Shape.of(kind))).field(name);
+    private static CelValue requestField(String name, Kind kind) {
+        return CelValue.of("request", JsonShape.of(Kind.MAP, _ -> JsonShape.of(kind)))
+                .field(name);
     }
 
     /** Between double braces, and only there, {@code request.object} is the old object of a deletion. */
@@ -108,14 +112,14 @@ record VariableScope(
         return operations.contains(DELETE_OPERATION)
                 ? withBinding(
                         OBJECT_VARIABLE,
-                        objectTerm()
+                        objectValue()
                                 .asVariable(
                                         draft.variables().declare("resource", "object != null ? object : oldObject")))
                 : this;
     }
 
-    VariableScope withBinding(String name, Term value) {
-        Map<String, Term> all = new HashMap<>(bindings);
+    VariableScope withBinding(String name, CelValue value) {
+        Map<String, CelValue> all = new HashMap<>(bindings);
         all.put(name, value);
         return new VariableScope(draft, kindResolver, targets, operations, all, depth);
     }

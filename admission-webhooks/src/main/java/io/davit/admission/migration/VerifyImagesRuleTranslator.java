@@ -28,7 +28,7 @@ final class VerifyImagesRuleTranslator {
 
     static void translate(List<JsonNode> entries, VariableScope scope) {
         JsonNode entry = entries.getFirst();
-        Fields.allowOnly(
+        Fields.rejectUnknownFields(
                 entry,
                 VERIFY_IMAGES_FIELD,
                 "type",
@@ -73,12 +73,12 @@ final class VerifyImagesRuleTranslator {
     }
 
     private static List<String> parsePublicKeys(JsonNode attestors) {
-        Fields.allowOnly(attestors, VERIFY_IMAGES_FIELD + ".attestors", "count", "entries");
+        Fields.rejectUnknownFields(attestors, VERIFY_IMAGES_FIELD + ".attestors", "count", "entries");
         List<String> all = new ArrayList<>();
         for (JsonNode entry : Fields.list(attestors, "entries")) {
             JsonNode keys = entry.path("keys");
-            Fields.allowOnly(entry, VERIFY_IMAGES_FIELD + ".attestors.entries", "keys", "signatureAlgorithm");
-            Fields.allowOnly(
+            Fields.rejectUnknownFields(entry, VERIFY_IMAGES_FIELD + ".attestors.entries", "keys", "signatureAlgorithm");
+            Fields.rejectUnknownFields(
                     keys,
                     VERIFY_IMAGES_FIELD + ".attestors.entries.keys",
                     "publicKeys",

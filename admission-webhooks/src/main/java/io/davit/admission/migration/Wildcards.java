@@ -1,6 +1,6 @@
 package io.davit.admission.migration;
 
-import io.davit.admission.migration.Shape.Kind;
+import io.davit.admission.migration.JsonShape.Kind;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 /** Translates patterns in which {@code *} is any text and {@code ?} is any character. */
 final class Wildcards {
 
-    private static final Pattern AFFIX_PATTERN = Pattern.compile("(\\*?)([^*?]+)(\\*?)");
+    private static final Pattern PREFIX_OR_SUFFIX_GLOB_PATTERN = Pattern.compile("(\\*?)([^*?]+)(\\*?)");
 
     private Wildcards() {}
 
-    static boolean occurIn(String pattern) {
+    static boolean containsWildcard(String pattern) {
         return pattern.contains("*") || pattern.contains("?");
     }
 
@@ -21,12 +21,16 @@ final class Wildcards {
         return Cel.any(Stream.concat(
                         Stream.of(Cel.in(
                                 value,
-                                patterns.stream().filter(each -> !occurIn(each)).toList())),
-                        patterns.stream().filter(Wildcards::occurIn).map(each -> matchesWildcardExpr(value, each)))
+                                patterns.stream()
+                                        .filter(each -> !containsWildcard(each))
+                                        .toList())),
+                        patterns.stream()
+                                .filter(Wildcards::containsWildcard)
+                                .map(each -> matchesWildcardExpr(value, each)))
                 .toList());
     }
 
-    static String matchesAnyExpr(Term value, List<String> patterns) {
+    static String matchesAnyExpr(CelValue value, List<String> patterns) {
         String text = value.constantString();
         return text == null
                 ? matchesAnyExpr(value.cel(), patterns)
@@ -35,28 +39,28 @@ final class Wildcards {
     }
 
     /** Tests a string against a pattern that may be known only at run time. */
-    static String matchesExpr(Term value, Term pattern) {
+    static String matchesExpr(CelValue value, CelValue pattern) {
         String text = pattern.constantString();
         if (text != null) {
             return matchesAnyExpr(value, List.of(text));
         }
-        if (!canOccurIn(pattern)) {
+        if (!mayContainWildcard(pattern)) {
             return Cel.compare(value.cel(), "==", pattern.cel());
         }
         return Cel.call(
                 value.cel(),
                 "matches",
-                "r'(?s)^\\Q' + " + Cel.toOperand(pattern.cel())
+                "r'(?s)^\\Q' + " + Cel.parenthesizeIfNeeded(pattern.cel())
                         + ".replace(r'\\E', r'\\E\\\\E\\Q').replace('*', r'\\E.*\\Q').replace('?', r'\\E.\\Q') + r'\\E$'");
     }
 
-    static boolean canOccurIn(Term term) {
+    static boolean mayContainWildcard(CelValue term) {
         String text = term.constantString();
-        return text == null ? term.kind() == Kind.STRING || term.kind() == Kind.ANY : occurIn(text);
+        return text == null ? term.kind() == Kind.STRING || term.kind() == Kind.ANY : containsWildcard(text);
     }
 
     private static String matchesWildcardExpr(String value, String pattern) {
-        Matcher affix = AFFIX_PATTERN.matcher(pattern);
+        Matcher affix = PREFIX_OR_SUFFIX_GLOB_PATTERN.matcher(pattern);
         if (affix.matches()) {
             String function =
                     affix.group(1).isEmpty() ? "startsWith" : affix.group(3).isEmpty() ? "endsWith" : "contains";

@@ -99,14 +99,14 @@ public final class MutatingPolicyChain {
 
     /** Returns the invocations to repeat. A mutation must not keep an object from being deleted. */
     private List<MutatorCall> invokeAll(Predicate<Mutator> selected) {
-        if (request.object(request.sentVersion()) == null || CleanupUpdates.isCleanupUpdate(request)) {
+        if (request.object(request.objectVersion()) == null || CleanupUpdates.isCleanupUpdate(request)) {
             return List.of();
         }
         // As in the API server, policies are matched before any mutation.
         List<MutatorCall> calls = new ArrayList<>();
         for (Mutator each :
                 policies.mutators(request.requestVersion().resource().groupResource())) {
-            if (selected.test(each) && request.hasExpectedVersion(each.constraints())) {
+            if (selected.test(each) && request.isInVersionMatchedBy(each.constraints())) {
                 collectMatchingCalls(each, calls);
             }
         }
@@ -144,10 +144,11 @@ public final class MutatingPolicyChain {
     }
 
     private @Nullable List<Result.Violation> mutateObject(MutatorCall call) {
-        MutationResult mutated = mutate(call, Objects.requireNonNull(request.object(request.sentVersion())), object -> {
-            request.replaceObject(object);
-            return request;
-        });
+        MutationResult mutated =
+                mutate(call, Objects.requireNonNull(request.object(request.objectVersion())), object -> {
+                    request.replaceObject(object);
+                    return request;
+                });
         if (mutated == null) {
             return null;
         }

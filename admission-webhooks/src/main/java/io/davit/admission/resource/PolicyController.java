@@ -42,9 +42,9 @@ public final class PolicyController implements AutoCloseable {
     private final ActivePolicies activePolicies;
     private final Function<Manifest, PolicySet> compiler;
     private final WatchedObjects referencedObjects;
-    private final WatchedObjects resourceCache;
+    private final WatchedObjects policyResourceCache;
     private final StatusWriter statusWriter;
-    private final Map<String, TrackedResource> trackedResources = new HashMap<>();
+    private final Map<String, PolicyResourceState> resourceStates = new HashMap<>();
     private final PolicyDiagnostics diagnostics;
     private final FailurePolicy failurePolicy;
     private List<PolicySet> activatedPolicies = List.of();
@@ -72,14 +72,14 @@ public final class PolicyController implements AutoCloseable {
         this.activePolicies = activePolicies;
         this.compiler = compiler;
         this.referencedObjects = referencedObjects;
-        this.resourceCache = new WatchedObjects(api, Long.MAX_VALUE, clock);
+        this.policyResourceCache = new WatchedObjects(api, Long.MAX_VALUE, clock);
         this.statusWriter = new StatusWriter(api, PLURALS_BY_KIND, clock);
     }
 
     /** Registers a listener for changes that require a call to {@link #reconcile}. */
     public void onChange(Runnable listener) {
         this.listener = listener;
-        resourceCache.onChange(listener);
+        policyResourceCache.onChange(listener);
     }
 
     /** Calls the listener if the state of the webhooks or the evicted objects have changed since the last call. */
@@ -106,44 +106,44 @@ public final class PolicyController implements AutoCloseable {
     public synchronized void reconcile() {
         List<ObjectNode> all = watchAndListResources();
         Set<String> uids = all.stream().map(each -> Meta.of(each).uid()).collect(Collectors.toSet());
-        trackedResources.keySet().retainAll(uids);
+        resourceStates.keySet().retainAll(uids);
         statusWriter.retainUids(uids);
         all.stream()
                 .filter(each -> !hasNameConflict(each))
-                .forEach(each -> getOrCreateTracked(each).update(each));
+                .forEach(each -> getOrCreateResourceState(each).update(each));
         List<PolicySet> loaded = all.stream()
-                .map(each -> getOrCreateTracked(each).policies())
+                .map(each -> getOrCreateResourceState(each).policies())
                 .filter(Objects::nonNull)
                 .toList();
         if (!loaded.equals(activatedPolicies)) {
             activatedPolicies = loaded;
             activePolicies.set(configuredPolicies.mergedWith(loaded));
-            referencedObjects.retainWatches(activePolicies.get().requiredObjects());
+            referencedObjects.stopWatchesExcept(activePolicies.get().requiredObjects());
         }
         Set<String> policies = activePolicies.get().policyNames();
         WebhookState state = webhookState;
         int unready = 0;
         for (ObjectNode each : all) {
             Optional<Readiness> readiness = computeReadiness(each, policies, state);
-            readiness.ifPresent(computed ->
-                    statusWriter.write(each, computed, getOrCreateTracked(each).lastValidRevision(each)));
+            readiness.ifPresent(computed -> statusWriter.write(
+                    each, computed, getOrCreateResourceState(each).lastValidRevision(each)));
             unready += readiness.map(Readiness::isReady).orElse(true) ? 0 : 1;
         }
         notReadyCount = unready;
     }
 
     private List<ObjectNode> watchAndListResources() {
-        resourceCache.watch(
+        policyResourceCache.watch(
                 KINDS.stream().map(kind -> new RequiredObjects(kind, "")).toList());
         return KINDS.stream()
-                .flatMap(kind -> resourceCache.knownObjects().all(kind).stream())
+                .flatMap(kind -> policyResourceCache.knownObjects().all(kind).stream())
                 .toList();
     }
 
-    private TrackedResource getOrCreateTracked(ObjectNode resource) {
-        return trackedResources.computeIfAbsent(
+    private PolicyResourceState getOrCreateResourceState(ObjectNode resource) {
+        return resourceStates.computeIfAbsent(
                 Meta.of(resource).uid(),
-                uid -> new TrackedResource(
+                uid -> new PolicyResourceState(
                         compiler,
                         compiled -> referencedObjects.watch(requiredObjects(compiled)),
                         failurePolicy == FailurePolicy.Fail));
@@ -168,8 +168,8 @@ public final class PolicyController implements AutoCloseable {
 
     /** Returns empty until it is known whether a loaded policy is enforced. */
     private Optional<Readiness> computeReadiness(ObjectNode resource, Set<String> policies, WebhookState state) {
-        Readiness loaded = computeLoadReadiness(resource, policies);
-        PolicySet resourcePolicies = getOrCreateTracked(resource).policies();
+        Readiness loaded = computeReadinessFromLoadResult(resource, policies);
+        PolicySet resourcePolicies = getOrCreateResourceState(resource).policies();
         if (resourcePolicies == null
                 || !loaded.isReady()
                 || Manifest.kindOf(resource).equals(PolicyException.KIND)) {
@@ -191,12 +191,12 @@ public final class PolicyController implements AutoCloseable {
         };
     }
 
-    private Readiness computeLoadReadiness(ObjectNode resource, Set<String> policies) {
+    private Readiness computeReadinessFromLoadResult(ObjectNode resource, Set<String> policies) {
         if (hasNameConflict(resource)) {
             return new Readiness(
                     Reason.NameConflict, "Not in effect: the service's configuration has one of the same name");
         }
-        TrackedResource state = getOrCreateTracked(resource);
+        PolicyResourceState state = getOrCreateResourceState(resource);
         PolicySet resourcePolicies = state.policies();
         if (resourcePolicies == null || !state.readiness().isReady()) {
             return state.readiness();
@@ -215,6 +215,6 @@ public final class PolicyController implements AutoCloseable {
 
     @Override
     public void close() {
-        resourceCache.close();
+        policyResourceCache.close();
     }
 }

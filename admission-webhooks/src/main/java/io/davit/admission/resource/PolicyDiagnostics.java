@@ -68,12 +68,12 @@ public final class PolicyDiagnostics {
                     .toList();
             Optional<Readiness> problem = findNeverMatchesReason(scope.policyConstraints(), matched)
                     .map(reason -> new Readiness(Reason.NeverMatches, "Matches nothing: " + reason))
-                    .or(() -> checkReadable(compiled.referencedObjects()))
+                    .or(() -> checkObjectsReadable(compiled.referencedObjects()))
                     .or(() -> checkParameter(resource.path("spec"), configured))
                     .or(() -> undefinedFieldCache
                             .computeIfAbsent(
                                     compiled, any -> UndefinedFields.find(resource, scope.policyConstraints(), matched))
-                            .map(reason -> activeWithProblem(Reason.UndefinedField, reason)));
+                            .map(reason -> activeButDegraded(Reason.UndefinedField, reason)));
             if (problem.isPresent()) {
                 return problem;
             }
@@ -112,10 +112,10 @@ public final class PolicyDiagnostics {
         return Optional.empty();
     }
 
-    private Optional<Readiness> checkReadable(Set<RequiredObjects> required) {
+    private Optional<Readiness> checkObjectsReadable(Set<RequiredObjects> required) {
         for (RequiredObjects each : required) {
             if (referencedObjects.isUnserved(each.kind())) {
-                return Optional.of(activeWithProblem(
+                return Optional.of(activeButDegraded(
                         Reason.UnknownKind,
                         "the cluster does not serve %s in %s, so the policy finds no such objects"
                                 .formatted(each.kind().kind(), each.kind().apiVersion())));
@@ -126,7 +126,7 @@ public final class PolicyDiagnostics {
                     .sorted()
                     .toList();
             if (!evicted.isEmpty()) {
-                return Optional.of(activeWithProblem(
+                return Optional.of(activeButDegraded(
                         Reason.OverBudget,
                         "it fails where it reads the " + String.join(" or the ", evicted) + ", which"
                                 + KnownObjects.OVER_BUDGET + "; read from one namespace, or raise the memory limit"));
@@ -150,12 +150,12 @@ public final class PolicyDiagnostics {
                         || params.suppliedParams().get(kind, namespace, name) != null
                         || params.clusterObjects().get(kind, namespace, name) != null
                 ? Optional.empty()
-                : Optional.of(activeWithProblem(
+                : Optional.of(activeButDegraded(
                         Reason.ParameterNotFound,
                         "its parameter, the %s %s, does not exist".formatted(kind.kind(), name)));
     }
 
-    private static Readiness activeWithProblem(Reason reason, String explanation) {
+    private static Readiness activeButDegraded(Reason reason, String explanation) {
         return new Readiness(reason, "In effect, but " + explanation);
     }
 }

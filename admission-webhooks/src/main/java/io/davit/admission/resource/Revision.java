@@ -54,7 +54,7 @@ record Revision(ObjectNode json) {
      * Returns a version of a validating policy that reads no objects, and fails every request that it matches. Returns
      * empty for a policy that ignores failures or has no validations.
      */
-    Optional<Revision> toFailClosed() {
+    Optional<Revision> toFailClosedPolicy() {
         ObjectNode copy = json.deepCopy();
         ObjectNode spec = copy.withObjectProperty("spec");
         if (!spec.has("validations") || spec.path("failurePolicy").asString("").equals("Ignore")) {

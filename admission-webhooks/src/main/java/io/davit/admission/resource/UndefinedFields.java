@@ -79,7 +79,7 @@ final class UndefinedFields {
                 String field = error.substring(error.indexOf('\'') + 1, error.length() - 1);
                 if (Collections.frequency(errors, error) >= kinds.size()
                         && matched.stream()
-                                .noneMatch(each -> hasHiddenField(
+                                .noneMatch(each -> hasFieldOmittedFromCelType(
                                         BuiltInSchemas.schemaFor(each.kind()), field, new HashSet<>()))) {
                     return Optional.of(paths.get(warning.fieldRef()) + " has an error at " + error);
                 }
@@ -89,15 +89,16 @@ final class UndefinedFields {
     }
 
     /** Returns whether a schema has a field of this name that CEL types omit, as they do quantities. */
-    private static boolean hasHiddenField(@Nullable Schema schema, String field, Set<String> visited) {
+    private static boolean hasFieldOmittedFromCelType(@Nullable Schema schema, String field, Set<String> visited) {
         if (schema == null || (!schema.reference().isEmpty() && !visited.add(schema.reference()))) {
             return false;
         }
         Schema property = schema.property(field);
         return (property != null && Type.of(property, false) == null)
-                || hasHiddenField(schema.items(), field, visited)
-                || hasHiddenField(schema.additionalProperties(), field, visited)
-                || schema.properties().values().stream().anyMatch(each -> hasHiddenField(each, field, visited));
+                || hasFieldOmittedFromCelType(schema.items(), field, visited)
+                || hasFieldOmittedFromCelType(schema.additionalProperties(), field, visited)
+                || schema.properties().values().stream()
+                        .anyMatch(each -> hasFieldOmittedFromCelType(each, field, visited));
     }
 
     private static PolicyTypeChecker.TypedKind toTypedKind(GroupVersionKind kind) {

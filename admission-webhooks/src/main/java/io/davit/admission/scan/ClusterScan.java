@@ -77,7 +77,8 @@ public final class ClusterScan {
     }
 
     /** Lists are sorted by name, so the pods of a workload follow each other. */
-    private static WorkloadOwnerResolver.Source withLastLookupCache(WorkloadOwnerResolver.Source source) {
+    private static WorkloadOwnerResolver.WorkloadReader withLastLookupCache(
+            WorkloadOwnerResolver.WorkloadReader source) {
         record CachedLookup(String key, Optional<ObjectNode> object) {}
         Map<GroupVersionResource, CachedLookup> last = new HashMap<>();
         return (resource, namespace, name) -> {

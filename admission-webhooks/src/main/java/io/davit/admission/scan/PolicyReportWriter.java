@@ -28,7 +28,7 @@ public final class PolicyReportWriter {
     private static final Logger LOG = LoggerFactory.getLogger(PolicyReportWriter.class);
     private static final String FIELD_MANAGER = "davit-admission-webhooks";
     private static final String MANAGED_BY_LABEL = "app.kubernetes.io/managed-by";
-    private static final String MISSED_RESOURCES_ANNOTATION = "davit.io/resources-missed";
+    private static final String SKIPPED_RESOURCES_ANNOTATION = "davit.io/resources-missed";
 
     /** A third of etcd's default request limit. */
     private static final int MAX_RESULTS_BYTES = 512 * 1024;
@@ -75,7 +75,7 @@ public final class PolicyReportWriter {
             meta.node().set("ownerReferences", owners);
             if (!reports.skippedResources().isEmpty()) {
                 meta.annotation(
-                        MISSED_RESOURCES_ANNOTATION,
+                        SKIPPED_RESOURCES_ANNOTATION,
                         String.join(",", reports.skippedResources().keySet()));
             }
             if (!comparableContent(report).equals(stored.remove(meta.namespace()))) {
@@ -142,7 +142,7 @@ public final class PolicyReportWriter {
         Map<String, String> annotations = Meta.of(report).annotations();
         return content.put(
                         ScanReports.OMITTED_RESULTS_ANNOTATION, annotations.get(ScanReports.OMITTED_RESULTS_ANNOTATION))
-                .put(MISSED_RESOURCES_ANNOTATION, annotations.get(MISSED_RESOURCES_ANNOTATION))
+                .put(SKIPPED_RESOURCES_ANNOTATION, annotations.get(SKIPPED_RESOURCES_ANNOTATION))
                 .put("owner", report.at("/metadata/ownerReferences/0/uid").asString(""));
     }
 

@@ -30,7 +30,7 @@ public final class ScanReports {
     private final Limits limits;
     private final Instant scanTime;
     private final SortedMap<String, Report> reportsByNamespace = new TreeMap<>();
-    private final Map<CountKey, Long> resultCounts = new HashMap<>();
+    private final Map<PolicyStatusKey, Long> resultCounts = new HashMap<>();
     private final SortedMap<String, String> skippedResources = new TreeMap<>();
     private long objectCount;
     private int listedCount;
@@ -59,7 +59,7 @@ public final class ScanReports {
     }
 
     /** The key by which results are counted across namespaces. */
-    public record CountKey(String policy, Status status) {}
+    public record PolicyStatusKey(String policy, Status status) {}
 
     /**
      * A non-passing result.
@@ -86,7 +86,7 @@ public final class ScanReports {
         objectCount++;
         for (Result result : results) {
             Status status = Status.of(result.outcome());
-            Report report = addToSummary(Meta.of(object).namespace(), new CountKey(result.policy(), status), 1);
+            Report report = addToSummary(Meta.of(object).namespace(), new PolicyStatusKey(result.policy(), status), 1);
             if (status != Status.pass
                     && report.results().size() < limits.perNamespace()
                     && listedCount < limits.total()) {
@@ -99,11 +99,11 @@ public final class ScanReports {
     }
 
     /** Counts results without listing them. */
-    void addUnlisted(String namespace, CountKey countKey, long results) {
+    void countOmittedResults(String namespace, PolicyStatusKey countKey, long results) {
         var _ = addToSummary(namespace, countKey, results);
     }
 
-    private Report addToSummary(String namespace, CountKey countKey, long results) {
+    private Report addToSummary(String namespace, PolicyStatusKey countKey, long results) {
         Report report = reportsByNamespace.computeIfAbsent(
                 namespace, any -> new Report(new EnumMap<>(Status.class), new ArrayList<>()));
         report.summary().merge(countKey.status(), results, Long::sum);
@@ -145,7 +145,7 @@ public final class ScanReports {
         return objectCount;
     }
 
-    public Map<CountKey, Long> resultCounts() {
+    public Map<PolicyStatusKey, Long> resultCounts() {
         return Collections.unmodifiableMap(resultCounts);
     }
 

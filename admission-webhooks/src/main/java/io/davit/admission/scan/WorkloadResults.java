@@ -26,13 +26,13 @@ public final class WorkloadResults {
             Result.Outcome.WARN,
             Result.Outcome.DENY);
 
-    private static final int WORKLOAD_BYTES = 600;
-    private static final int RESULT_BYTES = 128;
+    private static final int OVERHEAD_BYTES_PER_WORKLOAD = 600;
+    private static final int OVERHEAD_BYTES_PER_RESULT = 128;
 
     private final Map<Reference, Map<String, Result>> resultsByWorkload = new HashMap<>();
     private final Map<Reference, Reference> cronJobsByJob = new HashMap<>();
     private final Map<Reference, String> uidsByWorkload = new HashMap<>();
-    private final Map<String, Map<ScanReports.CountKey, Long>> unlistedByNamespace = new HashMap<>();
+    private final Map<String, Map<ScanReports.PolicyStatusKey, Long>> omittedCountsByNamespace = new HashMap<>();
     private long remainingBytes;
 
     /** Uses at most an eighth of the heap. */
@@ -66,10 +66,10 @@ public final class WorkloadResults {
             return;
         }
         if (remainingBytes <= 0) {
-            objectResults.forEach(result -> unlistedByNamespace
+            objectResults.forEach(result -> omittedCountsByNamespace
                     .computeIfAbsent(self.namespace(), any -> new HashMap<>())
                     .merge(
-                            new ScanReports.CountKey(result.policy(), ScanReports.Status.of(result.outcome())),
+                            new ScanReports.PolicyStatusKey(result.policy(), ScanReports.Status.of(result.outcome())),
                             1L,
                             Long::sum));
             return;
@@ -80,7 +80,7 @@ public final class WorkloadResults {
             uidsByWorkload.put(self, Meta.of(object).uid());
         } else if (self.isKind("batch/v1", "Job")) {
             cronJobsByJob.put(self, workload);
-            remainingBytes -= WORKLOAD_BYTES;
+            remainingBytes -= OVERHEAD_BYTES_PER_WORKLOAD;
         }
         objectResults.forEach(result -> merge(
                 resultsByWorkload,
@@ -92,12 +92,12 @@ public final class WorkloadResults {
     /** Estimates the heap that a workload's results take. */
     private long estimateBytes(Reference workload) {
         long bytes = uidsByWorkload.containsKey(workload) || resultsByWorkload.containsKey(workload)
-                ? WORKLOAD_BYTES + workload.toString().length()
+                ? OVERHEAD_BYTES_PER_WORKLOAD + workload.toString().length()
                 : 0;
         for (Result result : resultsByWorkload.getOrDefault(workload, Map.of()).values()) {
-            bytes += RESULT_BYTES;
+            bytes += OVERHEAD_BYTES_PER_RESULT;
             for (Result.Violation violation : result.violations()) {
-                bytes += RESULT_BYTES + violation.message().length();
+                bytes += OVERHEAD_BYTES_PER_RESULT + violation.message().length();
             }
         }
         return bytes;
@@ -157,8 +157,8 @@ public final class WorkloadResults {
         ScanReports reports = scan.withoutResults();
         merged.forEach(
                 (workload, byPolicy) -> reports.addResults(toPartialObject(workload), List.copyOf(byPolicy.values())));
-        unlistedByNamespace.forEach((namespace, tallies) ->
-                tallies.forEach((tally, count) -> reports.addUnlisted(namespace, tally, count)));
+        omittedCountsByNamespace.forEach((namespace, tallies) ->
+                tallies.forEach((tally, count) -> reports.countOmittedResults(namespace, tally, count)));
         return reports;
     }
 

@@ -78,7 +78,7 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
     }
 
     private List<Violation> evaluate(PolicyRequest other) {
-        Validator.RawResult result = validator.evaluate(validator.effectiveRequest(other), paramResolver);
+        Validator.ResultBeforeExceptions result = validator.evaluate(validator.effectiveRequest(other), paramResolver);
         return result == null ? List.of() : result.violations();
     }
 }

@@ -36,14 +36,14 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
 
     private static final String VERIFY_IMAGES_FIELD = "verifyImages";
     private static final String FAILURES_VARIABLE = "unverifiedImages";
-    private static final String PINS_VARIABLE = "imagePins";
+    private static final String DIGEST_PATCH_VARIABLE = "imagePins";
 
     /**
      * Replaces the field with a validation and an annotation, which the API server's own validation accepts.
      *
      * @throws io.davit.admission.manifest.UnreadableManifestException if the field is invalid
      */
-    static void expand(Manifest resource, ObjectNode policy, ObjectNode binding) {
+    static void expandVerifyImages(Manifest resource, ObjectNode policy, ObjectNode binding) {
         if (!(policy.get("spec") instanceof ObjectNode spec) || !spec.has(VERIFY_IMAGES_FIELD)) {
             return;
         }
@@ -80,7 +80,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
                 .put("message", "each image must have a trusted signature");
     }
 
-    /** Returns null unless the policy was {@linkplain #expand expanded}. */
+    /** Returns null unless the policy was {@linkplain #expandVerifyImages expanded}. */
     static @Nullable ImageSignatures of(Manifest policy, ImageVerifier verifier) {
         String field = Meta.of(policy.object()).annotations().get(PolicyObjects.VERIFY_IMAGES_ANNOTATION);
         if (field == null) {
@@ -129,7 +129,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
                         /* reinvoked= */ true,
                         Map.of(),
                         policy.matchConditions(),
-                        List.of(new MutatingPolicy.Mutation.Patch(variableExpression(PINS_VARIABLE)))),
+                        List.of(new MutatingPolicy.Mutation.Patch(variableExpression(DIGEST_PATCH_VARIABLE)))),
                 bound.bindings());
     }
 
@@ -148,14 +148,14 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
                 origin.deadlineNanos()));
         // The tag could move before the node pulls it. The pods of a template are pinned when they are created.
         boolean needsDigests = rule.pinsDigests()
-                && origin.isLiveRequest()
+                && origin.isFromApiServer()
                 && origin.requestVersion().equals(Workload.POD_VERSION);
         return new ForwardingRequest(request) {
             @Override
             public @Nullable Object variable(String name) {
                 return switch (name) {
                     case FAILURES_VARIABLE -> describeFailures(results.obtain(), needsDigests);
-                    case PINS_VARIABLE -> buildDigestPatch(results.obtain());
+                    case DIGEST_PATCH_VARIABLE -> buildDigestPatch(results.obtain());
                     default -> null;
                 };
             }

@@ -45,7 +45,7 @@ public final class PolicyExport {
                         "an exception to a mutating policy cannot expire in an API server; use the webhook service");
             }
             if (PolicyObjects.isPolicy(object)) {
-                PolicyOptions.requireNone(
+                PolicyOptions.requireNoOptions(
                         each, "has no effect in an API server; remove it, or use the webhook service");
                 exceptions.stream()
                         .filter(exception ->

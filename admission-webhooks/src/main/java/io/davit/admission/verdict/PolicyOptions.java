@@ -58,7 +58,7 @@ record PolicyOptions(
      *
      * @param reason a phrase that follows the annotation's name
      */
-    static void requireNone(Manifest policy, String reason) {
+    static void requireNoOptions(Manifest policy, String reason) {
         PolicyOptions options = of(policy, ImageVerifier.offline());
         if (options.signatures != null) {
             throw policy.toRejectionException("spec.verifyImages " + reason);

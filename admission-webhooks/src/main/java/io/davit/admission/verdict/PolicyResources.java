@@ -52,7 +52,7 @@ public final class PolicyResources {
             }
         }
         if (validates) {
-            ImageSignatures.expand(resource, policy, binding);
+            ImageSignatures.expandVerifyImages(resource, policy, binding);
         }
         return Stream.of(policy, binding).map(each -> new Manifest(resource.file(), resource.line(), each));
     }

@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 public record PolicyScope(
         MatchConstraints policyConstraints,
         MatchConstraints bindingConstraints,
-        List<Template> templates,
+        List<PodTemplateRule> templates,
         List<String> matchConditions,
         List<PolicyException> exceptions,
         boolean canReject,
         boolean rejectsOnError) {
 
     /** @param path the JSON pointer to the pod template in the objects that the rule matches */
-    public record Template(ResourceRule rule, String path) {}
+    public record PodTemplateRule(ResourceRule rule, String path) {}
 
     static Stream<PolicyScope> of(Validator validator, List<PolicyException> exceptions) {
         return switch (validator) {
@@ -49,8 +49,8 @@ public record PolicyScope(
 
     static Stream<PolicyScope> of(BoundPolicy<?> bound, PolicyOptions options, List<PolicyException> exceptions) {
         Policy policy = bound.policy();
-        List<Template> templates = options.workloads().stream()
-                .map(each -> new Template(
+        List<PodTemplateRule> templates = options.workloads().stream()
+                .map(each -> new PodTemplateRule(
                         each.toResourceRule(), each.templatePointer().toString()))
                 .toList();
         List<String> conditions = policy.matchConditions().stream()
@@ -77,7 +77,7 @@ public record PolicyScope(
     /** Returns the rules of the policy and of its templates. */
     public List<ResourceRule> rules() {
         return Stream.concat(
-                        policyConstraints.rules().stream(), templates.stream().map(Template::rule))
+                        policyConstraints.rules().stream(), templates.stream().map(PodTemplateRule::rule))
                 .toList();
     }
 

@@ -192,7 +192,7 @@ public final class PolicySet {
             }
             long startTime = System.nanoTime();
             PolicyRequest subject = validator.effectiveRequest(request);
-            Validator.RawResult rawResult = validator.evaluate(subject, params);
+            Validator.ResultBeforeExceptions rawResult = validator.evaluate(subject, params);
             if (rawResult != null) {
                 List<Result.Violation> violations = rawResult.violations();
                 String exception = "";
@@ -353,7 +353,7 @@ public final class PolicySet {
             ParamReference reference = binding.paramRef();
             if (kind != null
                     && reference != null
-                    && !ParamResolver.isSupplied(suppliedObjects, kind.kind(), reference)) {
+                    && !ParamResolver.isResolvableOffline(suppliedObjects, kind.kind(), reference)) {
                 required.add(new RequiredObjects(kind.kind(), reference.namespace()));
             }
         }

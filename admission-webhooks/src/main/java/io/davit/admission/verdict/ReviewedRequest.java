@@ -37,7 +37,7 @@ public final class ReviewedRequest implements PolicyRequest {
     private final long receivedAtNanos = System.nanoTime();
     private final ObjectNode request;
     private final MatchedVersion requestVersion;
-    private final MatchedVersion sentVersion;
+    private final MatchedVersion objectVersion;
     private final String operation;
     private final String subresource;
     private final String name;
@@ -60,10 +60,10 @@ public final class ReviewedRequest implements PolicyRequest {
             Function<String, ObjectNode> namespaceLookup,
             Function<ObjectNode, Authorizer> authorizerFactory) {
         this.request = request;
-        this.sentVersion = parseVersion(request.path("resource"), request.path("kind"));
+        this.objectVersion = parseVersion(request.path("resource"), request.path("kind"));
         this.requestVersion = request.hasNonNull("requestResource")
                 ? parseVersion(request.path("requestResource"), request.path("requestKind"))
-                : sentVersion;
+                : objectVersion;
         this.operation = stringField(request, "operation");
         this.subresource = stringField(request, "subResource");
         this.name = stringField(request, "name");
@@ -85,7 +85,9 @@ public final class ReviewedRequest implements PolicyRequest {
         request.set("object", object);
         request.putObject("options").put("apiVersion", "meta.k8s.io/v1").put("kind", "CreateOptions");
         request.putObject("userInfo")
-                .put("username", SystemObjects.isUnmodified(object) ? SystemObjects.API_SERVER_USER : DEFAULT_USER)
+                .put(
+                        "username",
+                        SystemObjects.isUnmodifiedByUsers(object) ? SystemObjects.API_SERVER_USER : DEFAULT_USER)
                 .putArray("groups")
                 .add("system:serviceaccounts")
                 .add("system:authenticated");
@@ -125,16 +127,16 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     /** Returns the version of the request's objects. */
-    public MatchedVersion sentVersion() {
-        return sentVersion;
+    public MatchedVersion objectVersion() {
+        return objectVersion;
     }
 
     /**
      * Returns whether the objects are in the version that a policy expects. A policy that matches the originally
      * requested version receives it in a separate review.
      */
-    public boolean hasExpectedVersion(MatchConstraints constraints) {
-        return sentVersion.equals(requestVersion) || sentVersion.equals(constraints.match(this));
+    public boolean isInVersionMatchedBy(MatchConstraints constraints) {
+        return objectVersion.equals(requestVersion) || objectVersion.equals(constraints.match(this));
     }
 
     /** Lets the object inherit exceptions and existing violations. Its owners are read only if that could matter. */
@@ -154,13 +156,13 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     /** Returns whether an API server is waiting for the result. */
-    boolean isLiveRequest() {
+    boolean isFromApiServer() {
         return request.has("uid");
     }
 
     /** Returns the {@link System#nanoTime()} until which policies may wait for other services. */
     long deadlineNanos() {
-        return receivedAtNanos + (isLiveRequest() ? REVIEW_TIMEOUT : SCAN_TIMEOUT).toNanos();
+        return receivedAtNanos + (isFromApiServer() ? REVIEW_TIMEOUT : SCAN_TIMEOUT).toNanos();
     }
 
     /** Replaces the request's object with a mutated one. */
@@ -181,7 +183,7 @@ public final class ReviewedRequest implements PolicyRequest {
 
     @Override
     public List<MatchedVersion> equivalentVersions() {
-        return sentVersion.equals(requestVersion) ? List.of() : List.of(sentVersion);
+        return objectVersion.equals(requestVersion) ? List.of() : List.of(objectVersion);
     }
 
     @Override
@@ -237,7 +239,7 @@ public final class ReviewedRequest implements PolicyRequest {
 
     @Override
     public @Nullable Map<String, String> oldLabels() {
-        ObjectNode old = oldObject(sentVersion);
+        ObjectNode old = oldObject(objectVersion);
         return old == null ? null : Meta.of(old).labels();
     }
 

@@ -24,7 +24,7 @@ final class SystemObjects {
      * Returns whether no one else has changed a stored object. Clients choose the name of their field manager, so this
      * must not decide an admission request.
      */
-    static boolean isUnmodified(ObjectNode object) {
+    static boolean isUnmodifiedByUsers(ObjectNode object) {
         JsonNode entries = object.at("/metadata/managedFields");
         if (!entries.valueStream()
                 .allMatch(each ->

@@ -33,7 +33,7 @@ sealed interface Validator {
 
     /** Returns null if the policy does not match the request. */
     @Nullable
-    RawResult evaluate(PolicyRequest request, ParamResolver resolver);
+    ResultBeforeExceptions evaluate(PolicyRequest request, ParamResolver resolver);
 
     /**
      * Returns the request that the policy evaluates: a pod's creation if it checks the request's pod template and does
@@ -44,9 +44,9 @@ sealed interface Validator {
     }
 
     /** A {@link Result} before exceptions are applied. */
-    record RawResult(List<Violation> violations, Map<String, String> annotations) {
+    record ResultBeforeExceptions(List<Violation> violations, Map<String, String> annotations) {
 
-        static final RawResult EMPTY = new RawResult(List.of(), Map.of());
+        static final ResultBeforeExceptions EMPTY = new ResultBeforeExceptions(List.of(), Map.of());
     }
 
     /** @param constraints the policy's own, and those of the workloads whose templates it checks */
@@ -79,13 +79,13 @@ sealed interface Validator {
         }
 
         @Override
-        public @Nullable RawResult evaluate(PolicyRequest request, ParamResolver resolver) {
+        public @Nullable ResultBeforeExceptions evaluate(PolicyRequest request, ParamResolver resolver) {
             ValidationResults results = ValidationResults.evaluateWithLazyMessages(
                     List.of(boundPolicy), options.withVariables(request, resolver), resolver);
             if (results.rejections().isEmpty()
                     && results.warnings().isEmpty()
                     && results.annotations().isEmpty()) {
-                return results.evaluatedPolicies().isEmpty() ? null : RawResult.EMPTY;
+                return results.evaluatedPolicies().isEmpty() ? null : ResultBeforeExceptions.EMPTY;
             }
             List<Violation> violations = new ArrayList<>();
             results.rejections()
@@ -99,7 +99,7 @@ sealed interface Validator {
             Map<String, String> annotations = new LinkedHashMap<>();
             results.annotations().forEach(each -> annotations.put(each.key(), each.value()));
             annotations.remove(ValidationResults.VALIDATION_FAILURE_ANNOTATION);
-            return new RawResult(violations, annotations);
+            return new ResultBeforeExceptions(violations, annotations);
         }
 
         /** A misconfigured binding denies regardless of its actions, but evicted parameters must not make an Audit policy deny. */
@@ -142,7 +142,7 @@ sealed interface Validator {
         }
 
         @Override
-        public @Nullable RawResult evaluate(PolicyRequest request, ParamResolver resolver) {
+        public @Nullable ResultBeforeExceptions evaluate(PolicyRequest request, ParamResolver resolver) {
             MatchedVersion matchedVersion = constraints.match(request);
             ObjectNode object = matchedVersion == null ? null : request.object(matchedVersion);
             if (matchedVersion == null || object == null) {
@@ -163,7 +163,7 @@ sealed interface Validator {
             List<String> messages = unavailable.isEmpty()
                     ? policy.violations(object, request.oldObject(matchedVersion), resolver.clusterObjects())
                     : unavailable;
-            return new RawResult(
+            return new ResultBeforeExceptions(
                     messages.stream()
                             .flatMap(message ->
                                     actions.stream().map(action -> new Violation(action, message, Reason.INVALID)))

@@ -35,11 +35,11 @@ public final class WorkloadOwnerResolver {
     /** Finds no owners. */
     public static final WorkloadOwnerResolver NONE = new WorkloadOwnerResolver((_, _, _) -> Optional.empty(), true);
 
-    private final Source source;
-    private final boolean checksUser;
+    private final WorkloadReader source;
+    private final boolean verifiesControllerUser;
 
     /** Reads stored workloads. */
-    public interface Source {
+    public interface WorkloadReader {
         Optional<ObjectNode> get(GroupVersionResource resource, String namespace, String name);
     }
 
@@ -78,17 +78,17 @@ public final class WorkloadOwnerResolver {
         }
     }
 
-    private WorkloadOwnerResolver(Source source, boolean checksUser) {
+    private WorkloadOwnerResolver(WorkloadReader source, boolean verifiesControllerUser) {
         this.source = source;
-        this.checksUser = checksUser;
+        this.verifiesControllerUser = verifiesControllerUser;
     }
 
-    public static WorkloadOwnerResolver forAdmission(Source source) {
+    public static WorkloadOwnerResolver forAdmission(WorkloadReader source) {
         return new WorkloadOwnerResolver(source, true);
     }
 
     /** Does not check who wrote an object, which a scan cannot know. */
-    public static WorkloadOwnerResolver forScan(Source source) {
+    public static WorkloadOwnerResolver forScan(WorkloadReader source) {
         return new WorkloadOwnerResolver(source, false);
     }
 
@@ -97,7 +97,7 @@ public final class WorkloadOwnerResolver {
         ObjectNode object = Objects.requireNonNullElseGet(request.object(request.requestVersion()), Json::object);
         String user = request.userInfo().path("username").asString("");
         Optional<Owner> parent =
-                findController(object, request.namespace(), each -> !checksUser || each.matchesUser(user));
+                findController(object, request.namespace(), each -> !verifiesControllerUser || each.matchesUser(user));
         if (parent.isEmpty()) {
             return List.of();
         }

@@ -28,7 +28,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
 
     private final Phase phase;
     private final ActivePolicies policies;
-    private final Lookups lookups;
+    private final ClusterAccess lookups;
     private final FailurePolicy failurePolicy;
     private final BiConsumer<ReviewedRequest, Result> violationListener;
     private final PolicyMeters meters;
@@ -53,7 +53,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
      * @param namespaces looks up a namespace by name
      * @param authorizers returns the authorizer for a {@code userInfo}
      */
-    public record Lookups(
+    public record ClusterAccess(
             KnownObjects knownObjects,
             Function<String, ObjectNode> namespaces,
             Function<ObjectNode, Authorizer> authorizers,
@@ -64,7 +64,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
     public PolicyWebhook(
             Phase phase,
             ActivePolicies policies,
-            Lookups lookups,
+            ClusterAccess lookups,
             FailurePolicy failurePolicy,
             BiConsumer<ReviewedRequest, Result> violationListener,
             MeterRegistry registry) {
@@ -78,7 +78,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
 
     /** Returns a webhook for policies that never change, which does not record violations. */
     public static PolicyWebhook validating(
-            PolicySet policies, Lookups lookups, FailurePolicy failurePolicy, MeterRegistry registry) {
+            PolicySet policies, ClusterAccess lookups, FailurePolicy failurePolicy, MeterRegistry registry) {
         return new PolicyWebhook(
                 Phase.VALIDATING, new ActivePolicies(policies), lookups, failurePolicy, (_, _) -> {}, registry);
     }
@@ -125,7 +125,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
         return mutates()
                 ? MutatingPolicyChain.applyOnce(
                         policies.get(), request, lookups.knownObjects(), lookups.typeResolver(), this::shouldInvoke)
-                : policies.get().validate(request, lookups.knownObjects(), request::hasExpectedVersion);
+                : policies.get().validate(request, lookups.knownObjects(), request::isInVersionMatchedBy);
     }
 
     @Override
@@ -133,7 +133,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
         ObjectNode admissionRequest = ReviewResponse.parseRequest(review);
         ReviewedRequest request = new ReviewedRequest(admissionRequest, lookups.namespaces(), lookups.authorizers());
         request.setOwnerResolver(lookups.ownerResolver());
-        ObjectNode before = request.object(request.sentVersion());
+        ObjectNode before = request.object(request.objectVersion());
         ReviewResponse response =
                 new ReviewResponse(admissionRequest.path("uid").asString(""));
         try {
@@ -148,7 +148,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
         } catch (ApiException e) {
             response.reject(e.reason(), e.message());
         }
-        ObjectNode after = request.object(request.sentVersion());
+        ObjectNode after = request.object(request.objectVersion());
         if (mutates() && before != null && after != null) {
             response.setPatch(JsonPatchDiff.between(before, after));
         }

@@ -7,7 +7,7 @@ import static io.davit.admission.webhook.CelExpressions.not;
 import static io.davit.admission.webhook.CelExpressions.or;
 
 import io.davit.admission.verdict.PolicyScope;
-import io.davit.admission.webhook.ScopeExpression.Detail;
+import io.davit.admission.webhook.ScopeExpression.DetailLevel;
 import io.davit.model.selector.Requirement;
 import io.davit.operator.Webhook.FailurePolicy;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class RequestPartition {
 
     /** No pod can be scheduled after a restart of all nodes until controllers have removed their taints. */
-    private static final String IS_NODE_MAINTENANCE_EXPR = and(
+    private static final String IS_CONTROLLER_NODE_UPDATE_EXPR = and(
             "request.resource.resource == 'nodes'",
             "request.resource.group == ''",
             "request.operation == 'UPDATE'",
@@ -35,8 +35,8 @@ final class RequestPartition {
     private final List<PolicyScope> failClosedScopes;
     private final NamespacePartition namespaces;
     private final boolean mutates;
-    private final boolean converted;
-    private final Detail detail;
+    private final boolean versionConverted;
+    private final DetailLevel detailLevel;
 
     /**
      * The requests of one webhook.
@@ -56,7 +56,7 @@ final class RequestPartition {
         }
     }
 
-    RequestPartition(List<PolicyScope> scopes, boolean mutates, boolean converted, Detail detail) {
+    RequestPartition(List<PolicyScope> scopes, boolean mutates, boolean versionConverted, DetailLevel detailLevel) {
         this.allScopes = scopes;
         this.failClosedScopes = scopes.stream().filter(PolicyScope::canReject).toList();
         this.namespaces = NamespacePartition.bySelectors(failClosedScopes.stream()
@@ -64,8 +64,8 @@ final class RequestPartition {
                 .distinct()
                 .toList());
         this.mutates = mutates;
-        this.converted = converted;
-        this.detail = detail;
+        this.versionConverted = versionConverted;
+        this.detailLevel = detailLevel;
     }
 
     List<Part> computeParts() {
@@ -87,12 +87,12 @@ final class RequestPartition {
                 and(divided ? ScopeExpression.IS_CLUSTER_SCOPED_EXPR : TRUE, not(anyNamespace))));
         if (divided) {
             String remaining = and(not(ScopeExpression.IS_CLUSTER_SCOPED_EXPR), not(anyNamespace));
-            namespaces.parts().forEach(part -> parts.addAll(subdivide(part, remaining)));
+            namespaces.parts().forEach(part -> parts.addAll(splitByFailurePolicy(part, remaining)));
         }
         return parts.stream().filter(part -> !part.condition().equals(FALSE)).toList();
     }
 
-    private List<Part> subdivide(List<Requirement> part, String remaining) {
+    private List<Part> splitByFailurePolicy(List<Requirement> part, String remaining) {
         List<PolicyScope> selecting = failClosedScopes.stream()
                 .filter(each -> hasPartitionedSelector(each)
                         && NamespacePartition.overlaps(part, each.namespaceLabelRequirements()))
@@ -114,7 +114,7 @@ final class RequestPartition {
     }
 
     private static String failClosedCondition(Stream<String> scopeConditions) {
-        return and(or(scopeConditions), not(IS_NODE_MAINTENANCE_EXPR));
+        return and(or(scopeConditions), not(IS_CONTROLLER_NODE_UPDATE_EXPR));
     }
 
     private boolean hasPartitionedSelector(PolicyScope scope) {
@@ -124,7 +124,7 @@ final class RequestPartition {
     /** Mutating webhooks are called in turn, so a part that depended on the object could match after another one did. */
     private ScopeExpression partitionExpression(PolicyScope scope, boolean selectsNamespace) {
         return mutates
-                ? new ScopeExpression(scope, Detail.REQUEST, converted)
+                ? new ScopeExpression(scope, DetailLevel.REQUEST, versionConverted)
                 : toScopeExpression(scope, selectsNamespace);
     }
 
@@ -141,6 +141,8 @@ final class RequestPartition {
     /** @param selectsNamespace whether the policy certainly applies in the namespace; elsewhere its conditions may fail */
     private ScopeExpression toScopeExpression(PolicyScope scope, boolean selectsNamespace) {
         return new ScopeExpression(
-                scope, detail == Detail.CONDITIONS && !selectsNamespace ? Detail.OBJECT_LABELS : detail, converted);
+                scope,
+                detailLevel == DetailLevel.CONDITIONS && !selectsNamespace ? DetailLevel.OBJECT_LABELS : detailLevel,
+                versionConverted);
     }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param converted whether the request is for another version or group than the policy names
  */
-record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
+record ScopeExpression(PolicyScope scope, DetailLevel detail, boolean converted) {
 
     static final String NAMESPACE_EXPR = "request.?namespace.orValue('')";
 
@@ -38,7 +38,7 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
     static final String IS_CLUSTER_SCOPED_EXPR = or(NAMESPACE_EXPR + " == ''", IS_NAMESPACE_EXPR);
 
     /** How much of the scope to translate. Each level includes the previous one. */
-    enum Detail {
+    enum DetailLevel {
         /** Only what no mutation can change. */
         REQUEST,
         OBJECT_LABELS,
@@ -49,7 +49,7 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
         String direct = and(
                 constraintsExpr(scope.policyConstraints()),
                 constraintsExpr(scope.bindingConstraints()),
-                detail == Detail.CONDITIONS && !converted ? PortableConditions.toExpression(scope) : TRUE);
+                detail == DetailLevel.CONDITIONS && !converted ? WebhookSafeConditions.toExpression(scope) : TRUE);
         String name =
                 and(scope.namespaceNameRequirements().stream().map(each -> requirementExpr(NAMESPACE_EXPR, each)));
         return and(or(NAMESPACE_EXPR + " == ''", name), or(direct, templatesExpr()));
@@ -57,7 +57,7 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
 
     /** Returns the condition for cluster-scoped requests alone. A namespace selector applies only to a Namespace among them. */
     String toClusterScopedCel() {
-        String labels = detail == Detail.REQUEST
+        String labels = detail == DetailLevel.REQUEST
                 ? TRUE
                 : selectorExpr(
                         "(object != null && " + SUBRESOURCE_EXPR + " == '' ? object : oldObject)",
@@ -72,7 +72,7 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
                         ? TRUE
                         : or(constraints.rules().stream().map(this::ruleExpr)),
                 converted ? TRUE : not(or(constraints.excludeRules().stream().map(this::ruleExpr))),
-                detail == Detail.REQUEST || labels.isEmpty()
+                detail == DetailLevel.REQUEST || labels.isEmpty()
                         ? TRUE
                         : or(Stream.of("object", "oldObject")
                                 .map(each -> and(each + " != null", selectorExpr(each, labels)))));
@@ -97,7 +97,7 @@ record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
     }
 
     private String selectsTemplateExpr(String path) {
-        return detail == Detail.REQUEST
+        return detail == DetailLevel.REQUEST
                 ? TRUE
                 : and(
                         or("oldObject == null", "object" + path + " != oldObject" + path),

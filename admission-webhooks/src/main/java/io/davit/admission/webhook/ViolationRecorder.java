@@ -80,15 +80,17 @@ public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Resu
 
     /** A new object is identified by its {@code generateName}, if it has one, so that a controller's retries are counted. */
     private static GenericKubernetesResource involvedObject(ReviewedRequest request) {
-        ObjectNode old = request.oldObject(request.sentVersion());
+        ObjectNode old = request.oldObject(request.objectVersion());
         Meta meta = Meta.of(
-                old != null ? old : Objects.requireNonNullElseGet(request.object(request.sentVersion()), Json::object));
+                old != null
+                        ? old
+                        : Objects.requireNonNullElseGet(request.object(request.objectVersion()), Json::object));
         String name = old == null && !meta.generateName().isEmpty()
                 ? meta.generateName().replaceFirst("[.-]+$", "")
                 : meta.name().isEmpty() ? request.name() : meta.name();
         GenericKubernetesResource reference = new GenericKubernetesResource();
-        reference.setApiVersion(request.sentVersion().kind().apiVersion());
-        reference.setKind(request.sentVersion().kind().kind());
+        reference.setApiVersion(request.objectVersion().kind().apiVersion());
+        reference.setKind(request.objectVersion().kind().kind());
         reference.setMetadata(new ObjectMetaBuilder()
                 .withName(name)
                 .withNamespace(

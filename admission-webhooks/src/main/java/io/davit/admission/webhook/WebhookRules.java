@@ -3,7 +3,7 @@ package io.davit.admission.webhook;
 import io.davit.admission.verdict.PolicyScope;
 import io.davit.admission.verdict.Selectors;
 import io.davit.admission.webhook.RequestPartition.Part;
-import io.davit.admission.webhook.ScopeExpression.Detail;
+import io.davit.admission.webhook.ScopeExpression.DetailLevel;
 import io.davit.model.GroupResource;
 import io.davit.model.name.Names;
 import io.davit.model.selector.Requirement;
@@ -59,7 +59,7 @@ public final class WebhookRules {
     private static final String NOT_SYSTEM_USER_EXPR = "!('system:nodes' in request.userInfo.?groups.orValue([]))"
             + " && !(request.userInfo.?username.orValue('') in ['system:apiserver', 'system:kube-scheduler'])";
 
-    private static final String IS_CONVERTED_EXPR =
+    private static final String IS_VERSION_CONVERTED_EXPR =
             "request.kind.version != request.requestKind.version || request.kind.group != request.requestKind.group";
 
     private WebhookRules() {}
@@ -97,7 +97,7 @@ public final class WebhookRules {
 
     /** Gives up detail until the conditions fit, which only lets more requests fail closed. */
     private static List<Part> partition(List<PolicyScope> scopes, boolean mutates, boolean converted, int remaining) {
-        return Stream.of(Detail.CONDITIONS, Detail.OBJECT_LABELS, Detail.REQUEST)
+        return Stream.of(DetailLevel.CONDITIONS, DetailLevel.OBJECT_LABELS, DetailLevel.REQUEST)
                 .map(detail -> new RequestPartition(scopes, mutates, converted, detail).computeParts())
                 .filter(parts -> conditionLengths(parts).sum() <= remaining
                         && conditionLengths(parts).allMatch(each -> each <= MAX_CONDITION_LENGTH))
@@ -138,14 +138,14 @@ public final class WebhookRules {
                         .toList())
                 .endNamespaceSelector();
         if (converted) {
-            entry.addToMatchConditions(new MatchCondition(IS_CONVERTED_EXPR, "is-converted"));
+            entry.addToMatchConditions(new MatchCondition(IS_VERSION_CONVERTED_EXPR, "is-converted"));
         }
         entry.addToMatchConditions(
                 new MatchCondition(NOT_SYSTEM_USER_EXPR, "is-not-of-the-system"),
                 new MatchCondition(notExemptCondition(), "is-not-vital"));
         if (!part.condition().equals(CelExpressions.TRUE)) {
             // The API server evaluates every condition, even after a false one.
-            String shortcut = converted ? "(" + IS_CONVERTED_EXPR + ")" : CelExpressions.TRUE;
+            String shortcut = converted ? "(" + IS_VERSION_CONVERTED_EXPR + ")" : CelExpressions.TRUE;
             entry.addToMatchConditions(
                     new MatchCondition(CelExpressions.and(shortcut, part.condition()), "is-in-scope"));
         }

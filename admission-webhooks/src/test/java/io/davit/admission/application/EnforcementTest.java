@@ -127,7 +127,7 @@ class EnforcementTest extends KubernetesTestBase {
 
     @Test
     @Order(5)
-    void failsOverBudgetLookupOnlyInAffectedNamespace() {
+    void cacheEvictionFailsLookupsOnlyInEvictedNamespace() {
         ObjectNode policy = validatingPolicy("settings", "serviceaccounts", "'settings' in variables.maps");
         Meta.of(policy).annotation(PolicyObjects.LOOKUPS_ANNOTATION, "maps: {apiVersion: v1, kind: ConfigMap}");
         ObjectNode audit = withParameter(validatingPolicy("audit", "secrets", "true"));
@@ -190,7 +190,7 @@ class EnforcementTest extends KubernetesTestBase {
 
     @Test
     @Order(7)
-    void reportsOutageAndBlocksOnlyDeniableRequests() throws InterruptedException {
+    void outageBlocksOnlyRequestsThatAPolicyCouldDeny() throws InterruptedException {
         cluster.createOrFail("{apiVersion: v1, kind: Namespace, metadata: {name: prod, labels: {env: prod}}}");
         cluster.createOrFail("""
         apiVersion: davit.io/v1
@@ -257,7 +257,7 @@ class EnforcementTest extends KubernetesTestBase {
     private int checkConnection() throws InterruptedException {
         try (AdmissionTestCluster serviceAccountCluster =
                 AdmissionTestCluster.of(cluster.config(NAMESPACE, RELEASE_NAME))) {
-            return ConnectionCheck.run(
+            return WebhookConnectivityCheck.run(
                     serviceAccountCluster.client(), WEBHOOK_CONFIGURATION_NAME, Duration.ZERO, System.out);
         }
     }

@@ -3,7 +3,7 @@ package io.davit.admission.application;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
 import java.io.IOException;
@@ -162,7 +162,7 @@ final class Examples {
 
     static PolicySet compile(List<Manifest> policies) {
         return new PolicySet(
-                PolicyFiles.validate(policies, BuiltInPolicies.JAVA_POLICIES),
+                PolicyManifestValidator.validate(policies, BuiltInPolicies.JAVA_POLICIES),
                 BuiltInPolicies.JAVA_POLICIES,
                 Clock.systemUTC());
     }

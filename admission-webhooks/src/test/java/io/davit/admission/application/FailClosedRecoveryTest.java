@@ -112,7 +112,8 @@ class FailClosedRecoveryTest {
                 "the withdrawal",
                 () -> dryRunDeployment(workloadNamespace, "nginx").isOk());
         Webhooks webhooks = replica.context().getBean(Webhooks.class);
-        AdmissionTestCluster.await("the time", () -> webhooks.lastUnregistered().isPresent());
+        AdmissionTestCluster.await(
+                "the time", () -> webhooks.lastUnregisteredAt().isPresent());
         AdmissionTestCluster.await(
                 "a trial", () -> webhooks.lastError().orElse("").contains("the connectivity check failed"));
 

@@ -221,7 +221,7 @@ class KubernetesTest extends KubernetesTestBase {
 
     @Test
     @Order(7)
-    void validatesTerminatingObjectsButAllowsFinalizerRemovalInAnOutage() {
+    void allowsOnlyFinalizerRemovalWhileWebhookIsDown() {
         ObjectNode service = AdmissionTestCluster.parseObject("""
                 {apiVersion: v1, kind: Service, metadata: {name: held, finalizers: [example.com/keep]}, spec: {ports: [{port: 80}]}}""");
         cluster.createOrFail(service);

@@ -112,7 +112,7 @@ class SignedImagesTest extends KubernetesTestBase {
 
     @Test
     @Order(3)
-    void fallsBackToThePullSecretsOfTheRelease() throws Exception {
+    void fallsBackToPullSecretsInWebhookNamespace() throws Exception {
         String signed = registry.pushSigned("shop/shared", true, KEY_FLAGS);
         ObjectNode pod = pod(withoutDigest(signed));
         Meta.of(pod).namespace("default");
@@ -123,7 +123,7 @@ class SignedImagesTest extends KubernetesTestBase {
 
     @Test
     @Order(4)
-    void admitsThePodsOfADefaultedAndPinnedDeployment() throws Exception {
+    void admitsPodsOfMutatedDeploymentWithImageDigests() throws Exception {
         String signed = registry.pushSigned("shop/cart", true, KEY_FLAGS);
         ObjectNode deployment = Examples.deployment("shop", "cart", withoutDigest(signed));
         cluster.createOrFail(

@@ -9,7 +9,7 @@ import io.davit.admission.manifest.Manifests;
 import io.davit.admission.scan.ClusterScan;
 import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.Action;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.model.json.Json;
 import java.nio.charset.StandardCharsets;
@@ -165,7 +165,7 @@ class BuiltInPoliciesTest {
     @Test
     void reportsNoViolationsInNewCluster() {
         PolicySet policies = new PolicySet(
-                PolicyFiles.validate(
+                PolicyManifestValidator.validate(
                         manifestsFor(names(), Map.of("registries", "registry.example.com", "labels", "owner")),
                         BuiltInPolicies.JAVA_POLICIES),
                 BuiltInPolicies.JAVA_POLICIES,

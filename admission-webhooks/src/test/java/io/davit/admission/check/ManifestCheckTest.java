@@ -207,7 +207,7 @@ class ManifestCheckTest {
     }
 
     @Test
-    void reportsPoliciesForAnotherApiVersion() {
+    void reportsPartialCheckIfPolicyTargetsOtherApiVersion() {
         assertThat(checkForFindings(policy("autoscaling", "v2", "horizontalpodautoscalers", "false"), """
                 apiVersion: autoscaling/v1
                 kind: HorizontalPodAutoscaler

@@ -9,7 +9,7 @@ import io.davit.admission.migration.PolicyImport.Format;
 import io.davit.admission.migration.PolicyImport.Outcome;
 import io.davit.admission.mutation.MutatingPolicyChain;
 import io.davit.admission.verdict.Action;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
@@ -41,7 +41,7 @@ final class ImportedPolicies {
                 .map(each -> new Manifest("imported.yaml", 1, each))
                 .toList();
         policies = new PolicySet(
-                PolicyFiles.validate(PolicyResources.expand(resources, Action.Audit), List.of()),
+                PolicyManifestValidator.validate(PolicyResources.expand(resources, Action.Audit), List.of()),
                 List.of(),
                 Clock.systemUTC());
         clusterObjects = KnownObjects.of(parseObjects(yaml));
@@ -85,6 +85,6 @@ final class ImportedPolicies {
                         .filter(each -> each.action() == Action.Deny)
                         .map(Result.Violation::message)
                         .toList(),
-                request.object(request.sentVersion()));
+                request.object(request.objectVersion()));
     }
 }

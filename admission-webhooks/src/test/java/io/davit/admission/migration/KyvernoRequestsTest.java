@@ -64,7 +64,7 @@ class KyvernoRequestsTest {
     }
 
     @Test
-    void comparesWithTheOldObject() {
+    void translatesConditionThatReadsOldObject() {
         ImportedPolicies policies = new ImportedPolicies(clusterPolicyWithRule("""
                 preconditions: [{key: "{{ request.operation || 'BACKGROUND' }}", operator: Equals, value: UPDATE}],
                 validate: {message: immutable, deny: {conditions: [{key: "{{ request.object.metadata.labels.app }}",
@@ -125,7 +125,7 @@ class KyvernoRequestsTest {
     }
 
     @Test
-    void replacesTheCallsOfKyvernosCelLibraries() {
+    void rewritesKyvernoCelLibraryCalls() {
         ImportedPolicies policies = new ImportedPolicies("""
                 apiVersion: policies.kyverno.io/v1
                 kind: MutatingPolicy

@@ -11,7 +11,7 @@ import io.davit.admission.manifest.Manifests;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.DenyAllAuthorizer;
 import io.davit.admission.verdict.PolicyExport;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
@@ -76,7 +76,7 @@ class MutatingPolicyChainTest {
     }
 
     @Test
-    void skipsUnchangedImmutableAndControllerOwnedTemplates() {
+    void mutatesOnlyChangedMutableTemplatesOfUnownedWorkloads() {
         String policy = policy(POD_TEMPLATES_ANNOTATION, ADD_TEAM_LABEL_PATCH);
         assertThat(mutateAndDiff(policy, deployment(), deployment())).isEmpty();
         assertThat(mutateAndDiff(policy, withNodeSelector(deployment()), deployment()))
@@ -201,7 +201,7 @@ class MutatingPolicyChainTest {
                 request,
                 knownObjects,
                 _ -> Optional.empty());
-        return JsonPatchDiff.between(object, Objects.requireNonNull(request.object(request.sentVersion())))
+        return JsonPatchDiff.between(object, Objects.requireNonNull(request.object(request.objectVersion())))
                 .valueStream()
                 .map(each ->
                         each.path("path").asString() + "=" + each.path("value").asString(""))
@@ -209,7 +209,7 @@ class MutatingPolicyChainTest {
     }
 
     private static List<Manifest> validate(String yaml) {
-        return PolicyFiles.validate(PolicyResources.expand(parseManifests(yaml), Action.Deny), List.of());
+        return PolicyManifestValidator.validate(PolicyResources.expand(parseManifests(yaml), Action.Deny), List.of());
     }
 
     private static ObjectNode parseObject(String yaml) {

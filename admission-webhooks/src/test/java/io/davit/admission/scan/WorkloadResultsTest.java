@@ -57,7 +57,7 @@ class WorkloadResultsTest {
     }
 
     @Test
-    void countsButDoesNotListResultsOverBudget() {
+    void onlyCountsResultsBeyondMemoryLimit() {
         WorkloadResults bounded = new WorkloadResults(10_000);
         Result denied = new Result(
                 "long", List.of(new Result.Violation(Action.Deny, "x".repeat(5_000), Reason.INVALID)), "", Map.of(), 0);

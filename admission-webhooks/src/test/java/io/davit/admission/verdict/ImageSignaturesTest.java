@@ -68,7 +68,7 @@ class ImageSignaturesTest {
     void verifiesAndPinsEveryImageField(String spec) {
         ReviewedRequest signed = request(spec.formatted("example.com/signed:1"), null);
         assertThat(admit(IMAGE_RULE_YAML, Action.Deny, signed).messages()).isEmpty();
-        assertThat(String.valueOf(signed.object(signed.sentVersion())))
+        assertThat(String.valueOf(signed.object(signed.objectVersion())))
                 .contains("\"example.com/signed:1@" + DIGEST + "\"");
         assertThat(admit(IMAGE_RULE_YAML, Action.Deny, request(spec.formatted("nginx"), null))
                         .messages())
@@ -76,7 +76,7 @@ class ImageSignaturesTest {
     }
 
     @Test
-    void pinsDigestsOnlyInDenyModeAndRejectsUnpinnedTags() {
+    void requiresImageDigestsOnlyInDenyMode() {
         ReviewedRequest request = request(podSpecYaml("example.com/signed"), null);
         assertThat(admit(IMAGE_RULE_YAML, Action.Audit, request).messages()).isEmpty();
         assertThat(admit(IMAGE_RULE_YAML + ", pinDigest: false", Action.Deny, request)
@@ -132,7 +132,7 @@ class ImageSignaturesTest {
     }
 
     @Test
-    void offlineCheckAndExportDoNotSilentlySkipVerification() {
+    void reportsThatSignaturesCannotBeVerifiedOffline() {
         try (ManifestCheck check = new ManifestCheck()) {
             assertThat(check.check(List.of(policy(IMAGE_RULE_YAML)), List.of(podManifest(podSpecYaml("nginx")))))
                     .singleElement()
@@ -153,7 +153,7 @@ class ImageSignaturesTest {
 
     private PolicySet compile(String rule, Action action) {
         return new PolicySet(
-                PolicyFiles.validate(PolicyResources.expand(List.of(policy(rule)), action), List.of()),
+                PolicyManifestValidator.validate(PolicyResources.expand(List.of(policy(rule)), action), List.of()),
                 List.of(),
                 Clock.systemUTC(),
                 verifier);

@@ -86,7 +86,7 @@ class PolicySetTest {
     }
 
     @Test
-    void checksOnlyNewTemplatesOfTheListedResources() {
+    void validatesOnlyChangedPodTemplatesOfListedWorkloads() {
         PolicySet policies = compile(policy("davit.io/pod-templates: 'deployments, cronjobs'", ""));
         assertThat(outcomes(policies, deployment("bad"), deployment("good"))).containsExactly(Outcome.DENY);
         assertThat(outcomes(policies, deployment("bad"), deployment("bad"))).isEmpty();
@@ -316,7 +316,8 @@ class PolicySetTest {
 
     private static PolicySet compile(String yaml) {
         return new PolicySet(
-                PolicyFiles.validate(PolicyObjects.withMissingBindings(parseManifests(yaml), Action.Deny), List.of()),
+                PolicyManifestValidator.validate(
+                        PolicyObjects.withMissingBindings(parseManifests(yaml), Action.Deny), List.of()),
                 List.of(),
                 Clock.systemUTC());
     }

@@ -6,7 +6,7 @@ import io.davit.admission.known.KnownObjects;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.verdict.Action;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
@@ -71,7 +71,7 @@ class WebhookRulesTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void matchesOneWebhookThatFailsClosedOnlyIfPolicyCanDeny(String yaml) {
+    void failsClosedOnlyForRequestsThatAPolicyCanDeny(String yaml) {
         PolicySet policies =
                 compile(yaml + denyPolicy("audit", WILDCARD_RESOURCE_RULES, "").replace("Deny", "Audit"));
         Map<WebhookMatcher, String> webhooks = failurePoliciesByWebhook(policies);
@@ -182,7 +182,7 @@ class WebhookRulesTest {
 
     private static PolicySet compile(String yaml) {
         return new PolicySet(
-                PolicyFiles.validate(PolicyResources.expand(manifests(yaml), Action.Deny), List.of()),
+                PolicyManifestValidator.validate(PolicyResources.expand(manifests(yaml), Action.Deny), List.of()),
                 List.of(),
                 Clock.systemUTC());
     }

@@ -7,7 +7,7 @@ import io.davit.crds.backup.BackupRun;
 import io.davit.locations.FailureCause;
 import io.davit.locations.retention.RunOwnership;
 import io.davit.locations.schedule.ScheduleDecision;
-import io.davit.locations.schedule.TimeSuffix;
+import io.davit.locations.schedule.TimestampSuffix;
 import io.davit.operator.Check;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
@@ -60,7 +60,7 @@ public final class BackupController {
                 .flatMap(ScheduleDecision::start)
                 .map(time -> {
                     BackupRun run = new BackupRun();
-                    run.getMetadata().setName(name(backup, TimeSuffix.format(time)));
+                    run.getMetadata().setName(name(backup, TimestampSuffix.format(time)));
                     run.setSpec(new BackupRun.Spec(new LocalObjectReference(name(backup)), time));
                     return run;
                 });
@@ -68,7 +68,7 @@ public final class BackupController {
 
     /** Applies retention. It is also applied after each run; this covers policy changes and days without runs. */
     @External(keep = true, every = "1h")
-    RunOwnership.Notice retention(Backup backup, Progress<RunOwnership.Notice> progress) {
+    RunOwnership.ForeignRunsNotice retention(Backup backup, Progress<RunOwnership.ForeignRunsNotice> progress) {
         try {
             return retentionTask.applyRetention(backup);
         } catch (RuntimeException e) {
@@ -86,8 +86,8 @@ public final class BackupController {
     }
 
     @Reported
-    Optional<Condition> foreignRuns(Backup backup, Optional<RunOwnership.Notice> retention) {
-        return retention.flatMap(RunOwnership.Notice::toCondition);
+    Optional<Condition> foreignRuns(Backup backup, Optional<RunOwnership.ForeignRunsNotice> retention) {
+        return retention.flatMap(RunOwnership.ForeignRunsNotice::toCondition);
     }
 
     @Reported
@@ -99,7 +99,7 @@ public final class BackupController {
                 .filter(each -> each.start().isEmpty());
         Backup.Status status = new Backup.Status(
                 lastVerifiedTime(before, ownedRuns, now),
-                due.flatMap(each -> BackupSchedules.lastHandledTime(backup, each))
+                due.flatMap(each -> BackupSchedules.lastHandledScheduleTime(backup, each))
                         .orElse(before == null ? null : before.lastScheduleTime()),
                 backup.getSpec().suspend()
                         ? null

@@ -65,7 +65,8 @@ public final class BackupLocationController {
     private void collectGarbage(BackupLocation location) {
         String namespace = location.getMetadata().getNamespace();
         LocalObjectReference reference = new LocalObjectReference(Resources.name(location));
-        if (Boolean.TRUE.equals(location.getSpec().readOnly()) || !garbageCollector.isDueAgain(namespace, reference)) {
+        if (Boolean.TRUE.equals(location.getSpec().readOnly())
+                || !garbageCollector.isNextCollectionDue(namespace, reference)) {
             return;
         }
         try (Repository repository = locationResolver.open(namespace, reference)) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The metrics of the backup operator. */
 final class BackupMetrics {
 
-    private static final int MAX_COUNTED_RUNS = 100;
+    private static final int MAX_RECORDED_RUN_UIDS = 100;
     private static final String METRIC_PREFIX = "davit.backup.";
     private static final List<String> RESULT_TAG_VALUES =
             List.of("verified", "partial", "different", "failed", "written");
@@ -41,7 +41,7 @@ final class BackupMetrics {
     private final Map<String, BackupGauges> gaugesByBackup = new ConcurrentHashMap<>();
 
     /** The runs that ended last. A run is reported again if its status could not be written. */
-    private final LinkedHashSet<String> countedRunUids = new LinkedHashSet<>();
+    private final LinkedHashSet<String> recordedRunUids = new LinkedHashSet<>();
 
     BackupMetrics(MeterRegistry registry, InstantSource clock) {
         this.registry = registry;
@@ -54,23 +54,23 @@ final class BackupMetrics {
      * @param lastVerified the start time of the latest verified run, or the Backup's creation time if there is none
      * @param interval the time between two scheduled runs; null without a schedule
      */
-    private record Observation(
+    private record GaugeValues(
             Instant observedAt,
             Instant lastVerified,
             @Nullable Duration interval,
             long missedRunCount) {}
 
     private static final class BackupGauges {
-        private volatile Observation observation;
+        private volatile GaugeValues observation;
 
-        BackupGauges(Observation observation) {
+        BackupGauges(GaugeValues observation) {
             this.observation = observation;
         }
     }
 
     void updateGauges(Backup backup, Backup.Status status, Instant now) {
         Instant created = Instant.parse(backup.getMetadata().getCreationTimestamp());
-        Observation observation = new Observation(
+        GaugeValues observation = new GaugeValues(
                 now,
                 status.lastVerifiedTime() == null ? created : status.lastVerifiedTime(),
                 scheduleInterval(backup, now).orElse(null),
@@ -107,7 +107,7 @@ final class BackupMetrics {
                 observation -> observation.interval() == null
                         ? Double.NaN
                         : observation.interval().toSeconds());
-        Gauge.builder(METRIC_PREFIX + "missed.runs", gauges, each -> gaugeValue(each, Observation::missedRunCount))
+        Gauge.builder(METRIC_PREFIX + "missed.runs", gauges, each -> gaugeValue(each, GaugeValues::missedRunCount))
                 .description("Scheduled runs that missed their start deadline")
                 .tags(tags)
                 .register(registry);
@@ -115,7 +115,7 @@ final class BackupMetrics {
     }
 
     private void registerGauge(
-            String name, String description, Tags tags, BackupGauges gauges, ToDoubleFunction<Observation> value) {
+            String name, String description, Tags tags, BackupGauges gauges, ToDoubleFunction<GaugeValues> value) {
         Gauge.builder(METRIC_PREFIX + name, gauges, each -> gaugeValue(each, value))
                 .description(description)
                 .baseUnit("seconds")
@@ -124,19 +124,19 @@ final class BackupMetrics {
                 .register(registry);
     }
 
-    private double gaugeValue(BackupGauges gauges, ToDoubleFunction<Observation> value) {
-        Observation observation = gauges.observation;
+    private double gaugeValue(BackupGauges gauges, ToDoubleFunction<GaugeValues> value) {
+        GaugeValues observation = gauges.observation;
         return observation.observedAt().plus(STALE_AFTER).isBefore(clock.instant())
                 ? Double.NaN
                 : value.applyAsDouble(observation);
     }
 
     synchronized void recordFinished(BackupRun run, BackupRun.Status status) {
-        if (!countedRunUids.add(run.getMetadata().getUid())) {
+        if (!recordedRunUids.add(run.getMetadata().getUid())) {
             return;
         }
-        if (countedRunUids.size() > MAX_COUNTED_RUNS) {
-            countedRunUids.removeFirst();
+        if (recordedRunUids.size() > MAX_RECORDED_RUN_UIDS) {
+            recordedRunUids.removeFirst();
         }
         Tags tags =
                 tags(run.getMetadata().getNamespace(), run.getSpec().backupRef().getName());

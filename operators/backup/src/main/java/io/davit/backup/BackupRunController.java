@@ -42,7 +42,7 @@ public final class BackupRunController {
     /** Reloads the status, because the backup may have been verified again. Retention also triggers this. */
     @External(keep = true, every = "1d", awaited = false)
     BackupRun.Status recheck(BackupRun run, BackupRun.Status copy, Progress<BackupRun.Status> background) {
-        return backupTask.findStoredStatus(run).orElse(copy);
+        return backupTask.findStatusInRepository(run).orElse(copy);
     }
 
     @Reported

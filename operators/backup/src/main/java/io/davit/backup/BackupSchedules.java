@@ -53,13 +53,13 @@ final class BackupSchedules {
     /** Returns what is due now; empty without a schedule. */
     static Optional<ScheduleDecision> evaluate(Backup backup, List<BackupRun> runs, Now now) {
         Backup.Spec spec = backup.getSpec();
-        ScheduleDecision.Rules rules =
-                new ScheduleDecision.Rules(spec.suspend(), spec.concurrencyPolicy(), spec.startingDeadlineSeconds());
+        ScheduleDecision.SchedulePolicy rules = new ScheduleDecision.SchedulePolicy(
+                spec.suspend(), spec.concurrencyPolicy(), spec.startingDeadlineSeconds());
         return parseSchedule(backup)
                 .map(schedule -> ScheduleDecision.evaluate(
                         rules,
                         schedule,
-                        scheduleStart(backup, now),
+                        earliestScheduleTime(backup, now),
                         runs.stream()
                                 .map(run -> run.getSpec().scheduledTime())
                                 .filter(Objects::nonNull)
@@ -69,7 +69,7 @@ final class BackupSchedules {
     }
 
     /** Returns the time from which due runs are counted. A Backup whose schedule was just added has missed none. */
-    private static Instant scheduleStart(Backup backup, Now now) {
+    private static Instant earliestScheduleTime(Backup backup, Now now) {
         Backup.Status status = backup.getStatus();
         if (status != null && status.lastScheduleTime() != null) {
             return status.lastScheduleTime();
@@ -87,7 +87,7 @@ final class BackupSchedules {
      * Returns the latest scheduled time that has been handled. Times before the Backup was created are ignored: with clock
      * skew, the creation time can be in the future.
      */
-    static Optional<Instant> lastHandledTime(Backup backup, ScheduleDecision scheduleDecision) {
+    static Optional<Instant> lastHandledScheduleTime(Backup backup, ScheduleDecision scheduleDecision) {
         return Optional.of(scheduleDecision.lastScheduleTime()).filter(last -> last.isAfter(creationTime(backup)));
     }
 

@@ -107,7 +107,7 @@ final class BackupTask {
     }
 
     /** Returns the status of a completed run according to its location; empty if that cannot tell. */
-    Optional<BackupRun.Status> findStoredStatus(BackupRun run) {
+    Optional<BackupRun.Status> findStatusInRepository(BackupRun run) {
         try {
             Backup backup = getBackup(run);
             if (!gitLocations.usesGit(backup)) {
@@ -261,7 +261,7 @@ final class BackupTask {
             Verification result = runTestRestore(repository, run);
             if (!result.passed()) {
                 progress.accept(RunStatus.of("verifying earlier backups, because this one failed verification", run));
-                verifyOtherRuns(repository, run);
+                reverifyOtherRuns(repository, run);
             }
             repository.recordVerification(run.id(), result);
             return repository
@@ -286,7 +286,7 @@ final class BackupTask {
     /**
      * Verifies the other backups again: they may share the corrupt data, in which case retention must not count them.
      */
-    private void verifyOtherRuns(Repository repository, Run failed) {
+    private void reverifyOtherRuns(Repository repository, Run failed) {
         for (Run run : repository.runs(failed.id().series())) {
             if (run.isVerified() && !run.id().equals(failed.id())) {
                 try {

@@ -70,7 +70,7 @@ record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clo
     @Override
     public void deleteLeftoverPods(String owner) {
         try {
-            new ExecPods(client, owner).deleteLeftovers();
+            new ExecPods(client, owner).deleteLeftoverPods();
         } catch (KubernetesClientException e) {
             LOG.warn("Could not delete the leftover pods of {}: {}", owner, FailureCause.describe(e));
         }

@@ -47,7 +47,7 @@ final class LocationGarbageCollector {
     }
 
     /** Returns whether this cluster has collected the location's garbage before, and the next collection is due. */
-    boolean isDueAgain(String namespace, LocalObjectReference location) {
+    boolean isNextCollectionDue(String namespace, LocalObjectReference location) {
         return api.get(Lease.class, namespace, leaseName(location))
                 .filter(lease -> !isRecentlyAcquired(lease, clock.instant()))
                 .isPresent();

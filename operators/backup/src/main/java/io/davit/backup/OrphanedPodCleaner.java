@@ -53,7 +53,7 @@ public final class OrphanedPodCleaner implements AutoCloseable {
                 "leftover pods", () -> new ExecPods(client).listHelperPods().forEach(this::deleteIfOrphaned));
         runAndLogFailure(
                 "leftover snapshots",
-                () -> UncommittedSnapshots.deleteTemporary(
+                () -> UncommittedSnapshots.deleteSnapshotsOfFinishedRuns(
                         api, (namespace, name) -> isFinished(new ExecPods.Requester("BackupRun", namespace, name))));
     }
 

@@ -55,7 +55,7 @@ public final class RestoreController {
     void history(Restore resource) {
         try {
             if (resource.getStatus() != null && resource.getStatus().completionTime() != null) {
-                history.getOrCreateRecord(resource);
+                history.getOrCreateHistoryLease(resource);
             }
         } catch (KubernetesClientException e) {
             LOG.warn("Could not record {}: {}", Resources.describe(resource), FailureCause.describe(e));

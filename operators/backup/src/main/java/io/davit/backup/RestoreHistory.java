@@ -35,7 +35,7 @@ final class RestoreHistory {
 
     /** Records the Restore, and throws if another with its name and selection was recorded before. */
     void rejectDuplicate(Restore restore) {
-        getOrCreateRecord(restore)
+        getOrCreateHistoryLease(restore)
                 .filter(lease ->
                         !restore.getMetadata().getUid().equals(lease.getSpec().getHolderIdentity()))
                 .ifPresent(lease -> {
@@ -47,7 +47,7 @@ final class RestoreHistory {
     }
 
     /** Returns the existing record or a new one; empty if the Restore overwrites nothing. */
-    Optional<Lease> getOrCreateRecord(Restore restore) {
+    Optional<Lease> getOrCreateHistoryLease(Restore restore) {
         if (!overwritesData(restore.getSpec())) {
             return Optional.empty();
         }

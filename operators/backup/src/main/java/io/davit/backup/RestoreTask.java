@@ -101,7 +101,7 @@ final class RestoreTask {
      * Carries over what earlier attempts restored. Otherwise a restore command would run again after the next
      * interruption and overwrite newer data.
      */
-    static Restore.Status withEarlierResults(Restore.@Nullable Status before, Restore.Status status) {
+    static Restore.Status mergePreviousAttempts(Restore.@Nullable Status before, Restore.Status status) {
         List<String> warnings = Stream.concat(Stream.ofNullable(before), Stream.of(status))
                 .flatMap(each -> Stream.ofNullable(each.warnings()).flatMap(List::stream))
                 .distinct()
@@ -128,10 +128,10 @@ final class RestoreTask {
             List<String> warnings = new ArrayList<>();
             RunId id = selectedRun(restore)
                     .map(run -> before != null && before.run() != null ? run : repository.resolveRunId(run))
-                    .orElseGet(() -> newestVerifiedRun(repository, series(restore), warnings::add));
-            Restore.Status started = before != null && ClusterRestorer.hasReachedHooks(before)
+                    .orElseGet(() -> newestVerifiedRun(repository, qualifiedBackupName(restore), warnings::add));
+            Restore.Status started = before != null && ClusterRestorer.isInHookPhase(before)
                     ? before
-                    : withEarlierResults(
+                    : mergePreviousAttempts(
                             before,
                             new Restore.Status("reading the backup", id.name(), null, null, null, null, null, null)
                                     .withWarnings(warnings));
@@ -142,10 +142,10 @@ final class RestoreTask {
                 } else {
                     backupEngine.deleteLeftoverPods(restore.getMetadata().getUid());
                 }
-                AtomicLong stored = new AtomicLong(countRestoredData(started));
-                return withEarlierResults(started, backupEngine.restore(restore, reader, step -> {
-                    Restore.Status status = withEarlierResults(started, step);
-                    long restored = countRestoredData(status);
+                AtomicLong stored = new AtomicLong(countRestoredVolumesAndDumps(started));
+                return mergePreviousAttempts(started, backupEngine.restore(restore, reader, step -> {
+                    Restore.Status status = mergePreviousAttempts(started, step);
+                    long restored = countRestoredVolumesAndDumps(status);
                     if (stored.getAndSet(restored) < restored) {
                         retries.checkpoint(status);
                     } else {
@@ -157,7 +157,7 @@ final class RestoreTask {
     }
 
     /** Counts the volumes and dumps that have been restored. */
-    private static long countRestoredData(Restore.Status status) {
+    private static long countRestoredVolumesAndDumps(Restore.Status status) {
         return Stream.ofNullable(status.changes())
                 .flatMap(List::stream)
                 .filter(change -> change.action().equals("Restored"))
@@ -169,10 +169,10 @@ final class RestoreTask {
         return Optional.ofNullable(restore.getStatus())
                 .map(Restore.Status::run)
                 .or(() -> Optional.ofNullable(restore.getSpec().run()))
-                .map(run -> new RunId(series(restore), run));
+                .map(run -> new RunId(qualifiedBackupName(restore), run));
     }
 
-    private static String series(Restore restore) {
+    private static String qualifiedBackupName(Restore restore) {
         String backup = restore.getSpec().backup();
         return backup.contains("/") ? backup : restore.getMetadata().getNamespace() + "/" + backup;
     }

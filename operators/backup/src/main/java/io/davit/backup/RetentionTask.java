@@ -64,11 +64,11 @@ final class RetentionTask {
     }
 
     /** Opens the Backup's location and applies retention. */
-    RunOwnership.Notice applyRetention(Backup backup) {
+    RunOwnership.ForeignRunsNotice applyRetention(Backup backup) {
         if (gitLocations.usesGit(backup)) {
             UnstoredRunCleaner.selectForDeletion(listBackupRuns(backup), clock.instant())
                     .forEach(api::delete);
-            return RunOwnership.Notice.NONE;
+            return RunOwnership.ForeignRunsNotice.NONE;
         }
         try (Repository repository = locationResolver.open(backup)) {
             return applyRetention(backup, repository);
@@ -108,16 +108,16 @@ final class RetentionTask {
      * Applies retention. A BackupRun is deleted before its backup; after an interruption, the next pass deletes the
      * backup.
      */
-    RunOwnership.Notice applyRetention(Backup backup, Repository repository) {
+    RunOwnership.ForeignRunsNotice applyRetention(Backup backup, Repository repository) {
         Instant now = clock.instant();
         String namespace = backup.getMetadata().getNamespace();
         List<BackupRun> runs = listBackupRuns(backup);
         if (repository.isReadOnly()) {
             UnstoredRunCleaner.selectForDeletion(runs, now).forEach(api::delete);
-            return RunOwnership.Notice.NONE;
+            return RunOwnership.ForeignRunsNotice.NONE;
         }
         String series = namespace + "/" + backup.getMetadata().getName();
-        RunOwnership.Notice notice;
+        RunOwnership.ForeignRunsNotice notice;
         try {
             notice = seriesLock.callWithLock(series, () -> deleteExpired(backup, series, runs, repository, now));
         } finally {
@@ -129,7 +129,7 @@ final class RetentionTask {
         return notice;
     }
 
-    private RunOwnership.Notice deleteExpired(
+    private RunOwnership.ForeignRunsNotice deleteExpired(
             Backup backup, String series, List<BackupRun> runs, Repository repository, Instant now) {
         repository.invalidateDamagedRuns(series);
         List<Run> stored = repository.runs(series);
@@ -145,8 +145,8 @@ final class RetentionTask {
                 .expiredRuns(ownership.ownedRuns(), now);
         for (Run storedRun : new RunDeleter(api)
                 .withoutRunsInUse(
-                        VolumeCoverage.withoutLastVolumeBackups(expired, ownership.ownedRuns(), repository))) {
-            if (repository.isLocked(storedRun.id())) {
+                        VolumeCoverage.excludeLastBackupsOfVolumes(expired, ownership.ownedRuns(), repository))) {
+            if (repository.isRetentionLocked(storedRun.id())) {
                 LOG.debug("Keeping expired run {}, because its location denies deleting it", storedRun.id());
                 continue;
             }
@@ -185,7 +185,7 @@ final class RetentionTask {
                 .filter(BackupSchedules::isInProgress)
                 .map(run -> run.getMetadata().getName())
                 .collect(Collectors.toSet());
-        UncommittedSnapshots.findAffectedRuns(api, series, now.minus(UNCOMMITTED_SNAPSHOT_MIN_AGE)).stream()
+        UncommittedSnapshots.findRunsWithStaleSnapshots(api, series, now.minus(UNCOMMITTED_SNAPSHOT_MIN_AGE)).stream()
                 .filter(run -> !inProgressRunNames.contains(run.name()))
                 .forEach(run -> UncommittedSnapshots.commitOrDelete(
                         api, run, repository.findRun(repository.resolveRunId(run))));

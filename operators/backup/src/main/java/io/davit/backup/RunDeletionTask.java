@@ -95,7 +95,8 @@ final class RunDeletionTask {
                 return List.of();
             }
         } else {
-            checkCluster(request.getSpec(), candidate.orElseThrow(() -> notFoundException(request, id)), repository);
+            validateClusterId(
+                    request.getSpec(), candidate.orElseThrow(() -> notFoundException(request, id)), repository);
         }
         if (candidate.filter(DeletionCandidate::isLastVerified).isPresent()
                 && !Boolean.TRUE.equals(request.getSpec().allowLastVerified())) {
@@ -110,7 +111,7 @@ final class RunDeletionTask {
         }
         Run run = readable.get();
         deleter.requireUnused(run);
-        boolean owned = isOwned(run, repository);
+        boolean owned = isOwnedByThisCluster(run, repository);
         if (accepted.isEmpty()) {
             request.setStatus(new Status(startTime(run), null, null, null));
             checkpoint.accept(request.getStatus());
@@ -130,7 +131,7 @@ final class RunDeletionTask {
         return Optional.ofNullable(request.getStatus()).map(Status::runStartTime);
     }
 
-    private void checkCluster(BackupRunDeletion.Spec spec, DeletionCandidate candidate, Repository repository) {
+    private void validateClusterId(BackupRunDeletion.Spec spec, DeletionCandidate candidate, Repository repository) {
         RunId id = candidate.id();
         String cluster = candidate.cluster();
         if (spec.cluster() != null && !spec.cluster().equals(cluster)) {
@@ -144,7 +145,7 @@ final class RunDeletionTask {
                             "Damaged",
                             "run %s cannot be read; to delete it anyway, set spec.cluster to %s"
                                     .formatted(id, cluster)));
-            if (!isOwned(run, repository)) {
+            if (!isOwnedByThisCluster(run, repository)) {
                 throw new BackupException(
                         "ForeignRun",
                         "this cluster is not known to have written run %s; to delete it anyway, set spec.cluster to %s"
@@ -153,7 +154,7 @@ final class RunDeletionTask {
         }
     }
 
-    private boolean isOwned(Run run, Repository repository) {
+    private boolean isOwnedByThisCluster(Run run, Repository repository) {
         String cluster =
                 repository.clusterId(repository.runs(run.id().series())).orElseThrow();
         return RunOwnership.of(

@@ -14,7 +14,7 @@ final class RunMetadata {
     private static final String UID_FIELD = "uid";
     private static final String OBJECTS_FIELD = "objects";
     private static final String REVISION_FIELD = "revision";
-    private static final String SKEW_FIELD = "skew";
+    private static final String REVISION_SKEW_FIELD = "skew";
 
     private RunMetadata() {}
 
@@ -23,7 +23,7 @@ final class RunMetadata {
         ObjectNode runNode = metadata.putObject(RUN_FIELD);
         runNode.put(UID_FIELD, run.getMetadata().getUid());
         runNode.put(OBJECTS_FIELD, captureResult.objectCount());
-        runNode.put(SKEW_FIELD, captureResult.skew());
+        runNode.put(REVISION_SKEW_FIELD, captureResult.skew());
         captureResult.revision().ifPresent(revision -> runNode.put(REVISION_FIELD, revision));
         return metadata;
     }
@@ -41,8 +41,8 @@ final class RunMetadata {
         return run.metadata().path(RUN_FIELD).path(OBJECTS_FIELD).asLong(0);
     }
 
-    static long skew(Run run) {
-        return run.metadata().path(RUN_FIELD).path(SKEW_FIELD).asLong(0);
+    static long revisionSkew(Run run) {
+        return run.metadata().path(RUN_FIELD).path(REVISION_SKEW_FIELD).asLong(0);
     }
 
     static String revision(Run run) {

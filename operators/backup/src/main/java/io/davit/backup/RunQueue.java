@@ -25,7 +25,7 @@ final class RunQueue {
     private final List<Ticket> runningTickets = new ArrayList<>();
 
     /** The round of the run that started last. In each round, a namespace starts one run. */
-    private long currentRound;
+    private long roundRobinCycle;
 
     RunQueue(int maxConcurrentRuns, InstantSource clock) {
         this.maxConcurrentRuns = maxConcurrentRuns;
@@ -39,7 +39,7 @@ final class RunQueue {
                 .mapToLong(ticket -> ticket.round + 1)
                 .max()
                 .orElse(0);
-        Ticket ticket = new Ticket(namespace, exclusive ? maxConcurrentRuns : 1, Math.max(next, currentRound));
+        Ticket ticket = new Ticket(namespace, exclusive ? maxConcurrentRuns : 1, Math.max(next, roundRobinCycle));
         waitingTickets.add(ticket);
         return ticket;
     }
@@ -57,7 +57,7 @@ final class RunQueue {
         if (isNext && used + ticket.weight <= maxConcurrentRuns && runningTickets.size() < 3L * maxConcurrentRuns) {
             waitingTickets.remove(ticket);
             runningTickets.add(ticket);
-            currentRound = Math.max(currentRound, ticket.round);
+            roundRobinCycle = Math.max(roundRobinCycle, ticket.round);
             ticket.recordProgress();
             notifyAll();
         }

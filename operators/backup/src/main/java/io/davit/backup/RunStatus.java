@@ -91,7 +91,7 @@ final class RunStatus {
                 run.bytes(),
                 run.storedBytes(),
                 revision.isEmpty() ? null : revision,
-                RunMetadata.skew(run),
+                RunMetadata.revisionSkew(run),
                 run.verification().map(RunStatus::toVerificationStatus).orElse(null),
                 null,
                 partial.map(Verification::unrestorableCount).orElse(null),

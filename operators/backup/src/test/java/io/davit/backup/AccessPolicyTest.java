@@ -202,7 +202,7 @@ class AccessPolicyTest {
             {sources: [{cluster: true, namespaces: [e], volumes: {}}]}            | create pods
             {source: e, hooks: {pre: [{name: a, podSelector: {}, command: [a]}]}} | pods/exec
             """)
-    void clusterWideReadAccessAllowsPatternsButNotVolumesOrHooks(String spec, @Nullable String rejection) {
+    void clusterReaderMayUseNamespacePatternsButNotVolumesOrHooks(String spec, @Nullable String rejection) {
         try (KubernetesClient erin = server.client("erin")) {
             if (rejection == null) {
                 assertThat(createAndGetDenial(erin, "Backup", spec)).isEmpty();

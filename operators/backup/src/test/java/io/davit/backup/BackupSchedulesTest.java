@@ -48,7 +48,7 @@ class BackupSchedulesTest {
                     BackupSchedules.evaluate(backup, List.of(), Now.at(time)).orElseThrow();
             assertThat(scheduleDecision.start()).as(time).isEmpty();
             assertThat(scheduleDecision.missedCount()).as(time).isZero();
-            assertThat(BackupSchedules.lastHandledTime(backup, scheduleDecision))
+            assertThat(BackupSchedules.lastHandledScheduleTime(backup, scheduleDecision))
                     .as(time)
                     .isEmpty();
         }

@@ -113,9 +113,9 @@ class CrashTest {
         }
 
         @Override
-        public byte[] openVolume(String name) {
+        public byte[] readAllBytes(String name) {
             crashPoint.countRequest();
-            return delegate.openVolume(name);
+            return delegate.readAllBytes(name);
         }
 
         @Override
@@ -251,7 +251,7 @@ class CrashTest {
     }
 
     @Test
-    void neverLosesDuplicatesOrFalselyCompletesARun() throws Exception {
+    void runsStayConsistentAcrossOperatorCrashes() throws Exception {
         server.create(server.adminClient(), """
                 apiVersion: davit.io/v1
                 kind: Backup

@@ -38,16 +38,17 @@ class RestoreTaskTest {
         Change failed = new Change(DATABASE_RESTORED_CHANGE.object(), "Failed", "no disk");
         Change other = new Change("secrets/shop/b", "Created", null);
 
-        assertThat(RestoreTask.withEarlierResults(before, statusWithChanges(null))
+        assertThat(RestoreTask.mergePreviousAttempts(before, statusWithChanges(null))
                         .changes())
                 .containsExactly(DATABASE_RESTORED_CHANGE);
-        assertThat(RestoreTask.withEarlierResults(before, statusWithChanges(List.of(skipped, other)))
+        assertThat(RestoreTask.mergePreviousAttempts(before, statusWithChanges(List.of(skipped, other)))
                         .changes())
                 .containsExactly(DATABASE_RESTORED_CHANGE, other);
-        assertThat(RestoreTask.withEarlierResults(before, statusWithChanges(List.of(failed)))
+        assertThat(RestoreTask.mergePreviousAttempts(before, statusWithChanges(List.of(failed)))
                         .changes())
                 .containsExactly(failed);
-        assertThat(RestoreTask.withEarlierResults(null, statusWithChanges(null)).changes())
+        assertThat(RestoreTask.mergePreviousAttempts(null, statusWithChanges(null))
+                        .changes())
                 .isNull();
     }
 

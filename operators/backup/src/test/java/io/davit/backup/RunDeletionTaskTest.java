@@ -211,9 +211,9 @@ class RunDeletionTaskTest {
     }
 
     @Test
-    void concurrentRequestsLeaveTheLastCompleteRun() {
+    void concurrentDeletionsKeepTheLastCompleteRun() {
         ObjectNode partial = Json.object();
-        partial.putObject(Run.MISSING_KEY).put("widgets.example.com", "unavailable");
+        partial.putObject(Run.MISSING_METADATA_KEY).put("widgets.example.com", "unavailable");
         RunFixtures.writeVerifiedRun(repository, clusterId, SERIES, "partial", partial);
         RunFixtures.writeVerifiedRun(repository, "west", SERIES, "foreign");
         List<BackupRunDeletion> requests = Stream.of("a", "b", "c")
@@ -234,7 +234,7 @@ class RunDeletionTaskTest {
     }
 
     @Test
-    void waitsForVerificationAndRestoresThenDeletesTheBackupRunAndSnapshots() {
+    void deletesRunAndSnapshotsOnceNoLongerInUse() {
         server.create(server.adminClient(), """
                 apiVersion: davit.io/v1
                 kind: BackupRun

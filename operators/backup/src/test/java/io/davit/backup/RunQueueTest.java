@@ -42,7 +42,7 @@ class RunQueueTest {
     }
 
     @Test
-    void progressingOrVerifyingRunsKeepTheirSlots() throws InterruptedException {
+    void activeRunsAreNotTreatedAsStalled() throws InterruptedException {
         RunQueue.Ticket copying = startRun("shop");
         startRun("shop").awaitVerificationSlot();
         now = now.plus(RunQueue.STALL_TIMEOUT);

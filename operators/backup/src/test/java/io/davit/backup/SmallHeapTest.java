@@ -101,7 +101,7 @@ final class SmallHeapTest {
                             .capture(
                                     BackupFixtures.backupOf(BackupFixtures.namespaceSource("default")),
                                     writer,
-                                    CaptureContext.standalone(_ -> {}))
+                                    CaptureContext.withoutBackupRun(_ -> {}))
                             .metadata());
                 }
                 try (RunReader reader = repository.openRun(id)) {

@@ -139,7 +139,8 @@ class UnavailableResourceTest {
     private static InMemoryRun backUp(KubernetesClient client, ClusterClient api) {
         InMemoryRun run = new InMemoryRun();
         run.commit(new BackupCapture(client, api)
-                .captureStandalone(BackupFixtures.backupOf(BackupFixtures.namespaceSource("default")), run, any -> {})
+                .captureWithoutBackupRun(
+                        BackupFixtures.backupOf(BackupFixtures.namespaceSource("default")), run, any -> {})
                 .metadata());
         return run;
     }

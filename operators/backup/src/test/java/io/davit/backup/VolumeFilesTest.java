@@ -134,7 +134,7 @@ class VolumeFilesTest {
     private InMemoryRun backUp(Backup.Source... sources) {
         InMemoryRun run = new InMemoryRun();
         run.commit(new BackupCapture(client, api)
-                .captureStandalone(BackupFixtures.backupOf(sources), run, any -> {})
+                .captureWithoutBackupRun(BackupFixtures.backupOf(sources), run, any -> {})
                 .metadata());
         return run;
     }
@@ -167,7 +167,7 @@ class VolumeFilesTest {
     }
 
     @Test
-    void configuresDataMoverPodAndRunsAsRootOnlyWhereAdmitted() throws IOException {
+    void dataMoverPodRunsAsRootOnlyIfAdmissionAllows() throws IOException {
         startApp("ReadWriteOnce");
         DataMover mover = DataMover.of("mover", List.of("registry"), null, List.of("memory=1Gi"));
 
@@ -259,7 +259,7 @@ class VolumeFilesTest {
     }
 
     @Test
-    void failsRestoreOfTruncatedLegacyArchiveAndKeepsExistingFiles() throws IOException {
+    void truncatedArchiveFailsRestoreWithoutChangingFiles() throws IOException {
         startApp("ReadWriteOnce");
         InMemoryRun run = backUp(BackupFixtures.namespaceSource(namespace), volumeSource());
         String path = "volumes/" + namespace + "/data/data";

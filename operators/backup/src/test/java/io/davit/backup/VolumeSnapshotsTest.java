@@ -160,11 +160,11 @@ class VolumeSnapshotsTest {
     private static void captureWithoutCommit(ClusterClient api, BackupCapture capture, Backup backup) {
         CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> completeFirstSnapshot(api));
         InMemoryRun lost = new InMemoryRun();
-        capture.captureStandalone(backup, lost, any -> {});
+        capture.captureWithoutBackupRun(backup, lost, any -> {});
         driver.join();
-        assertThat(UncommittedSnapshots.findAffectedRuns(api, "shop/nightly", Instant.EPOCH))
+        assertThat(UncommittedSnapshots.findRunsWithStaleSnapshots(api, "shop/nightly", Instant.EPOCH))
                 .isEmpty();
-        assertThat(UncommittedSnapshots.findAffectedRuns(api, "shop/nightly", TOMORROW))
+        assertThat(UncommittedSnapshots.findRunsWithStaleSnapshots(api, "shop/nightly", TOMORROW))
                 .containsExactly(lost.id());
 
         UncommittedSnapshots.commitOrDelete(api, new RunId("shop/nightly", "other"), Optional.empty());
@@ -200,12 +200,12 @@ class VolumeSnapshotsTest {
                     BackupFixtures.volumeSource("shop", "files"),
                     BackupFixtures.commandSource(new Backup.Command(
                             "none", "shop", new LabelSelector(), null, null, null, List.of("true"), null)));
-            assertThatThrownBy(() -> capture.captureStandalone(incomplete, new InMemoryRun(), any -> {}))
+            assertThatThrownBy(() -> capture.captureWithoutBackupRun(incomplete, new InMemoryRun(), any -> {}))
                     .hasMessageContaining("no pod in namespace shop");
             first.join();
             assertThat(read(api, SNAPSHOT_API_PATH + "/volumesnapshotcontents").path("items"))
                     .isEmpty();
-            assertThatThrownBy(() -> capture.captureStandalone(
+            assertThatThrownBy(() -> capture.captureWithoutBackupRun(
                             BackupFixtures.backupOf(BackupFixtures.volumeSource("shop", "none")),
                             new InMemoryRun(),
                             any -> {}))
@@ -217,11 +217,11 @@ class VolumeSnapshotsTest {
             InMemoryRun run = new InMemoryRun();
 
             CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> completeFirstSnapshot(api));
-            CaptureResult captureResult = capture.captureStandalone(backup, run, any -> {});
+            CaptureResult captureResult = capture.captureWithoutBackupRun(backup, run, any -> {});
             driver.join();
             run.commit(captureResult.metadata());
             UncommittedSnapshots.commitOrDelete(api, run.id(), Optional.of(run.run()));
-            assertThat(UncommittedSnapshots.findAffectedRuns(api, "shop/nightly", TOMORROW))
+            assertThat(UncommittedSnapshots.findRunsWithStaleSnapshots(api, "shop/nightly", TOMORROW))
                     .isEmpty();
 
             assertThat(read(api, SNAPSHOT_API_PATH + "/volumesnapshots").path("items"))

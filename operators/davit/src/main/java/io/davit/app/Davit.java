@@ -19,7 +19,7 @@ import io.davit.app.help.VersionCommand;
 import io.davit.app.history.HistoryCommand;
 import io.davit.app.hpa.HpaCommand;
 import io.davit.app.jvm.IdleGc;
-import io.davit.app.jvm.Preload;
+import io.davit.app.jvm.JvmPreloader;
 import io.davit.app.member.MemberCommand;
 import io.davit.app.node.ImageCommand;
 import io.davit.app.node.NodeCommand;
@@ -107,7 +107,7 @@ public final class Davit implements Runnable {
         // Otherwise picocli searches all jars for Groovy.
         System.setProperty("picocli.disable.closures", "true");
         if (arguments.length > 0 && SERVER_COMMANDS.contains(arguments[0])) {
-            Preload.start();
+            JvmPreloader.start();
         }
         IdleGc.start();
         System.exit(run(arguments));

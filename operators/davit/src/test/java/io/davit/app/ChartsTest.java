@@ -143,7 +143,7 @@ class ChartsTest {
     }
 
     @Test
-    void aggregatedRolesGrantWritesOnlyToPolicyGuardedResources() throws Exception {
+    void aggregatedRolesGrantOnlyExpectedWriteAccess() throws Exception {
         List<String> writable = new ArrayList<>();
         for (HasMetadata object : parseManifests(runHelm("template davit " + OPERATORS_CHART))) {
             if (object instanceof ClusterRole role

@@ -106,7 +106,7 @@ class ConsoleBenchmarkTest {
         browser.sendDevToolsCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", TIMING_SCRIPT));
         browser.open(console + "#/list/services");
         browser.click("[name=code]", "");
-        browser.press(api.post(Console.CODE_PATH).body().path("code").asString() + Browser.ENTER);
+        browser.press(api.post(Console.SIGN_IN_CODE_PATH).body().path("code").asString() + Browser.ENTER);
         browser.awaitText(".table tr", "kubernetes");
         print("memory with one row: " + describeMemoryUsage(browser));
         browser.executeScript("history.replaceState(null, '', '#/list/pods')");

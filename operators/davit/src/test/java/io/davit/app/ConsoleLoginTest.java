@@ -145,7 +145,8 @@ class ConsoleLoginTest {
         assertThat(send("POST", SELF_SUBJECT_REVIEW_PATH, session).body())
                 .contains("\"username\":\"acme:jane\"", "\"groups\":[\"acme:dev\",\"system:authenticated\"]");
         assertThat(send("GET", "/console/ask/who", session).body()).contains("acme:jane");
-        assertThat(send("POST", Console.CODE_PATH, session).statusCode()).isEqualTo(401);
+        assertThat(send("POST", Console.SIGN_IN_CODE_PATH, session).statusCode())
+                .isEqualTo(401);
     }
 
     @Test
@@ -167,7 +168,7 @@ class ConsoleLoginTest {
     }
 
     @Test
-    void serversShareLoginsAndRefreshOnlyOnce() {
+    void refreshesSharedSessionOnceAcrossServers() {
         try (DavitServer other = startServer()) {
             LoginAttempt attempt = startLoginAttempt();
             consoleUrl = other.url();
@@ -207,7 +208,7 @@ class ConsoleLoginTest {
     }
 
     @Test
-    void requestsOfflineAccessWithConsentAndContinuesIfDenied() {
+    void retriesLoginWithoutOfflineAccessIfDenied() {
         provider = new OidcProvider(
                 new OidcSettings(
                         issuer.url(), "console", AuthorizationServer.CLIENT_SECRET, List.of("offline_access"), false),
@@ -228,7 +229,7 @@ class ConsoleLoginTest {
 
     @ParameterizedTest
     @CsvSource({"Origin, https://proxy.example", "X-Forwarded-Host, proxy.example"})
-    void redirectsBackToTheProxy(String header, String value) {
+    void usesReverseProxyHostInRedirectUri(String header, String value) {
         JsonNode started =
                 Json.parse(send("POST", "/console/login", header, value).body());
 

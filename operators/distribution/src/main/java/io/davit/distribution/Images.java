@@ -28,7 +28,7 @@ public final class Images {
     private final ImageBuildConfig build;
     private final ImageBuilder builder;
     private final TrainingCluster cluster;
-    private final Map<Architecture, BaseImages> bases = new EnumMap<>(Architecture.class);
+    private final Map<Architecture, BaseImages> baseImagesByArchitecture = new EnumMap<>(Architecture.class);
     private final Map<String, Map<Architecture, SavedImage>> savedImages = new ConcurrentSkipListMap<>();
 
     private Images(ImageBuildConfig build, ImageBuilder builder, TrainingCluster cluster) {
@@ -58,7 +58,7 @@ public final class Images {
         try (ImageBuilder builder = new ImageBuilder(directory);
                 TrainingCluster cluster = new TrainingCluster(build.davitJar(), builder.createTempDirectory())) {
             Images images = new Images(build, builder, cluster);
-            images.prepareBases();
+            images.prepareBaseImages();
             images.saveAll();
             if (!build.registry().isEmpty()) {
                 Files.write(digests, images.pushAll());
@@ -66,16 +66,16 @@ public final class Images {
         }
     }
 
-    private void prepareBases() throws IOException {
+    private void prepareBaseImages() throws IOException {
         for (Architecture architecture : build.architectures()) {
             if (build.usesDebianPackages()) {
                 BaseImages debian = new DebianBaseImages(build, builder);
-                bases.put(architecture, debian);
+                baseImagesByArchitecture.put(architecture, debian);
                 savedImages.put(
                         "davit-base",
                         Map.of(architecture, debian.javaBaseImage().image()));
             } else {
-                bases.put(architecture, PulledBaseImages.pull(build, builder, architecture));
+                baseImagesByArchitecture.put(architecture, PulledBaseImages.pull(build, builder, architecture));
             }
         }
     }
@@ -101,7 +101,7 @@ public final class Images {
     private Map<Architecture, SavedImage> save(String name) throws IOException {
         Map<Architecture, SavedImage> images = new EnumMap<>(Architecture.class);
         BundledApplication application = null;
-        for (var entry : bases.entrySet()) {
+        for (var entry : baseImagesByArchitecture.entrySet()) {
             Architecture architecture = entry.getKey();
             BaseImages base = entry.getValue();
             JibContainerBuilder image;
@@ -133,7 +133,7 @@ public final class Images {
                 build.usesDebianPackages() ? build.targetDirectory().resolve("layers") : builder.createTempDirectory();
         BundledApplication application = new BundledApplication(build, name, parent.resolve(name));
         application.writeFiles();
-        Optional<Jvm> jvm = Optional.ofNullable(bases.get(Architecture.ofHost()))
+        Optional<Jvm> jvm = Optional.ofNullable(baseImagesByArchitecture.get(Architecture.ofHost()))
                 .flatMap(base -> base.javaBaseImage().trainingJvm());
         if (jvm.isPresent()) {
             application.trainAotCache(jvm.get(), cluster);

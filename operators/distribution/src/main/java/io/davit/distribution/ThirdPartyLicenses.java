@@ -78,7 +78,7 @@ public final class ThirdPartyLicenses {
                     continue;
                 }
                 String license = library.acceptedLicense();
-                List<String> texts = readSuppliedNotices(library.group());
+                List<String> texts = readBundledNotices(library.group());
                 for (ZipEntry entry : jars) {
                     texts.addAll(readEmbeddedLicenses(application, entry));
                 }
@@ -126,7 +126,7 @@ public final class ThirdPartyLicenses {
         return texts;
     }
 
-    private static List<String> readSuppliedNotices(String group) throws IOException {
+    private static List<String> readBundledNotices(String group) throws IOException {
         List<String> texts = new ArrayList<>();
         for (String line : readLicense("notices").lines().toList()) {
             String[] columns = line.split(" \\| ", 3);

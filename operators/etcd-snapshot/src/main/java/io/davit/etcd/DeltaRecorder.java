@@ -41,7 +41,7 @@ final class DeltaRecorder {
     /**
      * The minimum interval between status updates. Each update is itself a change if the etcd belongs to this cluster.
      */
-    private static final Duration STATUS_INTERVAL = Duration.ofMinutes(10);
+    private static final Duration MIN_STATUS_UPDATE_INTERVAL = Duration.ofMinutes(10);
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
@@ -92,11 +92,11 @@ final class DeltaRecorder {
                 SnapshotSeries.ofSchedule(namespace, schedule.getMetadata().getName());
         try (Repository repository =
                 locationResolver.open(namespace, schedule.getSpec().locationRef())) {
-            Optional<Run> newest = repository.localRuns(series).stream()
+            Optional<Run> newest = repository.ownClusterRuns(series).stream()
                     .filter(Run::isVerified)
                     .findFirst();
             if (newest.isEmpty()) {
-                return needsSnapshotStatus(null, "change recording needs a verified snapshot");
+                return snapshotRequiredStatus(null, "change recording needs a verified snapshot");
             }
             SnapshotMetadata snapshot = SnapshotMetadata.of(newest.get());
             ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, newest.get());
@@ -104,7 +104,7 @@ final class DeltaRecorder {
                     namespace, Objects.requireNonNull(schedule.getSpec().etcd()))) {
                 return member.status().clusterId() == snapshot.clusterId()
                         ? recordChanges(schedule, settings, member, changeLog, snapshot.revision(), progress)
-                        : needsSnapshotStatus(
+                        : snapshotRequiredStatus(
                                 snapshot.revision(),
                                 "etcd at %s has a different cluster ID than the last snapshot"
                                         .formatted(member.endpoint()));
@@ -127,7 +127,7 @@ final class DeltaRecorder {
             Consumer<RecorderStatus> progress)
             throws InterruptedException {
         if (changeLog.isClosed()) {
-            return needsSnapshotStatus(snapshot, "etcd's history has diverged since the last snapshot");
+            return snapshotRequiredStatus(snapshot, "etcd's history has diverged since the last snapshot");
         }
         long end = changeLog.lastRevision().orElse(0L);
         String lost = "";
@@ -138,7 +138,7 @@ final class DeltaRecorder {
             } catch (EtcdException e) {
                 if (e.reason() == Reason.WentBack) {
                     changeLog.close();
-                    return needsSnapshotStatus(Math.max(end, snapshot), String.valueOf(e.getMessage()));
+                    return snapshotRequiredStatus(Math.max(end, snapshot), String.valueOf(e.getMessage()));
                 }
                 if (e.reason() != Reason.Compacted && e.reason() != Reason.Gap) {
                     throw e;
@@ -150,10 +150,10 @@ final class DeltaRecorder {
                         lost);
             }
         }
-        return needsSnapshotStatus(Math.max(changeLog.lastRevision().orElse(0L), snapshot), lost);
+        return snapshotRequiredStatus(Math.max(changeLog.lastRevision().orElse(0L), snapshot), lost);
     }
 
-    private RecorderStatus needsSnapshotStatus(@Nullable Long restorable, String reason) {
+    private RecorderStatus snapshotRequiredStatus(@Nullable Long restorable, String reason) {
         return new RecorderStatus(restorable, clock.instant(), reason);
     }
 
@@ -164,14 +164,14 @@ final class DeltaRecorder {
             ChangeLog changeLog,
             Consumer<RecorderStatus> progress)
             throws InterruptedException {
-        long lastReportTime = System.nanoTime() - STATUS_INTERVAL.toNanos();
+        long lastReportTime = System.nanoTime() - MIN_STATUS_UPDATE_INTERVAL.toNanos();
         Instant lastCheck = clock.instant();
         while (true) {
             recorder.poll();
-            metrics.markRecorded(schedule);
+            metrics.updateLastRecordedTime(schedule);
             RecorderStatus now =
                     new RecorderStatus(recorder.writtenRevision(), null, "every change is recorded within seconds");
-            if (System.nanoTime() - lastReportTime >= STATUS_INTERVAL.toNanos()) {
+            if (System.nanoTime() - lastReportTime >= MIN_STATUS_UPDATE_INTERVAL.toNanos()) {
                 lastReportTime = System.nanoTime();
                 progress.accept(now);
             }
@@ -181,7 +181,7 @@ final class DeltaRecorder {
             if (!clock.instant().isBefore(lastCheck.plus(CHECK_INTERVAL))) {
                 lastCheck = clock.instant();
                 if (changeLog.isClosed()) {
-                    return needsSnapshotStatus(
+                    return snapshotRequiredStatus(
                             recorder.writtenRevision(), "the recorded changes do not match the last snapshot");
                 }
             }

@@ -49,7 +49,7 @@ final class EtcdClientFactory {
 
     private static boolean tryCatchUp(MemberClient member, List<EtcdException> problems) {
         try {
-            member.catchUp();
+            member.awaitLinearizableRead();
             return true;
         } catch (EtcdException e) {
             problems.add(e);

@@ -30,7 +30,7 @@ public final class EtcdMaintenanceController {
     private final InstantSource clock;
 
     /** The UIDs of the resources whose etcd was full at the last maintenance. */
-    private final Set<String> fullClusterUids = ConcurrentHashMap.newKeySet();
+    private final Set<String> outOfSpaceUids = ConcurrentHashMap.newKeySet();
 
     EtcdMaintenanceController(EtcdClientFactory clientFactory, InstantSource clock) {
         this.clientFactory = clientFactory;
@@ -53,10 +53,10 @@ public final class EtcdMaintenanceController {
                             members,
                             floor,
                             spec.endNoSpace(),
-                            fullClusterUids.contains(maintenance.getMetadata().getUid()),
+                            outOfSpaceUids.contains(maintenance.getMetadata().getUid()),
                             action -> progress.report(new EtcdMaintenance.Status(action, null, last)))
                     .run();
-            failIfFull(maintenance, result);
+            failIfOutOfSpace(maintenance, result);
             return new EtcdMaintenance.Status(
                     "healthy",
                     result.members().stream()
@@ -70,13 +70,13 @@ public final class EtcdMaintenanceController {
         }
     }
 
-    private void failIfFull(EtcdMaintenance maintenance, MaintenanceTask.Result result) {
+    private void failIfOutOfSpace(EtcdMaintenance maintenance, MaintenanceTask.Result result) {
         String uid = maintenance.getMetadata().getUid();
         if (!result.isFull()) {
-            fullClusterUids.remove(uid);
+            outOfSpaceUids.remove(uid);
             return;
         }
-        fullClusterUids.add(uid);
+        outOfSpaceUids.add(uid);
         throw new FailureCause(
                         "QuotaTooSmall",
                         "etcd has reached its quota, and nearly all of its database is in use: raise --quota-backend-bytes, or delete objects",

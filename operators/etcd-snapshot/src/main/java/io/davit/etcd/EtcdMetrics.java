@@ -28,7 +28,7 @@ final class EtcdMetrics {
     /**
      * Each schedule is reconciled hourly. One that has not been for this long was deleted, and its metrics are removed.
      */
-    private static final Duration STALE_AFTER = Duration.ofHours(3);
+    private static final Duration GAUGE_TTL = Duration.ofHours(3);
 
     private final MeterRegistry registry;
     private final InstantSource clock;
@@ -65,7 +65,7 @@ final class EtcdMetrics {
     }
 
     /** Records that all changes up to now are stored. */
-    void markRecorded(EtcdSnapshotSchedule schedule) {
+    void updateLastRecordedTime(EtcdSnapshotSchedule schedule) {
         gaugesFor(schedule).lastRecordedTime = clock.instant();
     }
 
@@ -104,7 +104,7 @@ final class EtcdMetrics {
         Gauge.builder(METRIC_PREFIX + name, gauges, each -> {
                     Instant time = since.apply(each);
                     return time == null
-                                    || each.lastReconcileTime.plus(STALE_AFTER).isBefore(clock.instant())
+                                    || each.lastReconcileTime.plus(GAUGE_TTL).isBefore(clock.instant())
                             ? Double.NaN
                             : Duration.between(time, clock.instant()).toMillis() / 1000.0;
                 })

@@ -11,7 +11,7 @@ import io.davit.locations.BackupException;
 import io.davit.locations.FailureCause;
 import io.davit.locations.retention.RunOwnership;
 import io.davit.locations.schedule.ScheduleDecision;
-import io.davit.locations.schedule.TimeSuffix;
+import io.davit.locations.schedule.TimestampSuffix;
 import io.davit.model.cron.CronSchedule;
 import io.davit.model.text.TimeZones;
 import io.davit.operator.Check;
@@ -123,7 +123,7 @@ public final class EtcdSnapshotScheduleController {
                 .map(time -> {
                     EtcdSnapshotSchedule.Spec spec = schedule.getSpec();
                     EtcdSnapshot snapshot = new EtcdSnapshot();
-                    snapshot.getMetadata().setName(name(schedule, TimeSuffix.format(time)));
+                    snapshot.getMetadata().setName(name(schedule, TimestampSuffix.format(time)));
                     snapshot.setSpec(new EtcdSnapshot.Spec(
                             spec.etcd(),
                             spec.locationRef(),
@@ -165,7 +165,8 @@ public final class EtcdSnapshotScheduleController {
     }
 
     @External(keep = true, every = "1h")
-    RunOwnership.Notice retention(EtcdSnapshotSchedule schedule, Progress<RunOwnership.Notice> progress) {
+    RunOwnership.ForeignRunsNotice retention(
+            EtcdSnapshotSchedule schedule, Progress<RunOwnership.ForeignRunsNotice> progress) {
         try {
             return retention.applyRetention(schedule);
         } catch (RepositoryException | BackupException e) {
@@ -174,8 +175,8 @@ public final class EtcdSnapshotScheduleController {
     }
 
     @Reported
-    Optional<Condition> foreignRuns(EtcdSnapshotSchedule schedule, Optional<RunOwnership.Notice> retention) {
-        return retention.flatMap(RunOwnership.Notice::toCondition);
+    Optional<Condition> foreignRuns(EtcdSnapshotSchedule schedule, Optional<RunOwnership.ForeignRunsNotice> retention) {
+        return retention.flatMap(RunOwnership.ForeignRunsNotice::toCondition);
     }
 
     /** Keeps the schedule {@code Ready} only while every change up to now can be restored. */
@@ -259,7 +260,7 @@ public final class EtcdSnapshotScheduleController {
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Now now) {
         EtcdSnapshotSchedule.Status before = schedule.getStatus();
         return ScheduleDecision.evaluate(
-                new ScheduleDecision.Rules(schedule.getSpec().suspend(), ConcurrencyPolicy.Forbid, null),
+                new ScheduleDecision.SchedulePolicy(schedule.getSpec().suspend(), ConcurrencyPolicy.Forbid, null),
                 parseCron(schedule),
                 before == null || before.lastScheduleTime() == null
                         ? creationTime(schedule)

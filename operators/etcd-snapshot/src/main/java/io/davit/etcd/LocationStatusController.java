@@ -38,7 +38,7 @@ public final class LocationStatusController implements ResourceController {
     private static final String BACKUP_FIELD_MANAGER = "backuplocations.davit.io";
 
     /** How long a backup operator has to observe a new generation. */
-    private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
+    private static final Duration BACKUP_OPERATOR_GRACE_PERIOD = Duration.ofSeconds(5);
 
     private static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
@@ -86,7 +86,7 @@ public final class LocationStatusController implements ResourceController {
         ObjectMeta meta = backupLocation.get().getMetadata();
         NextCheck next = nextCheckByKey.get(key);
         if (next == null || !next.isFor(meta)) {
-            next = NextCheck.of(meta, clock.instant().plus(GRACE_PERIOD));
+            next = NextCheck.of(meta, clock.instant().plus(BACKUP_OPERATOR_GRACE_PERIOD));
         } else if (!clock.instant().isBefore(next.time())) {
             boolean ready =
                     checkAndReportStatus(api, releaseStatusFields(api, backupLocation.get(), BACKUP_FIELD_MANAGER));
@@ -112,10 +112,10 @@ public final class LocationStatusController implements ResourceController {
         return Objects.equals(
                         StandardStatus.of(location).observedGeneration(),
                         location.getMetadata().getGeneration())
-                && statusFields(api, location, BACKUP_FIELD_MANAGER).has("f:observedGeneration");
+                && managedStatusFields(api, location, BACKUP_FIELD_MANAGER).has("f:observedGeneration");
     }
 
-    private static JsonNode statusFields(ClusterClient api, BackupLocation location, String manager) {
+    private static JsonNode managedStatusFields(ClusterClient api, BackupLocation location, String manager) {
         return api.toTree(location.getMetadata().getManagedFields())
                 .valueStream()
                 .filter(entry -> entry.path("manager").asText().equals(manager))
@@ -130,7 +130,7 @@ public final class LocationStatusController implements ResourceController {
      * never remove. Keeps {@code observedGeneration}, because the API server rejects an apply that empties the status.
      */
     private static BackupLocation releaseStatusFields(ClusterClient api, BackupLocation location, String manager) {
-        if (!statusFields(api, location, manager).has("f:conditions")) {
+        if (!managedStatusFields(api, location, manager).has("f:conditions")) {
             return location;
         }
         long observed = Objects.requireNonNullElse(StandardStatus.of(location).observedGeneration(), 0L);

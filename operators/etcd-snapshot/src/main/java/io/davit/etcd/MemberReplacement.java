@@ -59,7 +59,7 @@ final class MemberReplacement {
             // Keep the lost member until then, because it may come back.
             if (members.stream()
                     .anyMatch(member -> member.learner() && !member.name().equals(desired.name()))) {
-                throw otherLearnerException();
+                throw learnerAlreadyExistsException();
             }
             if (desired.claimName() == null) {
                 old.ifPresent(healthyMember::removeMember);
@@ -74,7 +74,9 @@ final class MemberReplacement {
                     volume.markRestored(0);
                 }
             }
-            throw healthyMember.addLearner(desired.peerURLs()) ? notStartedException(desired) : otherLearnerException();
+            throw healthyMember.addLearner(desired.peerURLs())
+                    ? memberNotStartedException(desired)
+                    : learnerAlreadyExistsException();
         } catch (EtcdException e) {
             throw SnapshotTask.translateException(e);
         }
@@ -86,7 +88,7 @@ final class MemberReplacement {
 
     private static String promote(MemberClient healthyMember, MemberInfo learner, EtcdRestore.Member desired) {
         if (!learner.isStarted()) {
-            throw notStartedException(desired);
+            throw memberNotStartedException(desired);
         }
         if (!healthyMember.promoteLearner(learner)) {
             throw new Waiting("CatchingUp", desired.name() + " is catching up as a learner").retryAfter(POLL_INTERVAL);
@@ -94,7 +96,7 @@ final class MemberReplacement {
         return desired.name() + " has caught up and is a voting member";
     }
 
-    private static Waiting otherLearnerException() {
+    private static Waiting learnerAlreadyExistsException() {
         return new Waiting(
                         "OtherLearner",
                         "etcd allows one learner at a time, and already has another: start that member, or remove it with "
@@ -102,7 +104,7 @@ final class MemberReplacement {
                 .retryAfter(POLL_INTERVAL);
     }
 
-    private static Waiting notStartedException(EtcdRestore.Member desired) {
+    private static Waiting memberNotStartedException(EtcdRestore.Member desired) {
         return new Waiting(
                         "NotStarted",
                         "start %s with an empty data directory and --initial-cluster-state=existing"

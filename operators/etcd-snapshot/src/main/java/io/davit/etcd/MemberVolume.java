@@ -50,8 +50,8 @@ final class MemberVolume implements AutoCloseable {
     private final HelperPod helperPod;
     private final String directory;
     private final String pvcName;
-    private final String startedMarker;
-    private final String doneMarker;
+    private final String startedMarkerFile;
+    private final String doneMarkerFile;
     private final String restoreUid;
 
     private MemberVolume(
@@ -61,8 +61,8 @@ final class MemberVolume implements AutoCloseable {
         this.directory = directory;
         this.pvcName = pvcName;
         this.restoreUid = restore.getMetadata().getUid();
-        this.startedMarker = STARTED_MARKER_PREFIX + restoreUid;
-        this.doneMarker = DONE_MARKER_PREFIX + RestoreHistory.fingerprint(restore);
+        this.startedMarkerFile = STARTED_MARKER_PREFIX + restoreUid;
+        this.doneMarkerFile = DONE_MARKER_PREFIX + RestoreHistory.fingerprint(restore);
     }
 
     /**
@@ -77,7 +77,7 @@ final class MemberVolume implements AutoCloseable {
         String pvcName = Objects.requireNonNull(member.claimName());
         new AccessChecker(client).requireExecPermission(namespace);
         ExecPods pods = new ExecPods(client, restore.getMetadata().getUid() + "/" + pvcName, null, dataMover);
-        pods.deleteLeftovers(namespace);
+        pods.deleteLeftoverPods(namespace);
         pods.findPodUsingPvc(namespace, pvcName)
                 .filter(user -> !ExecPods.isHelperPod(user))
                 .ifPresent(user -> {
@@ -101,7 +101,7 @@ final class MemberVolume implements AutoCloseable {
     }
 
     private void requireEmptyUnlessOverwrite(boolean overwrite) throws IOException {
-        String found = runScript("if [ -e member ] && [ ! -e " + startedMarker + " ]; then echo used; fi");
+        String found = runScript("if [ -e member ] && [ ! -e " + startedMarkerFile + " ]; then echo used; fi");
         if (!found.isBlank() && !overwrite) {
             throw new EtcdException(
                     Reason.NotEmpty,
@@ -120,7 +120,7 @@ final class MemberVolume implements AutoCloseable {
      *     already restored the member
      */
     void rejectIfAlreadyRestored() throws IOException {
-        if (exists(doneMarker)) {
+        if (exists(doneMarkerFile)) {
             throw new EtcdException(
                     Reason.AlreadyRestored,
                     "an EtcdRestore with this name and spec has already restored PVC %s; %s"
@@ -129,11 +129,11 @@ final class MemberVolume implements AutoCloseable {
     }
 
     void markRestored(long revision) throws IOException {
-        runScript("touch " + doneMarkerForRevision(revision) + " && touch " + doneMarker + " && sync");
+        runScript("touch " + doneMarkerForRevision(revision) + " && touch " + doneMarkerFile + " && sync");
     }
 
     private String doneMarkerForRevision(long revision) {
-        return doneMarker + "-" + restoreUid + "-" + revision;
+        return doneMarkerFile + "-" + restoreUid + "-" + revision;
     }
 
     private boolean exists(String file) throws IOException {
@@ -147,7 +147,7 @@ final class MemberVolume implements AutoCloseable {
 
     /** Replaces the volume's contents with a member's data directory. */
     void write(Path data) throws IOException {
-        runScript("rm -f " + STARTED_MARKER_PREFIX + "* && touch " + startedMarker + " && rm -rf member");
+        runScript("rm -f " + STARTED_MARKER_PREFIX + "* && touch " + startedMarkerFile + " && rm -rf member");
         try (Stream<Path> found = Files.walk(data)) {
             for (Path file : found.filter(Files::isRegularFile).toList()) {
                 Path name = data.relativize(file);

@@ -57,11 +57,11 @@ final class QuorumRecovery {
     }
 
     /** Stores a status for later attempts. */
-    interface Checkpoint {
+    interface StatusCheckpointer {
         void save(EtcdRestore.Status status) throws InterruptedException;
     }
 
-    EtcdRestore.Status rebuildCluster(EtcdRestore restore, Checkpoint checkpoint)
+    EtcdRestore.Status rebuildCluster(EtcdRestore restore, StatusCheckpointer checkpoint)
             throws IOException, InterruptedException {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();
@@ -147,7 +147,7 @@ final class QuorumRecovery {
         EtcdRestore.Status before = restore.getStatus();
         String namespace = restore.getMetadata().getNamespace();
         String series = spec.schedule() == null
-                ? SnapshotSeries.ofUnscheduled(namespace, Objects.requireNonNull(spec.snapshot()))
+                ? SnapshotSeries.ofManualSnapshot(namespace, Objects.requireNonNull(spec.snapshot()))
                 : SnapshotSeries.ofSchedule(namespace, spec.schedule());
         String snapshotName = spec.snapshot() == null
                 ? null

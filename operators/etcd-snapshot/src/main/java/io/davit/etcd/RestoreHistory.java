@@ -75,7 +75,7 @@ final class RestoreHistory {
             return Optional.of(
                     result.uid().equals(restore.getMetadata().getUid())
                             ? result.status()
-                            : duplicateStatus(result.status(), now));
+                            : duplicateRestoreStatus(result.status(), now));
         }
     }
 
@@ -83,7 +83,7 @@ final class RestoreHistory {
      * Returns the status of a repeated restore. It is never a success, so that a user who recreated the object on
      * purpose does not assume that the members were restored.
      */
-    private static EtcdRestore.Status duplicateStatus(EtcdRestore.Status first, Instant now) {
+    private static EtcdRestore.Status duplicateRestoreStatus(EtcdRestore.Status first, Instant now) {
         Failure previous = first.failure();
         Failure failure = previous == null
                 ? new Failure(

@@ -52,7 +52,7 @@ final class SnapshotRetention {
      * Deletes expired snapshots. The EtcdSnapshot is deleted before its stored data, so after an interruption the next
      * call deletes the data.
      */
-    RunOwnership.Notice applyRetention(EtcdSnapshotSchedule schedule) {
+    RunOwnership.ForeignRunsNotice applyRetention(EtcdSnapshotSchedule schedule) {
         deleteOldFailedSnapshots(schedule);
         Instant now = clock.instant();
         String namespace = schedule.getMetadata().getNamespace();
@@ -61,7 +61,7 @@ final class SnapshotRetention {
         try (Repository repository =
                 locationResolver.open(namespace, schedule.getSpec().locationRef())) {
             if (repository.isReadOnly()) {
-                return RunOwnership.Notice.NONE;
+                return RunOwnership.ForeignRunsNotice.NONE;
             }
             Set<String> objects = api.list(EtcdSnapshot.class, namespace)
                     .map(snapshot -> snapshot.getMetadata().getUid())
@@ -75,7 +75,7 @@ final class SnapshotRetention {
             List<Run> ownedSnapshots = ownership.ownedRuns();
             List<Run> expired = new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC)
                     .expiredRuns(ownedSnapshots, now);
-            deleteOldChanges(repository, withoutSharedChanges(ownership), expired);
+            pruneChangeLogs(repository, snapshotsWithUnsharedChangeLog(ownership), expired);
             for (Run run : expired) {
                 api.list(EtcdSnapshot.class, namespace)
                         .filter(snapshot -> SnapshotMetadata.of(run)
@@ -88,13 +88,13 @@ final class SnapshotRetention {
             if (!expired.isEmpty()) {
                 repository.collectGarbage();
             }
-            mergeChanges(repository, ownedSnapshots);
+            mergeChangeLogSegments(repository, ownedSnapshots);
             return ownership.foreignRunsNotice();
         }
     }
 
     /** Returns this cluster's snapshots, except those whose changes a snapshot of another cluster also needs. */
-    private static List<Run> withoutSharedChanges(RunOwnership ownership) {
+    private static List<Run> snapshotsWithUnsharedChangeLog(RunOwnership ownership) {
         Set<String> shared = ownership.foreignRuns().stream()
                 .map(run -> SnapshotMetadata.of(run).historyId())
                 .collect(Collectors.toSet());
@@ -104,7 +104,7 @@ final class SnapshotRetention {
     }
 
     /** Merges the segments of the change logs, unless a verification is reading them; then the next call does so. */
-    private void mergeChanges(Repository repository, List<Run> snapshots) {
+    private void mergeChangeLogSegments(Repository repository, List<Run> snapshots) {
         if (!snapshots.isEmpty() && snapshotReadPermit.tryAcquire()) {
             try {
                 EtcdSnapshotRepository.changeLog(repository, snapshots.getFirst())
@@ -119,7 +119,7 @@ final class SnapshotRetention {
      * Deletes old changes, but keeps enough to reach the present from the previous snapshot, in case the newest is
      * corrupt. A history is deleted with its last snapshot.
      */
-    private static void deleteOldChanges(Repository repository, List<Run> snapshots, List<Run> expired) {
+    private static void pruneChangeLogs(Repository repository, List<Run> snapshots, List<Run> expired) {
         snapshots.stream()
                 .collect(Collectors.groupingBy(run -> SnapshotMetadata.of(run).historyId()))
                 .values()

@@ -50,7 +50,7 @@ final class SnapshotStatus {
     }
 
     /** Returns the status of a completed snapshot whose stored data has been deleted. */
-    static Status lostStatus(Status before, Instant now, String message) {
+    static Status dataMissingStatus(Status before, Instant now, String message) {
         return new Status(
                 "verification failed: " + message,
                 before.startTime(),

@@ -86,7 +86,7 @@ final class SnapshotTask {
         String namespace = snapshot.getMetadata().getNamespace();
         return new RunId(
                 schedule == null
-                        ? SnapshotSeries.ofUnscheduled(namespace, name)
+                        ? SnapshotSeries.ofManualSnapshot(namespace, name)
                         : SnapshotSeries.ofSchedule(namespace, schedule.getName()),
                 name);
     }
@@ -98,7 +98,7 @@ final class SnapshotTask {
      */
     EtcdSnapshot.Status takeSnapshot(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) {
         try {
-            return new TaskRetries<>(task, clock).run(snapshot, () -> takeExclusively(snapshot, task));
+            return new TaskRetries<>(task, clock).run(snapshot, () -> takeSnapshotWithPermit(snapshot, task));
         } catch (Stalled e) {
             return SnapshotStatus.failedStatus(new Failure(clock.instant(), e.reason(), FailureCause.describe(e)));
         }
@@ -122,14 +122,15 @@ final class SnapshotTask {
                     FailureCause.describe(e));
 
             return e instanceof SnapshotDeletedException
-                    ? SnapshotStatus.lostStatus(snapshot.getStatus(), clock.instant(), String.valueOf(e.getMessage()))
+                    ? SnapshotStatus.dataMissingStatus(
+                            snapshot.getStatus(), clock.instant(), String.valueOf(e.getMessage()))
                     : snapshot.getStatus();
         } finally {
             snapshotReadPermit.release();
         }
     }
 
-    private EtcdSnapshot.Status takeExclusively(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task)
+    private EtcdSnapshot.Status takeSnapshotWithPermit(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task)
             throws Exception {
         if (!snapshotReadPermit.tryAcquire()) {
             task.report(SnapshotStatus.of(QUEUED_MESSAGE));
@@ -158,7 +159,7 @@ final class SnapshotTask {
                             run.id(), embeddedRepository(repository).verify(run));
                 } else {
                     repository.recordVerification(run.id(), snapshotRepository.verify(run));
-                    verifyChanges(repository, snapshotRepository, run);
+                    verifyChangeLog(repository, snapshotRepository, run);
                 }
                 run = repository.findRun(run.id()).orElse(run);
                 run.verification()
@@ -184,11 +185,11 @@ final class SnapshotTask {
      * Verifies that the changes since the previous snapshot reproduce this one. If they do not, they must never be
      * restored.
      */
-    private static void verifyChanges(Repository repository, EtcdSnapshotRepository snapshotRepository, Run storedRun)
+    private static void verifyChangeLog(Repository repository, EtcdSnapshotRepository snapshotRepository, Run storedRun)
             throws IOException {
         long revision = SnapshotMetadata.of(storedRun).revision();
         String history = SnapshotMetadata.of(storedRun).historyId();
-        Optional<Run> previous = repository.localRuns(storedRun.id().series()).stream()
+        Optional<Run> previous = repository.ownClusterRuns(storedRun.id().series()).stream()
                 .filter(run -> run.isVerified()
                         && SnapshotMetadata.of(run).historyId().equals(history)
                         && SnapshotMetadata.of(run).revision() < revision)
@@ -201,7 +202,7 @@ final class SnapshotTask {
                         == revision) {
             Verification verification = snapshotRepository.verifyChanges(previous.get(), storedRun);
             if (!verification.passed()) {
-                diagnoseMismatch(
+                diagnoseChangeLogMismatch(
                         repository,
                         snapshotRepository,
                         previous.get(),
@@ -212,7 +213,7 @@ final class SnapshotTask {
     }
 
     /** Determines whether the changes are wrong or their base snapshot has become corrupt. */
-    private static void diagnoseMismatch(
+    private static void diagnoseChangeLogMismatch(
             Repository repository,
             EtcdSnapshotRepository snapshotRepository,
             Run previous,

@@ -144,7 +144,7 @@ class AccessPolicyTest {
     }
 
     @Test
-    void requiresPermissionToWritePvcsThroughPods() {
+    void restoreRequiresPodCreateAndExecPermissions() {
         String members = "{endpoints: ['http://127.0.0.1:1']}, members: [{name: a, peerURLs: ['http://a:2380']}]";
         assertThat(createAndGetDenial("bob", "EtcdRestore", members)).contains("create pods and pods/exec");
         assertThat(createAndGetDenial("alice", "EtcdRestore", members))

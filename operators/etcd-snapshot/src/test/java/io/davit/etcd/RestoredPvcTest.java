@@ -86,7 +86,7 @@ class RestoredPvcTest {
     }
 
     @Test
-    void keepsTheDataOfARunningEtcdDespiteALeftoverHelperPod(TestCluster cluster, KubernetesClient client) {
+    void waitsWhileAnEtcdPodUsesThePvc(TestCluster cluster, KubernetesClient client) {
         Pod etcd = cluster.apply("""
                 apiVersion: v1
                 kind: Pod
@@ -108,7 +108,7 @@ class RestoredPvcTest {
     }
 
     @Test
-    void detectsARepeatedRestoreFromTheVolumeMarker(TestCluster cluster, KubernetesClient client) throws Exception {
+    void rejectsRestoringTheSamePvcTwice(TestCluster cluster, KubernetesClient client) throws Exception {
         EtcdRestore restore = newRestore(cluster);
         restore.getMetadata().setName("remembered");
         try (MemberVolume volume = MemberVolume.open(client, DataMover.DEFAULT, restore, OTHER_MEMBER)) {
@@ -156,7 +156,7 @@ class RestoredPvcTest {
         try (EtcdServer etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 Repository repository = locations.open(cluster.namespace(), null)) {
-            RunId id = new RunId(SnapshotSeries.ofUnscheduled(cluster.namespace(), "last"), "last");
+            RunId id = new RunId(SnapshotSeries.ofManualSnapshot(cluster.namespace(), "last"), "last");
             new EtcdSnapshotRepository(repository, scratch, clock).takeSnapshot(member, id, "last", action -> {});
         }
 

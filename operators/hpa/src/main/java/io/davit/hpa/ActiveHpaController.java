@@ -28,11 +28,11 @@ public enum ActiveHpaController {
 
     /** Determines the controller from the operator's canary, if there is one, and from the API server's version. */
     public static ActiveHpaController detect(ClusterClient api, Instant now) {
-        Set<OwnershipCheck.Finding> findings;
+        Set<HpaControllerDetector.DetectionResult> findings;
         try {
             findings = api.list(HorizontalPodAutoscaler.class, null)
-                    .filter(Canary::isCanary)
-                    .map(canary -> OwnershipCheck.inspectCanary(canary, now))
+                    .filter(CanaryHpa::isCanary)
+                    .map(canary -> HpaControllerDetector.inspectCanary(canary, now))
                     .collect(Collectors.toSet());
         } catch (KubernetesClientException e) {
             if (e.getCode() == 403) {
@@ -40,10 +40,10 @@ public enum ActiveHpaController {
             }
             throw e;
         }
-        if (findings.equals(Set.of(OwnershipCheck.Finding.SOLE_CONTROLLER))) {
+        if (findings.equals(Set.of(HpaControllerDetector.DetectionResult.SOLE_CONTROLLER))) {
             return OPERATOR;
         }
-        if (findings.equals(Set.of(OwnershipCheck.Finding.UNDETERMINED))) {
+        if (findings.equals(Set.of(HpaControllerDetector.DetectionResult.UNDETERMINED))) {
             return DETECTING;
         }
         boolean isDavit =

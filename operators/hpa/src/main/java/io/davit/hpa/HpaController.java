@@ -82,7 +82,7 @@ public final class HpaController implements Controller {
         Map<Key, HpaReconciler> reconcilers = new ConcurrentHashMap<>();
         AutoscalerMeters meters = new AutoscalerMeters(cluster.meters(), cluster.meterTags());
         cluster.onStop(meters);
-        OwnershipCheck ownershipCheck = canaryKey == null ? null : new OwnershipCheck(cluster, canaryKey);
+        HpaControllerDetector ownershipCheck = canaryKey == null ? null : new HpaControllerDetector(cluster, canaryKey);
         PauseHandler pause = new PauseHandler(cluster);
         IgnoredAnnotationReporter ignored = new IgnoredAnnotationReporter(cluster);
         ActiveHpaController self =

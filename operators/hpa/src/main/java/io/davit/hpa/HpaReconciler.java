@@ -5,7 +5,7 @@ import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaConditions;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Workload;
-import io.davit.hpa.recording.Recording;
+import io.davit.hpa.recording.HpaRecording;
 import io.davit.hpa.scale.ScaleTarget;
 import io.davit.operator.cache.Key;
 import io.davit.operator.client.ApiResource;
@@ -37,7 +37,7 @@ final class HpaReconciler {
     private final HpaSettings settings;
     private final String uid;
     private final Key key;
-    private Recording recording;
+    private HpaRecording recording;
     private Instant nextSyncTime = Instant.MIN;
     private @Nullable Long observedGeneration;
     private boolean scaleFailed;
@@ -53,7 +53,7 @@ final class HpaReconciler {
         this.uid = autoscaler.getMetadata().getUid();
         this.key = Key.of(autoscaler);
         this.storedHpa = autoscaler;
-        this.recording = Recording.of(autoscaler, context.cluster().now());
+        this.recording = HpaRecording.of(autoscaler, context.cluster().now());
     }
 
     /** Returns whether this is the same object. A recreated HPA of the same name starts without history. */
@@ -160,24 +160,24 @@ final class HpaReconciler {
 
     private DesiredReplicas decide(HorizontalPodAutoscaler autoscaler, ScaleTarget target) {
         Instant now = context.cluster().now();
-        Workload workload = target.toWorkload(new TargetPods());
+        Workload workload = target.toWorkload(new TargetPodFinder());
         DesiredReplicas decision = DesiredReplicas.of(
                 autoscaler.getSpec(),
                 workload,
                 context.metricsSource().metricsFor(autoscaler, workload.pods(), context.metrics()),
                 recording.history(),
                 settings,
-                Recording.scalingModeOf(autoscaler),
+                HpaRecording.scalingModeOf(autoscaler),
                 HpaConditions.isScaledToZero(autoscaler),
                 now);
-        recording = Recording.isEnabled(autoscaler)
+        recording = HpaRecording.isEnabled(autoscaler)
                 ? recording.withDecision(decision, now)
-                : Recording.NONE.withHistory(decision.history());
+                : HpaRecording.NONE.withHistory(decision.history());
         return decision;
     }
 
     /** Finds the target's pods and the other HPAs that select them. */
-    private final class TargetPods implements ScaleTarget.PodFinder {
+    private final class TargetPodFinder implements ScaleTarget.PodFinder {
 
         @Override
         public List<Pod> select(LabelSelector selector) {
@@ -258,8 +258,8 @@ final class HpaReconciler {
     }
 
     private HorizontalPodAutoscaler withHistory(HorizontalPodAutoscaler hpa) {
-        if (Recording.isEnabled(hpa)) {
-            hpa.getMetadata().getAnnotations().put(Recording.HISTORY_ANNOTATION, recording.serialize());
+        if (HpaRecording.isEnabled(hpa)) {
+            hpa.getMetadata().getAnnotations().put(HpaRecording.HISTORY_ANNOTATION, recording.serialize());
         }
         return hpa;
     }

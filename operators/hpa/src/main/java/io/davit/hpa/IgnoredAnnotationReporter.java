@@ -1,8 +1,8 @@
 package io.davit.hpa;
 
-import io.davit.hpa.prometheus.DirectMetrics;
-import io.davit.hpa.recording.Load;
-import io.davit.hpa.recording.Recording;
+import io.davit.hpa.prometheus.DirectMetricsSource;
+import io.davit.hpa.recording.HpaRecording;
+import io.davit.hpa.recording.LoadSeries;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
@@ -40,7 +40,7 @@ public final class IgnoredAnnotationReporter {
         return annotations.entrySet().stream()
                 .filter(each -> each.getKey().startsWith(ANNOTATION_PREFIX)
                         || each.getKey().contains("." + ANNOTATION_PREFIX))
-                .filter(each -> !each.getKey().equals(Recording.HISTORY_ANNOTATION))
+                .filter(each -> !each.getKey().equals(HpaRecording.HISTORY_ANNOTATION))
                 .flatMap(each -> ignoreReason(hpa, each.getKey(), each.getValue(), controller)
                         .map(cause -> "The annotation %s has no effect: %s".formatted(each.getKey(), cause))
                         .stream())
@@ -53,23 +53,24 @@ public final class IgnoredAnnotationReporter {
             return Optional.of(
                     "this HPA is managed by the cluster's own controller; use an Autoscaler resource instead");
         }
-        if (key.equals(Recording.SAFE_ANNOTATION) || key.equals(Recording.RECORD_ANNOTATION)) {
+        if (key.equals(HpaRecording.SAFE_MODE_ANNOTATION) || key.equals(HpaRecording.RECORD_ANNOTATION)) {
             return reasonIfIneffective(
                     value.equals("true") || value.equals("false"), "its value must be \"true\" or \"false\"");
         }
-        if (!key.equals(DirectMetrics.SCRAPE_ANNOTATION) && !key.startsWith(DirectMetrics.QUERY_ANNOTATION_PREFIX)) {
+        if (!key.equals(DirectMetricsSource.SCRAPE_ANNOTATION)
+                && !key.startsWith(DirectMetricsSource.QUERY_ANNOTATION_PREFIX)) {
             return reasonIfIneffective(key.equals(PauseHandler.PAUSED_ANNOTATION), "it is unknown");
         }
         if (controller == ActiveHpaController.CONTROL_PLANE) {
             return Optional.of("only the standalone HPA operator supports it");
         }
         List<String> metrics =
-                hpa.getSpec().getMetrics().stream().map(Load::metricId).toList();
-        if (key.equals(DirectMetrics.SCRAPE_ANNOTATION)) {
+                hpa.getSpec().getMetrics().stream().map(LoadSeries::metricId).toList();
+        if (key.equals(DirectMetricsSource.SCRAPE_ANNOTATION)) {
             return reasonIfIneffective(
                     metrics.stream().anyMatch(id -> id.startsWith("Pods/")), "the spec has no Pods metric");
         }
-        String name = key.substring(DirectMetrics.QUERY_ANNOTATION_PREFIX.length());
+        String name = key.substring(DirectMetricsSource.QUERY_ANNOTATION_PREFIX.length());
         return reasonIfIneffective(
                 Stream.of("Pods/", "Object/", "External/").anyMatch(type -> metrics.contains(type + name)),
                 "the spec has no Pods, Object or External metric named " + name);

@@ -9,7 +9,7 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.VariableTree;
 import io.davit.registry.metrics.AuditMetrics;
-import io.davit.registry.metrics.FlowMetrics;
+import io.davit.registry.metrics.FlowControlMetrics;
 import io.davit.registry.metrics.Metrics;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ final class MetricReference {
     private MetricReference() {}
 
     static String render(List<SourceFile> sources) {
-        Stream<List<String>> server = Stream.of(Metrics.ALL, FlowMetrics.ALL, AuditMetrics.ALL)
+        Stream<List<String>> server = Stream.of(Metrics.ALL, FlowControlMetrics.ALL, AuditMetrics.ALL)
                 .flatMap(List::stream)
                 .distinct()
                 .map(metric -> List.of(

@@ -46,7 +46,7 @@ class SiteTest {
     }
 
     @Test
-    void rendersListsAndTablesAsCodeHostsDo() throws IOException {
+    void rendersListsAndTablesLikeGitHub() throws IOException {
         assertThat(readPage("reference-commands")).contains("NUMBER|FILE");
         assertThat(readPage("etcd-snapshots")).containsPattern("<li>\\s*<p>Start etcd");
         assertThat(readPage("runbook-upgrade")).containsPattern("</pre></div>\\s*</li>");

@@ -22,12 +22,12 @@ public final class Declarations {
 
     /** Returns the base environment for validation rules, policies and match conditions, without variables. */
     public static Declarations none() {
-        return new Declarations(Map.of(), Base.LIBRARY, false, false);
+        return new Declarations(Map.of(), BaseLibraryHolder.LIBRARY, false, false);
     }
 
     /** Like {@link #none}, plus {@code Object{…}}, {@code JSONPatch{…}} and {@code jsonpatch.escapeKey}. */
     public static Declarations mutation() {
-        return new Declarations(Map.of(), Mutation.LIBRARY, true, false);
+        return new Declarations(Map.of(), MutationLibraryHolder.LIBRARY, true, false);
     }
 
     /** Returns a copy with another variable, whose name may contain dots. */
@@ -39,7 +39,7 @@ public final class Declarations {
 
     /** Returns a copy with the types and functions for mutations. */
     public Declarations forMutation() {
-        return new Declarations(variables, Mutation.LIBRARY, true, bindMacroEnabled);
+        return new Declarations(variables, MutationLibraryHolder.LIBRARY, true, bindMacroEnabled);
     }
 
     /** Returns a copy with {@code cel.bind}, which only device selectors have. */
@@ -64,11 +64,11 @@ public final class Declarations {
     }
 
     /** The lazily created base environment. */
-    private static final class Base {
+    private static final class BaseLibraryHolder {
         private static final LibrarySet LIBRARY = LibrarySet.base().and(AuthorizerLibrary.functions());
     }
 
-    private static final class Mutation {
+    private static final class MutationLibraryHolder {
         private static final LibrarySet LIBRARY = LibrarySet.mutation().and(AuthorizerLibrary.functions());
     }
 }

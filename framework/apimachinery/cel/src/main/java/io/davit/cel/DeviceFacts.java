@@ -89,11 +89,11 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
             };
         }
 
-        private Object getOrCompute(String name, Supplier<Domains> value) {
+        private Object getOrCompute(String name, Supplier<ValuesByDomain> value) {
             return cache.computeIfAbsent(name, any -> value.get());
         }
 
-        private Domains groupByDomain(Map<String, ?> values, Function<Object, Object> converter) {
+        private ValuesByDomain groupByDomain(Map<String, ?> values, Function<Object, Object> converter) {
             Map<Object, Object> domains = new HashMap<>();
             values.forEach((name, value) -> {
                 int slash = name.indexOf('/');
@@ -101,7 +101,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
                 ((PlainMap) domains.computeIfAbsent(domain, any -> new PlainMap()))
                         .put(name.substring(slash + 1), converter.apply(value));
             });
-            return new Domains(domains);
+            return new ValuesByDomain(domains);
         }
 
         private static Object toCelValue(Object value) {
@@ -118,13 +118,13 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
      * An unknown domain is empty rather than missing, because selectors are evaluated against the devices of all
      * drivers.
      */
-    private static final class Domains extends MapValue {
+    private static final class ValuesByDomain extends MapValue {
 
         private static final PlainMap EMPTY = new PlainMap();
 
         private final Map<Object, Object> domains;
 
-        Domains(Map<Object, Object> domains) {
+        ValuesByDomain(Map<Object, Object> domains) {
             this.domains = domains;
         }
 

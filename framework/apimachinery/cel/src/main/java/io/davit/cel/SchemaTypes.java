@@ -28,7 +28,7 @@ final class SchemaTypes {
     private static final long MAX_STRING_LENGTH = Type.MAX_REQUEST_BYTES - 2;
     private static final long MAX_TIME_LENGTH = 32;
     private static final long MAX_DATE_LENGTH = 12;
-    private static final String QUANTITY_DEFINITION = "io.k8s.apimachinery.pkg.api.resource.Quantity";
+    private static final String QUANTITY_SCHEMA_NAME = "io.k8s.apimachinery.pkg.api.resource.Quantity";
 
     /** A shared instance, because most fields of most CRDs have this type. */
     private static final Type DEFAULT_STRING_TYPE = Type.string(MAX_STRING_LENGTH);
@@ -56,7 +56,7 @@ final class SchemaTypes {
             return convertResolvedSchema(schema, root, name);
         }
         // OpenAPI declares a quantity as a string or a number, and union types are not accessible
-        if (reference.equals(QUANTITY_DEFINITION)) {
+        if (reference.equals(QUANTITY_SCHEMA_NAME)) {
             return null;
         }
         if (!referencesInProgress.add(reference)) {
@@ -147,7 +147,7 @@ final class SchemaTypes {
                     propertySchema.embeddedResource(),
                     name + "." + (escaped == null ? member : escaped));
             if (type == null) {
-                members.put(member, HIDDEN_TYPE);
+                members.put(member, INACCESSIBLE_TYPE);
                 continue;
             }
             members.put(member, type);
@@ -165,7 +165,7 @@ final class SchemaTypes {
                 .build();
     }
 
-    private static final Type HIDDEN_TYPE =
+    private static final Type INACCESSIBLE_TYPE =
             Type.builder(Type.Kind.HIDDEN, SimpleType.DYN).nullable(true).build();
 
     private Map<String, Schema> withObjectMeta(Map<String, Schema> properties) {

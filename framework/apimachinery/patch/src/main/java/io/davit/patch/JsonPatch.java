@@ -34,11 +34,11 @@ public final class JsonPatch {
     private static final Set<String> STRING_FIELDS = Set.of("op", "path", "from");
 
     private final List<Operation> operations;
-    private final List<String> problems;
+    private final List<String> strictDecodingErrors;
 
-    private JsonPatch(List<Operation> operations, List<String> problems) {
+    private JsonPatch(List<Operation> operations, List<String> strictDecodingErrors) {
         this.operations = operations;
-        this.problems = problems;
+        this.strictDecodingErrors = strictDecodingErrors;
     }
 
     public static JsonPatch parse(byte[] document) {
@@ -74,7 +74,7 @@ public final class JsonPatch {
      * patch unknown field "[0].comment"}.
      */
     public List<String> problems() {
-        return List.copyOf(problems);
+        return List.copyOf(strictDecodingErrors);
     }
 
     /** Creates a patch from a list of operations. */
@@ -90,7 +90,7 @@ public final class JsonPatch {
         try {
             return apply(object);
         } catch (OperationException e) {
-            throw PatchErrors.notApplicable();
+            throw PatchErrors.cannotApplyError();
         }
     }
 

@@ -12,7 +12,7 @@ final class JsonTrees {
     private JsonTrees() {}
 
     /** Converts a scalar to a map key, which is equal only for scalars of the same type and text. */
-    static Object scalarKey(JsonNode node) {
+    static Object toMapKey(JsonNode node) {
         return node.isNumber() ? node.numberValue().toString() : node;
     }
 
@@ -32,7 +32,7 @@ final class JsonTrees {
 
     private static int estimateSize(JsonNode node, int total, int max, int depth) {
         if (depth > Json.MAX_DEPTH) {
-            throw PatchErrors.notApplicable();
+            throw PatchErrors.cannotApplyError();
         }
         long bytes = total;
         switch (node) {
@@ -56,7 +56,7 @@ final class JsonTrees {
 
     private static int checkSize(long bytes, int max) {
         if (bytes > max) {
-            throw PatchErrors.notApplicable();
+            throw PatchErrors.cannotApplyError();
         }
         return (int) bytes;
     }

@@ -23,11 +23,11 @@ import tools.jackson.databind.node.ObjectNode;
 public final class MergePatch {
 
     private final ObjectNode patch;
-    private final List<String> problems;
+    private final List<String> strictDecodingErrors;
 
-    private MergePatch(ObjectNode patch, List<String> problems) {
+    private MergePatch(ObjectNode patch, List<String> strictDecodingErrors) {
         this.patch = patch;
-        this.problems = problems;
+        this.strictDecodingErrors = strictDecodingErrors;
     }
 
     public static MergePatch parse(byte[] document) {
@@ -60,7 +60,7 @@ public final class MergePatch {
      * duplicate field "spec.replicas"}.
      */
     public List<String> problems() {
-        return problems;
+        return strictDecodingErrors;
     }
 
     public ObjectNode applyTo(ObjectNode object) {
@@ -74,19 +74,19 @@ public final class MergePatch {
         Set<JsonNode> traversedNodes = Collections.newSetFromMap(new IdentityHashMap<>());
         ObjectNode result = object.deepCopy();
         ObjectNode copy = patch.deepCopy();
-        collectTraversed(result, copy, traversedNodes);
+        collectMergedObjects(result, copy, traversedNodes);
         merge(result, copy);
         return PatchPrinter.toJson(result, traversedNodes);
     }
 
-    private static void collectTraversed(ObjectNode target, ObjectNode patch, Set<JsonNode> traversedNodes) {
+    private static void collectMergedObjects(ObjectNode target, ObjectNode patch, Set<JsonNode> traversedNodes) {
         traversedNodes.add(target);
         for (Map.Entry<String, JsonNode> member : patch.properties()) {
             JsonNode existing = target.get(member.getKey());
             if (!(existing instanceof ObjectNode targetChild)) {
                 PatchPrinter.collectObjects(member.getValue(), traversedNodes);
             } else if (member.getValue() instanceof ObjectNode patchChild) {
-                collectTraversed(targetChild, patchChild, traversedNodes);
+                collectMergedObjects(targetChild, patchChild, traversedNodes);
             }
         }
     }

@@ -42,15 +42,15 @@ final class PatchErrors {
     }
 
     /** The patch is well-formed but cannot be applied. kube-apiserver gives no further details. */
-    static ApiException notApplicable() {
+    static ApiException cannotApplyError() {
         return new ApiException(
                 Reason.INVALID,
                 "the server rejected our request due to an error in our request",
                 Details.of("", "", ""));
     }
 
-    /** Like {@link #notApplicable()}, with a specific message. */
-    static ApiException notApplicable(String reason) {
+    /** Like {@link #cannotApplyError()}, with a specific message. */
+    static ApiException cannotApplyError(String reason) {
         return new ApiException(Reason.INVALID, reason, Details.NONE);
     }
 

@@ -49,7 +49,7 @@ final class StrategicListMerger {
             return reorder(mergeScalars(live, patch), changes, old);
         }
         if (mergeKey.isEmpty()) {
-            throw PatchErrors.notApplicable("cannot merge lists without merge key");
+            throw PatchErrors.cannotApplyError("cannot merge lists without merge key");
         }
         Set<Object> deleted = new HashSet<>();
         boolean replace = false;
@@ -63,8 +63,9 @@ final class StrategicListMerger {
                     case "delete" -> deleted.add(mergeKeyOf(change));
                     case "replace" -> replace = true;
                     case "merge" ->
-                        throw PatchErrors.notApplicable("merging lists cannot yet be specified in the patch");
-                    default -> throw PatchErrors.notApplicable("unknown patch type in a list: " + Json.text(directive));
+                        throw PatchErrors.cannotApplyError("merging lists cannot yet be specified in the patch");
+                    default ->
+                        throw PatchErrors.cannotApplyError("unknown patch type in a list: " + Json.text(directive));
                 }
             }
         }
@@ -85,10 +86,10 @@ final class StrategicListMerger {
             return merge(live, deletions);
         }
         Set<Object> values = new HashSet<>();
-        deletions.forEach(value -> values.add(JsonTrees.scalarKey(value)));
+        deletions.forEach(value -> values.add(JsonTrees.toMapKey(value)));
         ArrayNode left = Json.array();
         live.forEach(value -> {
-            if (!values.contains(JsonTrees.scalarKey(value))) {
+            if (!values.contains(JsonTrees.toMapKey(value))) {
                 left.add(value);
             }
         });
@@ -103,7 +104,7 @@ final class StrategicListMerger {
             validatePatchOrder(patch, desired);
         }
         if ((live == null || live.isEmpty()) && (patch == null || patch.isEmpty())) {
-            throw PatchErrors.notApplicable("no elements in any of the given slices");
+            throw PatchErrors.cannotApplyError("no elements in any of the given slices");
         }
         List<JsonNode> old = liveOrder(live, patch);
         ArrayNode merged;
@@ -175,7 +176,7 @@ final class StrategicListMerger {
             }
         }
         if (next < patchItems.size()) {
-            throw PatchErrors.notApplicable("The order in patch list:\n" + Json.text(patch)
+            throw PatchErrors.cannotApplyError("The order in patch list:\n" + Json.text(patch)
                     + "\n doesn't match $setElementOrder list:\n" + Json.text(toArrayNode(desired)) + "\n");
         }
     }
@@ -242,16 +243,16 @@ final class StrategicListMerger {
     }
 
     private Object identityOf(JsonNode element) {
-        return element.isObject() ? mergeKeyOf(element) : JsonTrees.scalarKey(element);
+        return element.isObject() ? mergeKeyOf(element) : JsonTrees.toMapKey(element);
     }
 
     private Object mergeKeyOf(JsonNode map) {
         JsonNode value = map.get(mergeKey);
         if (value == null) {
-            throw PatchErrors.notApplicable(
+            throw PatchErrors.cannotApplyError(
                     "map: " + Json.text(map) + " does not contain declared merge key: " + mergeKey);
         }
-        return JsonTrees.scalarKey(value);
+        return JsonTrees.toMapKey(value);
     }
 
     /** Returns whether the lists contain maps rather than scalars. Mixed lists, nulls and nested lists are rejected. */
@@ -260,10 +261,10 @@ final class StrategicListMerger {
         for (ArrayNode list : lists) {
             for (JsonNode each : list) {
                 if (each.isArray()) {
-                    throw PatchErrors.notApplicable("lists of lists are not supported");
+                    throw PatchErrors.cannotApplyError("lists of lists are not supported");
                 }
                 if (each.isNull() || (first != null && first.getNodeType() != each.getNodeType())) {
-                    throw PatchErrors.notApplicable("list element types are not identical: " + Json.text(list));
+                    throw PatchErrors.cannotApplyError("list element types are not identical: " + Json.text(list));
                 }
                 first = each;
             }
@@ -273,7 +274,7 @@ final class StrategicListMerger {
 
     private static List<JsonNode> mergeScalars(ArrayNode live, ArrayNode patch) {
         Map<Object, JsonNode> values = new LinkedHashMap<>();
-        StrategicMergePatch.concat(live, patch).forEach(value -> values.putIfAbsent(JsonTrees.scalarKey(value), value));
+        StrategicMergePatch.concat(live, patch).forEach(value -> values.putIfAbsent(JsonTrees.toMapKey(value), value));
         return new ArrayList<>(values.values());
     }
 

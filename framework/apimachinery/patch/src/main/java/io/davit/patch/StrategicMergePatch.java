@@ -36,11 +36,11 @@ public final class StrategicMergePatch {
     private static final String SET_ELEMENT_ORDER_DIRECTIVE = "$setElementOrder";
 
     private final ObjectNode patch;
-    private final List<String> problems;
+    private final List<String> strictDecodingErrors;
 
-    private StrategicMergePatch(ObjectNode patch, List<String> problems) {
+    private StrategicMergePatch(ObjectNode patch, List<String> strictDecodingErrors) {
         this.patch = patch;
-        this.problems = problems;
+        this.strictDecodingErrors = strictDecodingErrors;
     }
 
     public static StrategicMergePatch parse(byte[] document) {
@@ -67,7 +67,7 @@ public final class StrategicMergePatch {
      * duplicate field "spec.replicas"}.
      */
     public List<String> problems() {
-        return problems;
+        return strictDecodingErrors;
     }
 
     /** Applies the patch. {@code schema} must be that of the object's kind and version. */
@@ -106,7 +106,7 @@ public final class StrategicMergePatch {
             if (member.getKey().startsWith(DELETE_FROM_PRIMITIVE_LIST_DIRECTIVE)) {
                 deleteFromPrimitiveList(
                         target,
-                        directiveTarget(member.getKey(), "invalid patch format of primitive list"),
+                        listNameOfDirective(member.getKey(), "invalid patch format of primitive list"),
                         member.getValue(),
                         schema);
             } else {
@@ -121,7 +121,7 @@ public final class StrategicMergePatch {
             case "replace" -> patch.without(PATCH_DIRECTIVE);
             case "delete" -> Json.object();
             default ->
-                throw PatchErrors.notApplicable(
+                throw PatchErrors.cannotApplyError(
                         "unknown patch type: " + directive.asString("") + " in map: " + Json.text(patch));
         };
     }
@@ -141,12 +141,12 @@ public final class StrategicMergePatch {
         } else if (isDirective(value)) {
             target.remove(name);
         } else {
-            target.set(name, prepareNewValue(value));
+            target.set(name, stripNullsAndDirectives(value));
         }
     }
 
     /** Prepares a value that is added or replaces one of another type, where nulls and directives have no meaning. */
-    private static JsonNode prepareNewValue(JsonNode value) {
+    private static JsonNode stripNullsAndDirectives(JsonNode value) {
         dropNulls(value);
         dropDirectives(value);
         return value;
@@ -237,7 +237,7 @@ public final class StrategicMergePatch {
             if (!(patch.remove(directive) instanceof ArrayNode order)) {
                 throw ApiException.badRequest("invalid patch format of setElementOrder list");
             }
-            String name = directiveTarget(directive, "invalid patch format of setElementOrder list");
+            String name = listNameOfDirective(directive, "invalid patch format of setElementOrder list");
             ArrayNode live = requireListOrNull(target.get(name));
             ArrayNode changes = requireListOrNull(patch.remove(name));
             if (live != null || changes != null) {
@@ -254,12 +254,12 @@ public final class StrategicMergePatch {
         return switch (value) {
             case null -> null;
             case ArrayNode list -> list;
-            default -> throw PatchErrors.notApplicable("$setElementOrder refers to a value that is not a list");
+            default -> throw PatchErrors.cannotApplyError("$setElementOrder refers to a value that is not a list");
         };
     }
 
     /** Returns the name of the list that a directive such as {@code $setElementOrder/ports} refers to. */
-    private static String directiveTarget(String directive, String errorMessage) {
+    private static String listNameOfDirective(String directive, String errorMessage) {
         int slash = directive.indexOf('/');
         if (slash < 0
                 || (slash != DELETE_FROM_PRIMITIVE_LIST_DIRECTIVE.length()

@@ -48,7 +48,7 @@ class JsonPatchTest {
     }
 
     @Test
-    void ignoresTextBeforeTheFirstSlash() {
+    void ignoresPathTextBeforeFirstSlash() {
         assertThat(apply("[{'op':'add','path':'data/b','value':1}]").path("b").intValue())
                 .isEqualTo(1);
     }

@@ -46,17 +46,17 @@ public final class CertificateDirectory {
 
     /** Returns the names of the existing certificates. */
     public List<String> names() {
-        return NAMES.stream().filter(keyringFiles::hasPair).toList();
+        return NAMES.stream().filter(keyringFiles::hasCertAndKey).toList();
     }
 
     /** Returns the certificate for one of the {@link #names}. */
     public X509Certificate certificate(String name) {
-        return keyringFiles.readPair(name).certificate();
+        return keyringFiles.readCertAndKey(name).certificate();
     }
 
     /** Reissues a certificate for the same key. Previously issued certificates stay valid. */
     public X509Certificate renew(String name) {
-        return keyringFiles.renew(name).certificate();
+        return keyringFiles.renewAndSave(name).certificate();
     }
 
     /**

@@ -73,7 +73,7 @@ public final class ClientTls {
             throws GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(
-                clientCredential == null ? null : new KeyManager[] {new FixedKeyManager(clientCredential)},
+                clientCredential == null ? null : new KeyManager[] {new SingleCertificateKeyManager(clientCredential)},
                 trustManagers,
                 null);
         return tls;

@@ -45,16 +45,16 @@ final class EtcdCertificates {
         } catch (IOException e) {
             throw new PkiException("cannot write certificates to " + directory + ": " + PrivateFiles.describe(e), e);
         }
-        if (!keyringFiles.hasPair(CA_CERT_NAME)) {
-            keyringFiles.writePair(
+        if (!keyringFiles.hasCertAndKey(CA_CERT_NAME)) {
+            keyringFiles.writeCertAndKey(
                     CA_CERT_NAME,
                     CertificateAuthority.create("etcd-ca", clock.instant()).credential());
         }
         for (String name : CERT_NAMES.subList(1, CERT_NAMES.size())) {
-            KeyPair keys = keyringFiles.hasPair(name)
-                    ? keyringFiles.readPair(name).keyPair()
+            KeyPair keys = keyringFiles.hasCertAndKey(name)
+                    ? keyringFiles.readCertAndKey(name).keyPair()
                     : CertificateAuthority.newRsaKeyPair();
-            keyringFiles.writePair(name, issue(name, keys, hosts));
+            keyringFiles.writeCertAndKey(name, issue(name, keys, hosts));
         }
     }
 
@@ -63,7 +63,7 @@ final class EtcdCertificates {
         if (name.equals(CA_CERT_NAME)) {
             return keyringFiles.readCa(CA_CERT_NAME).renew(clock.instant()).credential();
         }
-        Credential credential = keyringFiles.readPair(name);
+        Credential credential = keyringFiles.readCertAndKey(name);
         return issue(name, credential.keyPair(), HostNames.of(credential.certificate()));
     }
 

@@ -28,11 +28,11 @@ public final class Keyring {
     private final Clock clock;
     private final AccountKeys accountKeys;
     private final FrontProxy frontProxy;
-    private final Function<HostNames, CertificateSet> reloader;
+    private final Function<HostNames, CertificateSet> certificateLoader;
     private final @Nullable KeyringFiles keyringFiles;
     private final List<Runnable> renewalListeners = new CopyOnWriteArrayList<>();
     private volatile CertificateSet currentCertificates;
-    private HostNames addedHosts = HostNames.of(List.of());
+    private HostNames additionalHostNames = HostNames.of(List.of());
 
     /**
      * Creates a keyring from externally issued certificates. Without the CA key, they are never renewed and no others
@@ -55,13 +55,13 @@ public final class Keyring {
             AccountKeys accountKeys,
             FrontProxy frontProxy,
             CertificateSet currentCertificates,
-            Function<HostNames, CertificateSet> reloader,
+            Function<HostNames, CertificateSet> certificateLoader,
             @Nullable KeyringFiles keyringFiles) {
         this.clock = clock;
         this.accountKeys = accountKeys;
         this.frontProxy = frontProxy;
         this.currentCertificates = currentCertificates;
-        this.reloader = reloader;
+        this.certificateLoader = certificateLoader;
         this.keyringFiles = keyringFiles;
     }
 
@@ -176,7 +176,7 @@ public final class Keyring {
 
     /** Adds hosts to the serving certificate, which is reissued if it lacks one. An externally issued certificate stays as it is. */
     public synchronized void addHosts(HostNames hosts) {
-        addedHosts = addedHosts.and(hosts);
+        additionalHostNames = additionalHostNames.and(hosts);
         if (!HostNames.of(serving().certificate()).containsAll(hosts)) {
             if (keyringFiles != null) {
                 administrator(); // another thread may still be writing its files
@@ -186,7 +186,7 @@ public final class Keyring {
     }
 
     private void reissue() {
-        currentCertificates = reloader.apply(addedHosts);
+        currentCertificates = certificateLoader.apply(additionalHostNames);
         renewalListeners.forEach(Runnable::run);
     }
 

@@ -76,7 +76,7 @@ final class KeyringFiles {
     }
 
     /** Reissues a certificate, including the CA's, for the same key and subject. */
-    Credential renew(String name) {
+    Credential renewAndSave(String name) {
         Credential renewed = renewCertificate(name);
         write(file(name, ".crt"), renewed.certificatePem());
         return renewed;
@@ -84,7 +84,7 @@ final class KeyringFiles {
 
     private Credential renewCertificate(String name) {
         CertificateAuthority ca = readCa(CA_CERT_NAME);
-        Credential credential = readPair(name);
+        Credential credential = readCertAndKey(name);
         return switch (name) {
             case CA_CERT_NAME, FRONT_PROXY_CA_NAME ->
                 readCa(name).renew(clock.instant()).credential();
@@ -120,10 +120,10 @@ final class KeyringFiles {
             PrivateFiles.createDirectory(prepared);
             KeyringFiles files = new KeyringFiles(prepared, clock);
             CertificateAuthority ca = CertificateAuthority.create(CA_COMMON_NAME, clock.instant());
-            files.writePair(CA_CERT_NAME, ca.credential());
+            files.writeCertAndKey(CA_CERT_NAME, ca.credential());
             Credential serving =
                     ca.issueApiServerCertificate(CertificateAuthority.newKeyPair(), hosts, clock.instant());
-            files.writePair(SERVING_CERT_NAME, serving);
+            files.writeCertAndKey(SERVING_CERT_NAME, serving);
             Files.move(prepared, directory, StandardCopyOption.ATOMIC_MOVE);
             PrivateFiles.syncDirectory(directory.toAbsolutePath().getParent());
             keyring = new Keyring.CertificateSet(ca, serving, () -> issueAdminCredential(ca));
@@ -172,17 +172,17 @@ final class KeyringFiles {
 
     /** Created if it is missing, as in directories from earlier releases. */
     CertificateAuthority loadOrCreateFrontProxyCa() {
-        if (hasPair(FRONT_PROXY_CA_NAME)) {
+        if (hasCertAndKey(FRONT_PROXY_CA_NAME)) {
             return loadCa(FRONT_PROXY_CA_NAME);
         }
         CertificateAuthority created = CertificateAuthority.create(FrontProxy.CA_COMMON_NAME, clock.instant());
         delete(file(FRONT_PROXY_CA_NAME, ".crt"));
-        writePair(FRONT_PROXY_CA_NAME, created.credential());
+        writeCertAndKey(FRONT_PROXY_CA_NAME, created.credential());
         return created;
     }
 
     CertificateAuthority readCa(String name) {
-        CertificateAuthority ca = new CertificateAuthority(readPair(name));
+        CertificateAuthority ca = new CertificateAuthority(readCertAndKey(name));
         if (ca.credential().certificate().getBasicConstraints() < 0) {
             throw invalidFileError(file(name, ".crt"), "is not a CA certificate");
         }
@@ -208,11 +208,11 @@ final class KeyringFiles {
             Supplier<KeyPair> newKeys,
             Predicate<Credential> reusable,
             Function<KeyPair, Credential> issue) {
-        if (!hasPair(name)) {
+        if (!hasCertAndKey(name)) {
             // Only this pair is missing, so it is safe to reissue.
             return reissue(name, newKeys.get(), issue);
         }
-        Credential credential = readPair(name);
+        Credential credential = readCertAndKey(name);
         try {
             credential.certificate().verify(issuer.getPublicKey());
         } catch (GeneralSecurityException e) {
@@ -232,7 +232,7 @@ final class KeyringFiles {
     private Credential reissue(String name, KeyPair keys, Function<KeyPair, Credential> issue) {
         delete(file(name, ".crt"));
         Credential created = issue.apply(keys);
-        writePair(name, created);
+        writeCertAndKey(name, created);
         return created;
     }
 
@@ -256,7 +256,7 @@ final class KeyringFiles {
         }
     }
 
-    Credential readPair(String name) {
+    Credential readCertAndKey(String name) {
         Path certificateFile = file(name, ".crt");
         Path keyFile = file(name, ".key");
         List<X509Certificate> chain = read(certificateFile, Pem::certificates);
@@ -267,7 +267,7 @@ final class KeyringFiles {
         return new Credential(key, chain);
     }
 
-    void writePair(String name, Credential credential) {
+    void writeCertAndKey(String name, Credential credential) {
         write(file(name, ".key"), credential.keyPem());
         write(file(name, ".crt"), credential.certificatePem());
     }
@@ -301,7 +301,7 @@ final class KeyringFiles {
         }
     }
 
-    boolean hasPair(String name) {
+    boolean hasCertAndKey(String name) {
         return Files.exists(file(name, ".crt")) && Files.exists(file(name, ".key"));
     }
 

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 public final class ServingKeyManager extends X509ExtendedKeyManager {
 
     private final Supplier<Credential> credentialSupplier;
-    private volatile CredentialGenerations generations;
+    private volatile CredentialHistory history;
 
     /**
      * A handshake fetches the chain and the key separately, and both must come from the same credential even if it
      * changes in between.
      */
-    private record CredentialGenerations(long number, Credential latest, Credential previous) {
+    private record CredentialHistory(long number, Credential latest, Credential previous) {
 
         String alias() {
             return "serving-" + number;
@@ -39,32 +39,32 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
     public ServingKeyManager(Supplier<Credential> credentialSupplier) {
         this.credentialSupplier = credentialSupplier;
         Credential first = credentialSupplier.get();
-        this.generations = new CredentialGenerations(0, first, first);
+        this.history = new CredentialHistory(0, first, first);
     }
 
-    private synchronized CredentialGenerations currentGenerations() {
+    private synchronized CredentialHistory currentHistory() {
         Credential now = credentialSupplier.get();
-        if (now != generations.latest()) {
-            generations = new CredentialGenerations(generations.number() + 1, now, generations.latest());
+        if (now != history.latest()) {
+            history = new CredentialHistory(history.number() + 1, now, history.latest());
         }
-        return generations;
+        return history;
     }
 
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        CredentialGenerations current = currentGenerations();
+        CredentialHistory current = currentHistory();
         return current.latest().key().getAlgorithm().equals(keyType) ? current.alias() : null;
     }
 
     @Override
     public X509Certificate[] getCertificateChain(String alias) {
-        return generations.credentialFor(alias).chain().toArray(X509Certificate[]::new);
+        return history.credentialFor(alias).chain().toArray(X509Certificate[]::new);
     }
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
-        return generations.credentialFor(alias).key();
+        return history.credentialFor(alias).key();
     }
 
     @Override

@@ -140,7 +140,7 @@ class KeyringTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void renewsCertificatesOfAnOpenKeyringAndNotifiesListeners(boolean persistent) throws Exception {
+    void renewsCertificatesAtRuntimeAndNotifiesListeners(boolean persistent) throws Exception {
         Instant[] now = {NOW};
         Clock clock = ((InstantSource) () -> now[0]).withZone(ZoneOffset.UTC);
         Keyring keyring = persistent ? Keyring.in(pkiDir, HOSTS, clock) : Keyring.inMemory(HOSTS, clock);
@@ -296,7 +296,7 @@ class KeyringTest {
     }
 
     @Test
-    void inMemoryCertificatesAreConsistent() throws Exception {
+    void inMemoryCertificatesAreSignedByTheCa() throws Exception {
         Keyring keyring = Keyring.inMemory(HOSTS, clockAt(NOW));
 
         keyring.serving().certificate().verify(keyring.authority().getPublicKey());

@@ -2,9 +2,9 @@ package io.davit.policy;
 
 import io.davit.cel.Budget;
 import io.davit.model.error.Reason;
+import io.davit.policy.PolicyDecision.Annotation;
+import io.davit.policy.PolicyDecision.Denial;
 import io.davit.policy.ValidatingPolicy.Validation;
-import io.davit.policy.Verdict.Annotation;
-import io.davit.policy.Verdict.Denial;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ final class ValidationEvaluator {
         this.evaluateAllMessages = evaluateAllMessages;
     }
 
-    Verdict evaluate() {
+    PolicyDecision evaluate() {
         List<Denial> denials;
         try {
             denials = validate();
@@ -56,11 +56,11 @@ final class ValidationEvaluator {
         } catch (BudgetExceededException e) {
             return applyFailurePolicy(BudgetExceededException.MESSAGE);
         }
-        return new Verdict(denials, annotations, policy.ignoresFailures() ? List.of() : failures);
+        return new PolicyDecision(denials, annotations, policy.ignoresFailures() ? List.of() : failures);
     }
 
-    private Verdict applyFailurePolicy(String reason) {
-        return policy.ignoresFailures() ? Verdict.EMPTY : Verdict.failed(reason);
+    private PolicyDecision applyFailurePolicy(String reason) {
+        return policy.ignoresFailures() ? PolicyDecision.EMPTY : PolicyDecision.failed(reason);
     }
 
     private List<Denial> validate() throws BudgetExceededException {

@@ -2,7 +2,7 @@ package io.davit.policy;
 
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
-import io.davit.policy.Verdict.Denial;
+import io.davit.policy.PolicyDecision.Denial;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -101,7 +101,7 @@ public record ValidationResults(
                     }
                 }
                 case PolicyInvocation.Ready<ValidatingPolicy> ready -> {
-                    Verdict verdict = evaluateInvocation(ready, request, allMessages);
+                    PolicyDecision verdict = evaluateInvocation(ready, request, allMessages);
                     applyActions(ready.policy(), ready.binding(), verdict);
                     verdict.annotations()
                             .forEach(each -> values.computeIfAbsent(each.key(), key -> new LinkedHashSet<>())
@@ -113,7 +113,7 @@ public record ValidationResults(
                 annotations.add(new Annotation(bound.policy().name() + "/" + key, String.join(", ", all))));
     }
 
-    private Verdict evaluateInvocation(
+    private PolicyDecision evaluateInvocation(
             PolicyInvocation.Ready<ValidatingPolicy> invocation, PolicyRequest request, boolean allMessages) {
         ValidatingPolicy policy = invocation.policy();
         return switch (invocation.evaluateMatchConditions(request)) {
@@ -121,13 +121,13 @@ public record ValidationResults(
                 evaluatedPolicies.add(policy.name());
                 yield new ValidationEvaluator(policy, invocation.activation(request), allMessages).evaluate();
             }
-            case MatchConditionResult.NotMatched notMatched -> Verdict.EMPTY;
+            case MatchConditionResult.NotMatched notMatched -> PolicyDecision.EMPTY;
             case MatchConditionResult.Failed fail ->
-                policy.ignoresFailures() ? Verdict.EMPTY : Verdict.failed(fail.reason());
+                policy.ignoresFailures() ? PolicyDecision.EMPTY : PolicyDecision.failed(fail.reason());
         };
     }
 
-    private void applyActions(ValidatingPolicy policy, PolicyBinding binding, Verdict verdict) {
+    private void applyActions(ValidatingPolicy policy, PolicyBinding binding, PolicyDecision verdict) {
         for (Denial denial : verdict.denials()) {
             for (String action : binding.validationActions()) {
                 switch (action) {

@@ -15,7 +15,7 @@ class ResourceRuleTest {
     private static final GroupVersionResource NAMESPACES_RESOURCE = new GroupVersionResource("", "v1", "namespaces");
 
     @Test
-    void aPlainResourceExcludesSubresources() {
+    void aResourceRuleDoesNotMatchItsSubresources() {
         ResourceRule rule = rule("deployments", "*");
         assertThat(matchesCreate(rule, DEPLOYMENTS_RESOURCE, "", "a")).isTrue();
         assertThat(matchesCreate(rule, DEPLOYMENTS_RESOURCE, "scale", "a")).isFalse();
@@ -46,7 +46,7 @@ class ResourceRuleTest {
     }
 
     @Test
-    void namespacesAreClusterScoped() {
+    void scopeMatchingTreatsNamespacesAsClusterScoped() {
         assertThat(matchesCreate(namespaceRule("Cluster"), NAMESPACES_RESOURCE, "", "a"))
                 .isTrue();
         assertThat(matchesCreate(namespaceRule("Namespaced"), NAMESPACES_RESOURCE, "", "a"))

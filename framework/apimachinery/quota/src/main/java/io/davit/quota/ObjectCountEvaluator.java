@@ -29,11 +29,11 @@ final class ObjectCountEvaluator implements QuotaEvaluator {
 
     @Override
     public ResourceList usage(ObjectNode object) {
-        return ResourceList.ofEach(resourceNames, 1);
+        return ResourceList.withSameAmount(resourceNames, 1);
     }
 
     @Override
-    public boolean isCountOnly() {
+    public boolean countsObjectsOnly() {
         return true;
     }
 }

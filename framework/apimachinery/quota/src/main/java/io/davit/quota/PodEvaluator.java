@@ -24,7 +24,7 @@ final class PodEvaluator implements QuotaEvaluator {
     private static final Set<String> COMPUTE_RESOURCES = Set.of("cpu", "memory", "ephemeral-storage");
 
     /** If a quota limits one of these, every container must specify it. */
-    private static final Set<String> REQUIRED_RESOURCES =
+    private static final Set<String> REQUIRED_CONTAINER_RESOURCES =
             Set.of("cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
 
     private static final Set<String> TERMINAL_PHASES = Set.of("Failed", "Succeeded");
@@ -33,7 +33,7 @@ final class PodEvaluator implements QuotaEvaluator {
     public boolean matchesResource(String resource) {
         return resource.equals(POD_COUNT_RESOURCE)
                 || resource.equals("pods")
-                || COMPUTE_RESOURCES.contains(withoutPrefix(resource))
+                || COMPUTE_RESOURCES.contains(stripRequestsOrLimitsPrefix(resource))
                 || resource.startsWith(HUGE_PAGES_PREFIX)
                 || resource.startsWith(REQUESTS_PREFIX + HUGE_PAGES_PREFIX)
                 || resource.startsWith(DEVICE_CLASS_REQUESTS_PREFIX)
@@ -41,7 +41,7 @@ final class PodEvaluator implements QuotaEvaluator {
                         && isExtendedResource(resource.substring(REQUESTS_PREFIX.length()));
     }
 
-    private static String withoutPrefix(String resource) {
+    private static String stripRequestsOrLimitsPrefix(String resource) {
         return Stream.of(REQUESTS_PREFIX, LIMITS_PREFIX)
                 .filter(resource::startsWith)
                 .findFirst()
@@ -93,7 +93,7 @@ final class PodEvaluator implements QuotaEvaluator {
 
     /** Containers need not specify resources if the pod has pod-level resources. */
     @Override
-    public String missingRequirements(Set<String> quotaResources, ObjectNode pod) {
+    public String describeMissingResources(Set<String> quotaResources, ObjectNode pod) {
         JsonNode spec = pod.path("spec");
         if (spec.path("resources").path("requests").size()
                         + spec.path("resources").path("limits").size()
@@ -109,7 +109,7 @@ final class PodEvaluator implements QuotaEvaluator {
                                     ResourceList.of(resources.path("limits")))
                             .names();
                     quotaResources.stream()
-                            .filter(REQUIRED_RESOURCES::contains)
+                            .filter(REQUIRED_CONTAINER_RESOURCES::contains)
                             .filter(resource -> !stated.contains(resource))
                             .forEach(resource -> containers
                                     .computeIfAbsent(resource, missing -> new TreeSet<>())

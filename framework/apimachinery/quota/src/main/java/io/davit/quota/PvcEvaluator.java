@@ -52,7 +52,7 @@ final class PvcEvaluator implements QuotaEvaluator {
         if (!storageClass.isEmpty()) {
             each.add(storageClass + STORAGE_CLASS_SUFFIX + PVC_RESOURCE);
         }
-        ResourceList usage = ResourceList.ofEach(each, 1);
+        ResourceList usage = ResourceList.withSameAmount(each, 1);
         ResourceList resources =
                 ResourceList.of(pvc.path("spec").path("resources").path("requests"));
         if (!resources.has("storage")) {

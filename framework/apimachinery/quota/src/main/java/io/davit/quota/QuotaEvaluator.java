@@ -32,7 +32,7 @@ public interface QuotaEvaluator {
      * Returns the requests and limits that a quota requires but the object omits, such as {@code cpu for: a,b; memory
      * for: a}, or an empty string.
      */
-    default String missingRequirements(Set<String> quotaResources, ObjectNode object) {
+    default String describeMissingResources(Set<String> quotaResources, ObjectNode object) {
         return "";
     }
 
@@ -40,7 +40,7 @@ public interface QuotaEvaluator {
     ResourceList usage(ObjectNode object);
 
     /** Returns whether all objects have the same usage, so that their metadata is enough to count them. */
-    default boolean isCountOnly() {
+    default boolean countsObjectsOnly() {
         return false;
     }
 }

@@ -13,7 +13,7 @@ final class ResourceClaimEvaluator implements QuotaEvaluator {
     private static final String DEVICE_CLASS_SUFFIX = ".deviceclass.resource.k8s.io/devices";
 
     /** The maximum number of devices that one ResourceClaim can be allocated. */
-    private static final long MAX_DEVICES = 32;
+    private static final long MAX_DEVICES_PER_CLAIM = 32;
 
     @Override
     public boolean matchesResource(String resource) {
@@ -23,7 +23,7 @@ final class ResourceClaimEvaluator implements QuotaEvaluator {
     /** For alternative subrequests, each device class is charged the maximum that any of them requests. */
     @Override
     public ResourceList usage(ObjectNode claim) {
-        ResourceList usage = ResourceList.ofEach(List.of(CLAIM_COUNT_RESOURCE), 1);
+        ResourceList usage = ResourceList.withSameAmount(List.of(CLAIM_COUNT_RESOURCE), 1);
         for (JsonNode request : claim.path("spec").path("devices").path("requests")) {
             Map<String, Long> max = new TreeMap<>();
             for (JsonNode alternative : request.path("firstAvailable")) {
@@ -34,7 +34,8 @@ final class ResourceClaimEvaluator implements QuotaEvaluator {
                 max.put(exactly.path("deviceClassName").asString(""), deviceCount(exactly));
             }
             for (Map.Entry<String, Long> each : max.entrySet()) {
-                usage = usage.plus(ResourceList.ofEach(List.of(each.getKey() + DEVICE_CLASS_SUFFIX), each.getValue()));
+                usage = usage.plus(
+                        ResourceList.withSameAmount(List.of(each.getKey() + DEVICE_CLASS_SUFFIX), each.getValue()));
             }
         }
         return usage;
@@ -43,7 +44,7 @@ final class ResourceClaimEvaluator implements QuotaEvaluator {
     private static long deviceCount(JsonNode request) {
         return switch (request.path("allocationMode").asString("")) {
             case "ExactCount" -> request.path("count").asLong(0);
-            case "All" -> MAX_DEVICES;
+            case "All" -> MAX_DEVICES_PER_CLAIM;
             default -> 0;
         };
     }

@@ -46,7 +46,7 @@ public final class ResourceList {
     }
 
     /** Returns the same amount for each of the resources. */
-    public static ResourceList ofEach(List<String> resources, long amount) {
+    public static ResourceList withSameAmount(List<String> resources, long amount) {
         ResourceList resourceList = new ResourceList();
         resources.forEach(resource -> resourceList.quantities.put(resource, Quantity.of(amount)));
         return resourceList;
@@ -120,7 +120,7 @@ public final class ResourceList {
     }
 
     /** Returns the increase over the earlier quantities; zero for those that did not increase. */
-    public ResourceList increaseOver(ResourceList before) {
+    public ResourceList positiveDeltaFrom(ResourceList before) {
         ResourceList growth = minus(before);
         growth.quantities.replaceAll((resource, amount) -> amount.max(Quantity.ZERO));
         return growth;

@@ -29,9 +29,9 @@ final class ServiceEvaluator implements QuotaEvaluator {
         long nodePorts = type.equals("NodePort") || isLoadBalancer && allocates
                 ? ports.size()
                 : isLoadBalancer ? countNodePorts(ports) : 0;
-        return ResourceList.ofEach(COUNT_RESOURCES, 1)
-                .plus(ResourceList.ofEach(List.of(LOAD_BALANCERS_RESOURCE), isLoadBalancer ? 1 : 0))
-                .plus(ResourceList.ofEach(List.of(NODE_PORTS_RESOURCE), nodePorts));
+        return ResourceList.withSameAmount(COUNT_RESOURCES, 1)
+                .plus(ResourceList.withSameAmount(List.of(LOAD_BALANCERS_RESOURCE), isLoadBalancer ? 1 : 0))
+                .plus(ResourceList.withSameAmount(List.of(NODE_PORTS_RESOURCE), nodePorts));
     }
 
     private static long countNodePorts(JsonNode ports) {

@@ -36,7 +36,7 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void aTerminatedPodCountsOnlyAsAnObject() {
+    void chargesTerminatedPodOnlyToObjectCountQuota() {
         ObjectNode pod = parseObject("""
                 {"status": {"phase": "Succeeded"}, "spec": {"containers": [
                   {"name": "a", "resources": {"requests": {"cpu": "100m"}}}]}}""");
@@ -45,11 +45,11 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void containersMustSpecifyLimitedResources() {
+    void reportsContainersThatOmitResourcesUnderQuota() {
         ObjectNode pod = parseObject("""
                 {"spec": {"containers": [{"name": "b"}, {"name": "a", "resources": {"requests": {"cpu": "1"}}}]}}""");
 
-        assertThat(evaluator("", "pods").missingRequirements(Set.of("requests.cpu", "limits.memory", "pods"), pod))
+        assertThat(evaluator("", "pods").describeMissingResources(Set.of("requests.cpu", "limits.memory", "pods"), pod))
                 .isEqualTo("limits.memory for: a,b; requests.cpu for: b");
     }
 
@@ -58,7 +58,7 @@ class QuotaEvaluatorTest {
         ObjectNode pod = parseObject("""
                 {"spec": {"resources": {"requests": {"cpu": "1"}}, "containers": [{"name": "b"}]}}""");
 
-        assertThat(evaluator("", "pods").missingRequirements(Set.of("requests.cpu"), pod))
+        assertThat(evaluator("", "pods").describeMissingResources(Set.of("requests.cpu"), pod))
                 .isEmpty();
     }
 
@@ -109,7 +109,7 @@ class QuotaEvaluatorTest {
     }
 
     @Test
-    void chargesTheLargestDeviceAlternative() {
+    void chargesLargestFirstAvailableDeviceSubrequest() {
         ObjectNode resource = parseObject("""
                 {"spec": {"devices": {"requests": [
                   {"firstAvailable": [

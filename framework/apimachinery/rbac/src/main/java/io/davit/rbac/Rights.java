@@ -22,7 +22,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
      * The limit on combinations of verbs, groups, resources and names. No role needs more, and checking them would take
      * too long.
      */
-    private static final int MAX_COMBINATIONS = 20_000;
+    private static final int MAX_EXPANDED_RULES = 20_000;
 
     public Rights {
         rules = List.copyOf(rules);
@@ -57,9 +57,9 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
 
     /** Returns the missing rules, broken down per resource with their verbs combined, and sorted. */
     private Set<String> missingRules(List<Rule> desired) {
-        List<Rule> uncovered = desired.stream().filter(this::isMissing).toList();
-        if (uncovered.stream().mapToDouble(Rights::countCombinations).sum() > MAX_COMBINATIONS) {
-            return Set.of("rules with more than " + MAX_COMBINATIONS
+        List<Rule> uncovered = desired.stream().filter(this::isUncovered).toList();
+        if (uncovered.stream().mapToDouble(Rights::countExpandedRules).sum() > MAX_EXPANDED_RULES) {
+            return Set.of("rules with more than " + MAX_EXPANDED_RULES
                     + " combinations of verbs, groups, resources and names: split them into several roles");
         }
         Map<Rule, Set<String>> verbs = new LinkedHashMap<>();
@@ -68,12 +68,12 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
             for (String verb : rule.verbs()) {
                 for (String path : rule.paths()) {
                     Rule part = new Rule(List.of(verb), List.of(), List.of(), List.of(), List.of(path));
-                    if (isMissing(part)) {
+                    if (isUncovered(part)) {
                         missing.add(part.toString());
                     }
                 }
                 for (Rule resourceRule : splitByResource(rule)) {
-                    if (isMissing(withVerbs(resourceRule, List.of(verb)))) {
+                    if (isUncovered(withVerbs(resourceRule, List.of(verb)))) {
                         verbs.computeIfAbsent(resourceRule, any -> new LinkedHashSet<>())
                                 .add(verb);
                     }
@@ -85,7 +85,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
         return missing;
     }
 
-    private boolean isMissing(Rule desired) {
+    private boolean isUncovered(Rule desired) {
         return rules.stream().noneMatch(rule -> rule.covers(desired));
     }
 
@@ -110,7 +110,7 @@ public record Rights(List<Rule> rules, boolean complete, String problem) {
                 verbs, resourceRule.groups(), resourceRule.resources(), resourceRule.names(), resourceRule.paths());
     }
 
-    private static double countCombinations(Rule rule) {
+    private static double countExpandedRules(Rule rule) {
         double objects = (double) rule.groups().size()
                 * rule.resources().size()
                 * Math.max(1, rule.names().size());

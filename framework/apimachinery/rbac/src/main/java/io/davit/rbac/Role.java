@@ -43,7 +43,7 @@ final class Role {
         List<Rule> rules = rulesByResource.get(resource);
         if (rules != null) {
             for (Rule rule : rules) {
-                if (rule.allowsMatchedResource(action)) {
+                if (rule.matchesVerbGroupAndName(action)) {
                     return true;
                 }
             }

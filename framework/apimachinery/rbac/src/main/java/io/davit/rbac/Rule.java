@@ -65,7 +65,7 @@ public record Rule(
     }
 
     /** Returns whether the rule allows an action, given that it matches the action's resource. */
-    boolean allowsMatchedResource(Action.OnResource action) {
+    boolean matchesVerbGroupAndName(Action.OnResource action) {
         return containsOrWildcard(verbs, action.verb())
                 && containsOrWildcard(groups, action.group())
                 && (names.isEmpty() || names.contains(action.name()));

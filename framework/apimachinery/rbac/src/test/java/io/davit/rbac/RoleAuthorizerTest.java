@@ -137,7 +137,7 @@ class RoleAuthorizerTest {
     }
 
     @Test
-    void deniesWithUpstreamsMessage() {
+    void forbiddenMessageMatchesKubeApiserver() {
         assertThatThrownBy(() -> authorizer.require(parseUser("jane"), getAction("secrets", "key")))
                 .hasMessage("secrets \"key\" is forbidden: User \"jane\" cannot get resource \"secrets\" in API group"
                         + " \"\" in the namespace \"shop\"");

@@ -12,14 +12,14 @@ import java.util.TreeSet;
 final class CaseFolding {
 
     /** Case-folding groups with more than two letters. */
-    private static final List<String> MULTI_LETTER_FOLDS =
+    private static final List<String> MULTI_VARIANT_CASE_GROUPS =
             List.of("ßẞ", "Ввᲀ", "Ддᲁ", "Ооᲂ", "Ссᲃ", "Ттᲄᲅ", "Ъъᲆ", "Ѣѣᲇ", "Ꙋꙋᲈ");
 
     /**
      * The cased scripts that the regex library lacks: Osage, Vithkuqi, Old Hungarian, Warang Citi, Medefaidrin and
      * Adlam.
      */
-    private static final int[][] UNSUPPORTED_SCRIPTS = {
+    private static final int[][] UNSUPPORTED_SCRIPT_RANGES = {
         {0x104B0, 0x104FB},
         {0x10570, 0x105BC},
         {0x10C80, 0x10CF2},
@@ -32,7 +32,7 @@ final class CaseFolding {
 
     private final String pattern;
     private final StringBuilder out = new StringBuilder();
-    private final Deque<Boolean> enclosingCaseFlags = new ArrayDeque<>();
+    private final Deque<Boolean> ignoreCaseFlagStack = new ArrayDeque<>();
     private int position;
     private boolean ignoresCase;
 
@@ -40,7 +40,7 @@ final class CaseFolding {
         this.pattern = pattern;
     }
 
-    static String expand(String pattern) {
+    static String expandCaseVariants(String pattern) {
         boolean mayIgnoreCase = pattern.contains("(?") && pattern.indexOf('i') >= 0;
         boolean hasAffectedLetters =
                 pattern.contains("\\x") || pattern.codePoints().anyMatch(c -> c >= 'ß');
@@ -52,7 +52,7 @@ final class CaseFolding {
             switch (pattern.charAt(position)) {
                 case '(' -> openGroup();
                 case ')' -> {
-                    ignoresCase = enclosingCaseFlags.isEmpty() ? ignoresCase : enclosingCaseFlags.pop();
+                    ignoresCase = ignoreCaseFlagStack.isEmpty() ? ignoresCase : ignoreCaseFlagStack.pop();
                     copyUpTo(position + 1);
                 }
                 case '[' -> copyCharacterClass();
@@ -84,7 +84,7 @@ final class CaseFolding {
             }
         }
         if (!pattern.startsWith(")", end) || end == position + 1) {
-            enclosingCaseFlags.push(ignoresCase);
+            ignoreCaseFlagStack.push(ignoresCase);
         } else {
             end++;
         }
@@ -145,12 +145,12 @@ final class CaseFolding {
             return "";
         }
         TreeSet<Integer> variants = new TreeSet<>();
-        for (String same : MULTI_LETTER_FOLDS) {
+        for (String same : MULTI_VARIANT_CASE_GROUPS) {
             if (same.codePoints().anyMatch(letter -> from <= letter && letter <= to)) {
                 same.codePoints().forEach(variants::add);
             }
         }
-        for (int[] script : UNSUPPORTED_SCRIPTS) {
+        for (int[] script : UNSUPPORTED_SCRIPT_RANGES) {
             for (int letter = Math.max(from, script[0]); letter <= Math.min(to, script[1]); letter++) {
                 variants.add(Character.toLowerCase(letter));
                 variants.add(Character.toUpperCase(letter));

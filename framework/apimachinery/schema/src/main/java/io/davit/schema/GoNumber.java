@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 public final class GoNumber {
 
     private static final double MAX_SAFE_INTEGER = 9007199254740991d;
-    private static final int MAX_PLAIN_DIGITS = 6;
+    private static final int SCIENTIFIC_NOTATION_EXPONENT = 6;
     private static final double EPSILON = 1e-9;
 
     private GoNumber() {}
@@ -22,7 +22,7 @@ public final class GoNumber {
         }
         BigDecimal exact = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         int exponent = exact.precision() - exact.scale() - 1;
-        if (exponent >= -4 && exponent < MAX_PLAIN_DIGITS) {
+        if (exponent >= -4 && exponent < SCIENTIFIC_NOTATION_EXPONENT) {
             return exact.toPlainString();
         }
         String digits = exact.unscaledValue().abs().toString();

@@ -17,17 +17,17 @@ public final class PatternLimits {
     private static final long MAX_PROGRAM_SIZE = 300_000;
 
     private final String pattern;
-    private final Deque<Integer> enclosingMaxRepeats = new ArrayDeque<>();
+    private final Deque<Integer> maxRepeatCountStack = new ArrayDeque<>();
     /** The maximum repeat count of the last element, and the highest of all elements in the group so far. */
-    private int lastRepeat = 1;
+    private int lastElementRepeatCount = 1;
 
-    private int maxRepeat = 1;
+    private int groupMaxRepeatCount = 1;
 
     /** The compiled size of this group's elements except the last, and that of the enclosing groups. */
     private long groupSize;
 
     private long lastElementSize;
-    private final Deque<Long> enclosingSizes = new ArrayDeque<>();
+    private final Deque<Long> groupSizeStack = new ArrayDeque<>();
 
     private PatternLimits(String pattern) {
         this.pattern = pattern;
@@ -52,36 +52,37 @@ public final class PatternLimits {
                     addElement();
                 }
                 case '(' -> {
-                    enclosingMaxRepeats.push(maxRepeat);
-                    if (enclosingMaxRepeats.size() > MAX_DEPTH) {
+                    maxRepeatCountStack.push(groupMaxRepeatCount);
+                    if (maxRepeatCountStack.size() > MAX_DEPTH) {
                         return "error parsing regexp: expression nests too deeply: `" + pattern + "`";
                     }
-                    lastRepeat = 1;
-                    maxRepeat = 1;
-                    enclosingSizes.push(groupSize + lastElementSize);
+                    lastElementRepeatCount = 1;
+                    groupMaxRepeatCount = 1;
+                    groupSizeStack.push(groupSize + lastElementSize);
                     groupSize = 0;
                     lastElementSize = 0;
                 }
                 case ')' -> {
                     lastElementSize += groupSize + 2;
-                    groupSize = enclosingSizes.isEmpty() ? 0 : enclosingSizes.pop();
-                    lastRepeat = maxRepeat;
-                    maxRepeat =
-                            enclosingMaxRepeats.isEmpty() ? maxRepeat : Math.max(enclosingMaxRepeats.pop(), lastRepeat);
+                    groupSize = groupSizeStack.isEmpty() ? 0 : groupSizeStack.pop();
+                    lastElementRepeatCount = groupMaxRepeatCount;
+                    groupMaxRepeatCount = maxRepeatCountStack.isEmpty()
+                            ? groupMaxRepeatCount
+                            : Math.max(maxRepeatCountStack.pop(), lastElementRepeatCount);
                 }
                 case '{' -> {
                     int end = pattern.indexOf('}', i);
-                    int times = end < 0 ? -1 : repeatCount(pattern.substring(i + 1, end));
+                    int times = end < 0 ? -1 : parseMaxRepeatCount(pattern.substring(i + 1, end));
                     if (times < 0) {
                         addElement();
                     } else {
-                        if ((long) lastRepeat * times > MAX_REPETITIONS) {
+                        if ((long) lastElementRepeatCount * times > MAX_REPETITIONS) {
                             return "error parsing regexp: invalid repeat count: `" + pattern.substring(i, end + 1)
                                     + "`";
                         }
                         lastElementSize *= Math.max(1, times);
-                        lastRepeat = Math.max(1, lastRepeat * times);
-                        maxRepeat = Math.max(maxRepeat, lastRepeat);
+                        lastElementRepeatCount = Math.max(1, lastElementRepeatCount * times);
+                        groupMaxRepeatCount = Math.max(groupMaxRepeatCount, lastElementRepeatCount);
                         i = end;
                     }
                 }
@@ -98,7 +99,7 @@ public final class PatternLimits {
     }
 
     private void addElement() {
-        lastRepeat = 1;
+        lastElementRepeatCount = 1;
         groupSize += lastElementSize;
         lastElementSize = 1;
     }
@@ -126,7 +127,7 @@ public final class PatternLimits {
     }
 
     /** Returns the larger number of a repetition range; negative if the braces are literals. */
-    private static int repeatCount(String range) {
+    private static int parseMaxRepeatCount(String range) {
         int comma = range.indexOf(',');
         String min = comma < 0 ? range : range.substring(0, comma);
         String upperBound = comma < 0 || comma == range.length() - 1 ? min : range.substring(comma + 1);

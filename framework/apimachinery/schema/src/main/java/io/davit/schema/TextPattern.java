@@ -40,7 +40,7 @@ public final class TextPattern {
      */
     public static Pattern compile(String text) {
         try {
-            return Pattern.compile(CaseFolding.expand(UnicodeClasses.expand(text)));
+            return Pattern.compile(CaseFolding.expandCaseVariants(UnicodeClasses.expand(text)));
         } catch (PatternSyntaxException e) {
             // report the error for the original pattern
             Pattern.compile(text);

@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ValueValidator {
 
     /** The maximum number of value checks, which take seconds. A typical object needs thousands. */
-    private static final long MAX_CHECKS = 5_000_000;
+    private static final long MAX_VALIDATION_COST = 5_000_000;
 
     /** No integer format holds a larger value. Checked first, to avoid counting digits. */
     private static final BigDecimal MAX_INTEGER =
@@ -38,15 +38,15 @@ final class ValueValidator {
     private static final int MAX_CAUSES = 1_000;
 
     /** The total number of characters of long enums that are printed in full. Later ones are truncated. */
-    private static final int MAX_TOTAL_ENUM_LENGTH = 4_000_000;
+    private static final int MAX_PRINTED_ENUM_CHARS = 4_000_000;
 
-    private static final int LONG_ENUM_LENGTH = 10_000;
+    private static final int LONG_ENUM_THRESHOLD_CHARS = 10_000;
 
     private final FieldPath rootPath;
     private final boolean enforceIntOrString;
     private final Map<Schema, String> formattedEnums = new IdentityHashMap<>();
-    private long checkCount;
-    private long printedEnumLength;
+    private long validationCost;
+    private long printedEnumChars;
 
     private ValueValidator(FieldPath rootPath, boolean enforceIntOrString) {
         this.rootPath = rootPath;
@@ -105,22 +105,22 @@ final class ValueValidator {
         other.causes.forEach(outcome::addCause);
         outcome.omittedCount += other.omittedCount;
         outcome.matchScore += other.matchScore;
-        consumeCheckBudget(other.causes.size());
+        chargeValidationCost(other.causes.size());
     }
 
-    private void consumeCheckBudget(long work) {
-        checkCount += work;
-        if (checkCount > MAX_CHECKS) {
+    private void chargeValidationCost(long work) {
+        validationCost += work;
+        if (validationCost > MAX_VALIDATION_COST) {
             throw new ApiException(
                     Reason.REQUEST_ENTITY_TOO_LARGE,
                     "the object is too large to be validated: the number of its values and their schema alternatives exceeds "
-                            + MAX_CHECKS);
+                            + MAX_VALIDATION_COST);
         }
     }
 
     private ValidationResult validateValue(
             String name, JsonNode value, @Nullable Correlation correlation, Schema schema) {
-        consumeCheckBudget(1);
+        chargeValidationCost(1);
         ValidationResult outcome = new ValidationResult();
         if (value.isNull()) {
             outcome.matchScore++;
@@ -179,7 +179,7 @@ final class ValueValidator {
 
     private void validateType(ValidationResult outcome, String name, JsonNode value, Schema schema) {
         String actual = typeName(value);
-        String format = formatName(value);
+        String format = numberFormatOf(value);
         String expected = Formats.supported(schema.format(), schema.type()) ? schema.format() : "";
         boolean expectsInteger = isIntOrString(schema) || schema.type().equals("integer");
         boolean expectsNumber = schema.type().equals("number");
@@ -215,7 +215,7 @@ final class ValueValidator {
         };
     }
 
-    private static String formatName(JsonNode value) {
+    private static String numberFormatOf(JsonNode value) {
         return value.isNumber() ? value.isIntegralNumber() ? "int64" : "float64" : "";
     }
 
@@ -235,7 +235,7 @@ final class ValueValidator {
         }
         Schema not = schema.not();
         if (not != null && validateValue(name, value, null, not).isValid()) {
-            reportCompositeError(outcome, Json.quote(name) + " must not validate the schema (not)");
+            reportErrorAtRootPath(outcome, Json.quote(name) + " must not validate the schema (not)");
         }
     }
 
@@ -251,7 +251,7 @@ final class ValueValidator {
                 best = result;
             }
         }
-        reportCompositeError(outcome, Json.quote(name) + " must validate at least one schema (anyOf)");
+        reportErrorAtRootPath(outcome, Json.quote(name) + " must validate at least one schema (anyOf)");
         if (best != null) {
             merge(outcome, best);
         }
@@ -276,7 +276,7 @@ final class ValueValidator {
             return;
         }
         String found = validCount == 0 ? "Found none valid" : "Found " + validCount + " valid alternatives";
-        reportCompositeError(outcome, Json.quote(name) + " must validate one and only one schema (oneOf). " + found);
+        reportErrorAtRootPath(outcome, Json.quote(name) + " must validate one and only one schema (oneOf). " + found);
         if (best != null) {
             merge(outcome, best);
         }
@@ -290,7 +290,7 @@ final class ValueValidator {
             merge(outcome, result);
         }
         if (validCount < schemas.size()) {
-            reportCompositeError(
+            reportErrorAtRootPath(
                     outcome,
                     Json.quote(name) + " must validate all the schemas (allOf)"
                             + (validCount == 0 ? ". None validated" : ""));
@@ -315,7 +315,7 @@ final class ValueValidator {
 
     /** Searches for the pattern, at a cost proportional to the string's length. */
     private boolean matchesPattern(TextPattern pattern, String value) {
-        consumeCheckBudget(value.length() / 16);
+        chargeValidationCost(value.length() / 16);
         return pattern.foundIn(value);
     }
 
@@ -336,18 +336,18 @@ final class ValueValidator {
      * floating-point number.
      */
     private void validateNumber(ValidationResult outcome, String name, JsonNode value, Schema schema) {
-        validateRepresentable(outcome, name, value.decimalValue(), schema, "Checked");
+        validateFitsTypeAndFormat(outcome, name, value.decimalValue(), schema, "Checked");
         Constraints limits = schema.constraints();
         Double factor = limits.multipleOf();
         if (factor != null) {
-            boolean fits = validateRepresentable(outcome, name, toBigDecimal(factor), schema, "MultipleOf");
-            boolean integer = fits && areIntegers(value, factor);
+            boolean fits = validateFitsTypeAndFormat(outcome, name, toBigDecimal(factor), schema, "MultipleOf");
+            boolean integer = fits && shouldCompareAsIntegers(value, factor);
             validateMultipleOf(outcome, name, value, factor, integer);
         }
         Double minimum = limits.minimum();
         if (minimum != null) {
-            boolean fits = validateRepresentable(outcome, name, toBigDecimal(minimum), schema, "Minimum boundary");
-            boolean integer = fits && areIntegers(value, minimum);
+            boolean fits = validateFitsTypeAndFormat(outcome, name, toBigDecimal(minimum), schema, "Minimum boundary");
+            boolean integer = fits && shouldCompareAsIntegers(value, minimum);
             int order = compare(value, minimum, integer);
             if (limits.exclusiveMinimum() ? order <= 0 : order < 0) {
                 String detail =
@@ -357,8 +357,8 @@ final class ValueValidator {
         }
         Double maximum = limits.maximum();
         if (maximum != null) {
-            boolean fits = validateRepresentable(outcome, name, toBigDecimal(maximum), schema, "Maximum boundary");
-            boolean integer = fits && areIntegers(value, maximum);
+            boolean fits = validateFitsTypeAndFormat(outcome, name, toBigDecimal(maximum), schema, "Maximum boundary");
+            boolean integer = fits && shouldCompareAsIntegers(value, maximum);
             int order = compare(value, maximum, integer);
             if (limits.exclusiveMaximum() ? order >= 0 : order > 0) {
                 String detail = limits.exclusiveMaximum() ? "should be less than " : "should be less than or equal to ";
@@ -379,18 +379,18 @@ final class ValueValidator {
     }
 
     /** Returns whether the type and format can represent a number exactly, and reports an error if not. */
-    private boolean validateRepresentable(
+    private boolean validateFitsTypeAndFormat(
             ValidationResult outcome, String name, BigDecimal number, Schema schema, String description) {
-        boolean fits = isRepresentable(number, schema);
+        boolean fits = fitsTypeAndFormat(number, schema);
         if (!fits) {
             String format = schema.format().isEmpty() ? " (default format)" : " with format " + schema.format();
-            reportCompositeError(
+            reportErrorAtRootPath(
                     outcome, description + " value must be of type " + schema.type() + format + " in " + name);
         }
         return fits;
     }
 
-    private static boolean isRepresentable(BigDecimal number, Schema schema) {
+    private static boolean fitsTypeAndFormat(BigDecimal number, Schema schema) {
         if (schema.type().equals("integer")) {
             boolean isIntegral =
                     number.signum() == 0 || number.stripTrailingZeros().scale() <= 0;
@@ -417,7 +417,7 @@ final class ValueValidator {
     }
 
     /** Returns whether to compare as integers, which truncates a fractional limit. */
-    private static boolean areIntegers(JsonNode value, double limit) {
+    private static boolean shouldCompareAsIntegers(JsonNode value, double limit) {
         return value.isIntegralNumber() && Math.abs(limit) < 0x1p63;
     }
 
@@ -507,7 +507,7 @@ final class ValueValidator {
         if (schema.enumeration().isEmpty() || schema.enumContains(value)) {
             return;
         }
-        consumeCheckBudget(schema.enumeration().size() / 16);
+        chargeValidationCost(schema.enumeration().size() / 16);
         String quoted = value.isNumber() ? GoNumber.text(value) : Quoted.value(Json.sorted(value));
         addCause(
                 outcome,
@@ -523,12 +523,12 @@ final class ValueValidator {
                 each -> each.enumeration().stream()
                         .map(value -> Json.quote(formatEnumValue(value)))
                         .collect(Collectors.joining(", ")));
-        if (all.length() <= LONG_ENUM_LENGTH) {
+        if (all.length() <= LONG_ENUM_THRESHOLD_CHARS) {
             return all;
         }
-        printedEnumLength += all.length();
-        return printedEnumLength > MAX_TOTAL_ENUM_LENGTH && printedEnumLength > all.length()
-                ? all.substring(0, LONG_ENUM_LENGTH) + "..."
+        printedEnumChars += all.length();
+        return printedEnumChars > MAX_PRINTED_ENUM_CHARS && printedEnumChars > all.length()
+                ? all.substring(0, LONG_ENUM_THRESHOLD_CHARS) + "..."
                 : all;
     }
 
@@ -559,7 +559,7 @@ final class ValueValidator {
     }
 
     /** Reports an error about the value as a whole, at the path where validation began. */
-    private void reportCompositeError(ValidationResult outcome, String detail) {
+    private void reportErrorAtRootPath(ValidationResult outcome, String detail) {
         outcome.addCause(new Cause("FieldValueInvalid", "Invalid value: \"\": " + detail, rootPath.toString()));
     }
 

@@ -43,8 +43,8 @@ class CaseFoldingTest {
 
     @Test
     void keepsPatternsThatNeedNoCaseExpansion() {
-        assertThat(CaseFolding.expand("(?i)^[a-z[:digit:]]\\x{41}(?P<name>é)$"))
+        assertThat(CaseFolding.expandCaseVariants("(?i)^[a-z[:digit:]]\\x{41}(?P<name>é)$"))
                 .isEqualTo("(?i)^[a-z[:digit:]]\\x{41}(?P<name>é)$");
-        assertThat(CaseFolding.expand("(?i")).isEqualTo("(?i");
+        assertThat(CaseFolding.expandCaseVariants("(?i")).isEqualTo("(?i");
     }
 }

@@ -97,7 +97,7 @@ class CustomObjectsTest {
     }
 
     @Test
-    void reportsUnrepresentableIntegersAtRootPath() {
+    void rejectsFractionalAndOutOfRangeIntegers() {
         assertThat(validate("{'type':'integer'}", "1.5"))
                 .containsExactly(
                         new Cause(

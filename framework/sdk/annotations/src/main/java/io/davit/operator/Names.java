@@ -16,7 +16,7 @@ final class Names {
     private static final int HASH_LENGTH = 10;
 
     /** The controllers of StatefulSets and CronJobs append up to 11 characters, and use the result as a label value. */
-    private static final int MAX_SUFFIXED_LENGTH = 52;
+    private static final int MAX_WORKLOAD_NAME_LENGTH = 52;
 
     private Names() {}
 
@@ -32,9 +32,9 @@ final class Names {
     static String toValidName(String name, Class<? extends HasMetadata> kind) {
         return switch (HasMetadata.getFullResourceName(kind)) {
             case "services", "namespaces" -> toDnsLabel(name, MAX_LENGTH);
-            case "statefulsets.apps" -> toDnsLabel(name, MAX_SUFFIXED_LENGTH);
+            case "statefulsets.apps" -> toDnsLabel(name, MAX_WORKLOAD_NAME_LENGTH);
             case "cronjobs.batch" ->
-                name.length() <= MAX_SUFFIXED_LENGTH ? name : withHashSuffix(name, name, MAX_SUFFIXED_LENGTH);
+                name.length() <= MAX_WORKLOAD_NAME_LENGTH ? name : withHashSuffix(name, name, MAX_WORKLOAD_NAME_LENGTH);
             case "jobs.batch" -> truncate(name);
             default -> name;
         };

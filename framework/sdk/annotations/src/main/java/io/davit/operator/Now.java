@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class Now {
 
     private final Instant instant;
-    private @Nullable Instant requeueTime;
+    private @Nullable Instant earliestRequeueTime;
 
     private Now(Instant instant) {
         this.instant = instant;
@@ -30,8 +30,8 @@ public final class Now {
         if (!time.isAfter(instant)) {
             return true;
         }
-        if (requeueTime == null || time.isBefore(requeueTime)) {
-            requeueTime = time;
+        if (earliestRequeueTime == null || time.isBefore(earliestRequeueTime)) {
+            earliestRequeueTime = time;
         }
         return false;
     }
@@ -42,6 +42,6 @@ public final class Now {
 
     /** Returns the time of the scheduled requeue, if any. */
     public Optional<Instant> next() {
-        return Optional.ofNullable(requeueTime);
+        return Optional.ofNullable(earliestRequeueTime);
     }
 }

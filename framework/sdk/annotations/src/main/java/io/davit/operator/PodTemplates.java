@@ -31,10 +31,11 @@ public final class PodTemplates {
             Map.entry("topologySpreadConstraints", "topologyKey"));
 
     /** Lists whose items have mutually exclusive fields, such as {@code value} and {@code valueFrom}. */
-    private static final Set<String> ATOMIC_ITEM_LISTS = Set.of("env", "volumes", "resourceClaims");
+    private static final Set<String> LISTS_WITH_ATOMIC_ITEMS = Set.of("env", "volumes", "resourceClaims");
 
     /** A probe or a lifecycle hook has exactly one of these. */
-    private static final List<String> HANDLER_FIELDS = List.of("exec", "httpGet", "tcpSocket", "grpc", "sleep");
+    private static final List<String> PROBE_AND_HOOK_HANDLER_FIELDS =
+            List.of("exec", "httpGet", "tcpSocket", "grpc", "sleep");
 
     private PodTemplates() {}
 
@@ -58,8 +59,11 @@ public final class PodTemplates {
     }
 
     private static void merge(ObjectNode target, ObjectNode overrides) {
-        if (HANDLER_FIELDS.stream().anyMatch(name -> overrides.path(name).isObject())) {
-            HANDLER_FIELDS.stream().filter(name -> !overrides.has(name)).forEach(target::remove);
+        if (PROBE_AND_HOOK_HANDLER_FIELDS.stream()
+                .anyMatch(name -> overrides.path(name).isObject())) {
+            PROBE_AND_HOOK_HANDLER_FIELDS.stream()
+                    .filter(name -> !overrides.has(name))
+                    .forEach(target::remove);
         }
         for (Map.Entry<String, JsonNode> field : overrides.properties()) {
             String name = field.getKey();
@@ -67,7 +71,7 @@ public final class PodTemplates {
             if (existing instanceof ObjectNode object && field.getValue() instanceof ObjectNode other) {
                 merge(object, other);
             } else if (existing instanceof ArrayNode items && MERGE_KEYS.get(name) instanceof String key) {
-                field.getValue().forEach(item -> merge(items, item, key, ATOMIC_ITEM_LISTS.contains(name)));
+                field.getValue().forEach(item -> merge(items, item, key, LISTS_WITH_ATOMIC_ITEMS.contains(name)));
             } else {
                 target.set(name, field.getValue());
             }

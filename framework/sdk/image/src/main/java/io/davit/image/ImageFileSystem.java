@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ImageFileSystem {
 
-    private static final String DEFAULT_PATH_VARIABLE =
+    private static final String DEFAULT_PATH_ENV_ENTRY =
             "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
     private static final String WHITEOUT_PREFIX = ".wh.";
     private static final String OPAQUE_WHITEOUT_NAME = ".wh..wh..opq";
@@ -57,7 +57,7 @@ public final class ImageFileSystem {
         String path = image.environment().stream()
                 .filter(variable -> variable.startsWith("PATH="))
                 .findFirst()
-                .orElse(DEFAULT_PATH_VARIABLE);
+                .orElse(DEFAULT_PATH_ENV_ENTRY);
         return Stream.of(path.substring("PATH=".length()).split(":"))
                 .flatMap(directory -> resolveRealPath(directory + "/" + program).stream())
                 .filter(entriesByPath::containsKey)

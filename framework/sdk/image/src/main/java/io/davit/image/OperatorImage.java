@@ -27,7 +27,7 @@ public final class OperatorImage {
 
     private static final Layers LAYERS = new Layers(Instant.parse("2000-01-01T00:00:00Z"));
     private static final String APPLICATION_DIRECTORY = "/operator";
-    private static final int CLASS_VERSION_OFFSET = 44;
+    private static final int CLASS_FILE_TO_JAVA_VERSION_OFFSET = 44;
 
     private final ImageSettings settings;
     private final ImageBuilder builder;
@@ -103,7 +103,7 @@ public final class OperatorImage {
     private JibContainerBuilder newImageBuilder(JavaBaseImage base, List<FileEntriesLayer> layers) throws IOException {
         JibContainerBuilder image = base.image().toBuilder().setFileEntriesLayers(layers);
         List<String> command = new ArrayList<>(List.of("java"));
-        command.addAll(existingArgumentFiles("jvm.options"));
+        command.addAll(jvmArgFileOptions("jvm.options"));
         if (base.trainingJvm().isPresent()) {
             image.addFileEntriesLayer(createAotCacheLayer(base.trainingJvm().get()));
             command.add("-XX:AOTCache=" + APPLICATION_DIRECTORY + "/operator.aot");
@@ -118,7 +118,7 @@ public final class OperatorImage {
         Path cache = stagingRoot.resolveSibling("cache");
         // One processor selects the serial collector, as in the chart's pods, unless jvm.options selects another.
         List<String> arguments = new ArrayList<>(List.of("-XX:ActiveProcessorCount=1"));
-        arguments.addAll(existingArgumentFiles("jvm.options", "training.options"));
+        arguments.addAll(jvmArgFileOptions("jvm.options", "training.options"));
         arguments.addAll(List.of(
                 "-Dspring.context.exit=onRefresh",
                 "-jar",
@@ -127,7 +127,7 @@ public final class OperatorImage {
         return LAYERS.createLayer(cache);
     }
 
-    private List<String> existingArgumentFiles(String... names) {
+    private List<String> jvmArgFileOptions(String... names) {
         return Stream.of(names)
                 .filter(name -> Files.exists(stagedApplicationDirectory.resolve(name)))
                 .map(name -> "@" + name)
@@ -145,7 +145,8 @@ public final class OperatorImage {
                 throw new ImageBuildException(
                         executable + " cannot be extracted; set includeTools in Spring Boot's plugin");
             }
-            return ByteBuffer.wrap(jar.getInputStream(mainClass).readNBytes(8)).getShort(6) - CLASS_VERSION_OFFSET;
+            return ByteBuffer.wrap(jar.getInputStream(mainClass).readNBytes(8)).getShort(6)
+                    - CLASS_FILE_TO_JAVA_VERSION_OFFSET;
         } catch (NoSuchFileException e) {
             throw new ImageBuildException(executable + " does not exist; package the application first");
         } catch (ZipException e) {

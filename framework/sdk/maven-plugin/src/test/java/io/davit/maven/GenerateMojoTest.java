@@ -67,7 +67,7 @@ class GenerateMojoTest {
     }
 
     @Test
-    void prefersConfiguredPermissionsFileThenDeprecatedDefault() throws IOException {
+    void resolvesPermissionsFileInPrecedenceOrder() throws IOException {
         Path sources = Files.createDirectories(projectDir.resolve("src/main"));
         String malformed = "unknown: []";
         Files.writeString(sources.resolve("permissions.yaml"), malformed);

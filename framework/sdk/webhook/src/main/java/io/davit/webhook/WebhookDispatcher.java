@@ -47,11 +47,11 @@ public final class WebhookDispatcher implements Function<WebhookRequest, Webhook
         this.meters = new WebhookMeters(registry);
         webhooksByPath.forEach(webhook -> {
             register(
-                    WebhookPaths.CHECK_PATH_PREFIX + webhook.name(),
+                    WebhookPaths.VALIDATE_PATH_PREFIX + webhook.name(),
                     webhook.name(),
                     body -> handle(reviews.check(webhook, body)));
             register(
-                    WebhookPaths.DEFAULTS_PATH_PREFIX + webhook.name(),
+                    WebhookPaths.MUTATE_PATH_PREFIX + webhook.name(),
                     webhook.name(),
                     body -> handle(reviews.mutate(webhook, body)));
         });

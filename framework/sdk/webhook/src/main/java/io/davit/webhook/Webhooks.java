@@ -36,7 +36,7 @@ public final class Webhooks implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Webhooks.class);
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
-    private static final Duration MIN_BACKOFF_TO_LOG = Duration.ofSeconds(4);
+    private static final Duration BACKOFF_LOGGING_THRESHOLD = Duration.ofSeconds(4);
 
     private final Settings settings;
     private final Supplier<Certificates> certificatesSupplier;
@@ -171,8 +171,8 @@ public final class Webhooks implements SmartLifecycle {
     }
 
     /** Returns when a watchdog last unregistered the webhooks, which may have been before this process started. */
-    public Optional<Instant> lastUnregistered() {
-        return Optional.ofNullable(currentRegistration).flatMap(Registration::lastUnregistered);
+    public Optional<Instant> lastUnregisteredAt() {
+        return Optional.ofNullable(currentRegistration).flatMap(Registration::lastUnregisteredAt);
     }
 
     private void serveUntilStopped() {
@@ -271,8 +271,9 @@ public final class Webhooks implements SmartLifecycle {
     private void logFailure(RuntimeException e, Duration delay) {
         String message = Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
         lastError = message;
-        boolean shouldLog =
-                isRegistered() || delay.compareTo(MIN_BACKOFF_TO_LOG) >= 0 || delay.equals(settings.checkInterval());
+        boolean shouldLog = isRegistered()
+                || delay.compareTo(BACKOFF_LOGGING_THRESHOLD) >= 0
+                || delay.equals(settings.checkInterval());
         if (isRunning() && shouldLog && !message.equals(lastLoggedError)) {
             lastLoggedError = message;
             LOG.warn("Webhooks {}: {}", isRegistered() ? "could not be refreshed" : "are not registered yet", message);

@@ -302,7 +302,7 @@ public class ApiServerConfiguration {
 
     @Bean
     LocalCalls localCalls(HttpHandler handler, ApiHandler api, LoopResources eventLoops) {
-        return new LocalCalls(handler, api::mayProxy, eventLoops.onServer(LoopResources.DEFAULT_NATIVE));
+        return new LocalCalls(handler, api::isProxiedPath, eventLoops.onServer(LoopResources.DEFAULT_NATIVE));
     }
 
     /**

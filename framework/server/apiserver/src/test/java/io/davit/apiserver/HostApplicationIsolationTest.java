@@ -2,7 +2,7 @@ package io.davit.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.registry.metrics.FlowMetrics;
+import io.davit.registry.metrics.FlowControlMetrics;
 import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,7 @@ class HostApplicationIsolationTest {
     @Test
     void doesNotReconfigureLoggingOrMetrics() {
         LoggingSystem logging = LoggingSystem.get(HostApplicationIsolationTest.class.getClassLoader());
-        LongAdder seats = FlowMetrics.CURRENT_LIMIT_SEATS.withLabels("leader-election");
+        LongAdder seats = FlowControlMetrics.CURRENT_LIMIT_SEATS.withLabels("leader-election");
         TestApiServer.start().close();
         logging.setLogLevel("com.example", LogLevel.TRACE);
         long before = seats.sum();

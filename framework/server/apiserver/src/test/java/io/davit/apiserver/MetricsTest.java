@@ -60,7 +60,7 @@ class MetricsTest {
     }
 
     @Test
-    void aggregatesRejectedRequestsForUnknownResources() throws Exception {
+    void countsUnknownResourceRejectionsInOneSeries() throws Exception {
         String other = """
                 apiserver_request_total{code="403",component="apiserver",dry_run="",group="",resource="",scope="",\
                 subresource="",verb="GET",version=""}""";

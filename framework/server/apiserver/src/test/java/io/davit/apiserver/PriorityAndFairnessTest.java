@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
 import io.davit.model.json.Json;
-import io.davit.registry.metrics.FlowMetrics;
+import io.davit.registry.metrics.FlowControlMetrics;
 import io.davit.registry.metrics.Gauge;
 import java.io.InputStream;
 import java.net.http.HttpRequest;
@@ -86,10 +86,10 @@ class PriorityAndFairnessTest {
             for (int i = 0; i < 12; i++) {
                 all.add(get("greedy", CONFIG_MAPS_PATH).thenAccept(response -> served.add("greedy")));
             }
-            awaitGaugeValue(FlowMetrics.WAITING_REQUESTS, "queuing", 12);
+            awaitGaugeValue(FlowControlMetrics.INQUEUE_REQUESTS, "queuing", 12);
             assertThat(get("greedy", CONFIG_MAPS_PATH).join().statusCode()).isEqualTo(429);
             all.add(get("polite", CONFIG_MAPS_PATH).thenAccept(response -> served.add("polite")));
-            awaitGaugeValue(FlowMetrics.WAITING_REQUESTS, "queuing", 13);
+            awaitGaugeValue(FlowControlMetrics.INQUEUE_REQUESTS, "queuing", 13);
         }
         all.forEach(CompletableFuture::join);
 
@@ -127,7 +127,7 @@ class PriorityAndFairnessTest {
     }
 
     private static void awaitExecuting(String level, int expected) throws Exception {
-        awaitGaugeValue(FlowMetrics.EXECUTING_REQUESTS, level, expected);
+        awaitGaugeValue(FlowControlMetrics.EXECUTING_REQUESTS, level, expected);
     }
 
     private static void awaitGaugeValue(Gauge gauge, String level, int expected) {

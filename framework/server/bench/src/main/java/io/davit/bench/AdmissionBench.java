@@ -35,7 +35,7 @@ public final class AdmissionBench {
     public static String run(BenchOptions options, PrintStream progress) throws IOException {
         try (WorkDirectory directory = new WorkDirectory()) {
             Path caFile = directory.path().resolve("webhook.crt");
-            List<String> command = new ArrayList<>(options.rawServerCommand());
+            List<String> command = new ArrayList<>(options.baselineServerCommand());
             command.add(caFile.toString());
             try (SecuredServer server = SecuredServer.start(options, directory.path(), "server", 1, List.of());
                     ServerProcess webhook =

@@ -32,7 +32,7 @@ public final class Bench {
     private static final int LIST_CLIENT_COUNT = 4;
     private static final int SMALL_FANOUT_WATCHER_COUNT = 100;
 
-    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration FULL_LIST_TIMEOUT = Duration.ofMinutes(5);
 
     private final BenchOptions options;
     private final PrintStream progress;
@@ -40,7 +40,7 @@ public final class Bench {
     private final BenchResults davitResults = new BenchResults();
     private final BenchResults baselineResults = new BenchResults();
     private @Nullable BenchResults peerResults;
-    private String peerProblem = "";
+    private String peerErrors = "";
 
     private Bench(BenchOptions options, PrintStream progress, Path directory) {
         this.options = options;
@@ -60,7 +60,7 @@ public final class Bench {
     }
 
     /** Measures only the first creates of a new server, under uninterrupted load. */
-    public static String runCold(BenchOptions options, PrintStream progress) {
+    public static String runColdStart(BenchOptions options, PrintStream progress) {
         return run(options, progress, true);
     }
 
@@ -75,37 +75,42 @@ public final class Bench {
     private String run(boolean cold) {
         String machine = describeMachine();
         BenchOptions.Peer other = options.peer();
-        boolean useCustomResources = other != null && !hasConfigMaps(other);
-        try (ServerProcess raw = startRawServer();
-                LoadTarget rawTarget = new LoadTarget(
-                        raw.address(), "raw", readFile(directory.resolve("raw.crt")), CONNECTION_COUNT, raw.usage())) {
-            measureFirstResponse(rawTarget, "/bytes/2", raw, baselineResults, Measurement.STARTUP_EMPTY);
+        boolean useCustomResources = other != null && !supportsConfigMaps(other);
+        try (ServerProcess baselineServer = startBaselineServer();
+                LoadTarget baselineTarget = new LoadTarget(
+                        baselineServer.address(),
+                        "raw",
+                        readFile(directory.resolve("raw.crt")),
+                        CONNECTION_COUNT,
+                        baselineServer.usage())) {
+            measureFirstResponse(
+                    baselineTarget, "/bytes/2", baselineServer, baselineResults, Measurement.STARTUP_EMPTY);
             copyResult(baselineResults, Measurement.STARTUP_EMPTY, Measurement.STARTUP_WITH_DATA);
-            warmUpClient(raw, rawTarget);
+            warmUpClient(baselineServer, baselineTarget);
             if (cold) {
-                measureCold(useCustomResources);
+                measureColdStart(useCustomResources);
             } else {
-                measureDavit(raw, rawTarget, useCustomResources);
+                measureDavit(baselineServer, baselineTarget, useCustomResources);
             }
         }
         String kinds = useCustomResources
                 ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n"
                 : "";
-        return machine + kinds + ResultTable.render(davitResults, baselineResults, peerResults) + peerProblem;
+        return machine + kinds + ResultTable.render(davitResults, baselineResults, peerResults) + peerErrors;
     }
 
     /** Warms up the client, so that its JIT compilation does not penalize only the first server. */
-    private void warmUpClient(ServerProcess raw, LoadTarget target) {
+    private void warmUpClient(ServerProcess baselineServer, LoadTarget target) {
         progress.println("warming up the client");
         byte[] object = Payload.configMap("object-0000000");
         ClosedLoopLoad.run(
-                raw.usage(),
+                baselineServer.usage(),
                 CLIENT_COUNT,
                 options.measurementTime().multipliedBy(3),
                 client -> client % 2 == 0 ? target.get("/bytes/" + object.length) : target.create("/echo", object));
     }
 
-    private static boolean hasConfigMaps(BenchOptions.Peer peer) {
+    private static boolean supportsConfigMaps(BenchOptions.Peer peer) {
         try (LoadTarget target = new LoadTarget(peer.address(), peer.credentials(), 1, new ProcessUsage(List.of()))) {
             return target.pathExists("/api/v1/namespaces/default/configmaps?limit=1");
         } catch (BenchException e) {
@@ -131,24 +136,24 @@ public final class Bench {
         return token;
     }
 
-    private void measureCold(boolean useCustomResources) {
+    private void measureColdStart(boolean useCustomResources) {
         SampleObjects samples = SampleObjects.of(useCustomResources);
         String token = createToken();
         try (ServerProcess server = startServerUnderTest(useCustomResources);
                 LoadTarget target = newLoadTarget(server, token)) {
             measureFirstResponse(target, "/api/v1/namespaces", server, davitResults, Measurement.STARTUP_EMPTY);
             waitForServerToSettle();
-            TurnScheduler turns = new TurnScheduler(options.peer() == null ? 1 : 2);
+            InterleavedLoadScheduler loadScheduler = new InterleavedLoadScheduler(options.peer() == null ? 1 : 2);
             BenchSuite suite =
-                    new BenchSuite(target, samples, options, options.objectCount(), turns, progress, () -> 0);
-            BenchResults measured = runWithPeer(suite, samples, turns, BenchSuite::runCold);
+                    new BenchSuite(target, samples, options, options.objectCount(), loadScheduler, progress, () -> 0);
+            BenchResults measured = runWithPeer(suite, samples, loadScheduler, BenchSuite::runColdStart);
             for (Measurement measurement : Measurement.values()) {
                 measured.get(measurement).ifPresent(value -> davitResults.put(measurement, value));
             }
         }
     }
 
-    private void measureDavit(ServerProcess raw, LoadTarget rawTarget, boolean useCustomResources) {
+    private void measureDavit(ServerProcess baselineServer, LoadTarget baselineTarget, boolean useCustomResources) {
         SampleObjects samples = SampleObjects.of(useCustomResources);
         progress.println("Davit");
         String token = createToken();
@@ -159,20 +164,22 @@ public final class Bench {
             measureFirstResponse(target, "/api/v1/namespaces", server, davitResults, Measurement.STARTUP_EMPTY);
             waitForServerToSettle();
             davitResults.put(Measurement.MEMORY_IDLE, server.usage().residentBytes() / 1e6);
-            baselineResults.put(Measurement.MEMORY_IDLE, raw.usage().residentBytes() / 1e6);
-            TurnScheduler turns = new TurnScheduler(options.peer() == null ? 1 : 2);
+            baselineResults.put(Measurement.MEMORY_IDLE, baselineServer.usage().residentBytes() / 1e6);
+            InterleavedLoadScheduler loadScheduler = new InterleavedLoadScheduler(options.peer() == null ? 1 : 2);
             BenchSuite suite = new BenchSuite(
                     target,
                     samples,
                     options,
                     options.objectCount(),
-                    turns,
+                    loadScheduler,
                     progress,
                     () -> HeapProbe.measureLiveBytes(server.pid()));
-            BenchResults measured = runWithPeer(suite, samples, turns, BenchSuite::run);
+            BenchResults measured = runWithPeer(suite, samples, loadScheduler, BenchSuite::run);
             for (Measurement measurement : Measurement.values()) {
                 measured.get(measurement).ifPresent(value -> davitResults.put(measurement, value));
-                suite.smallStoreResults().get(measurement).ifPresent(value -> baselineResults.put(measurement, value));
+                suite.resultsBeforePrefill()
+                        .get(measurement)
+                        .ifPresent(value -> baselineResults.put(measurement, value));
             }
             davitResults.put(
                     Measurement.LONGEST_GC_PAUSE,
@@ -184,28 +191,31 @@ public final class Bench {
         progress.println("  restarting with all objects");
         try (ServerProcess server = startServerUnderTest(useCustomResources);
                 LoadTarget target = newLoadTarget(server, token)) {
-            target.getBodyLength(samples.collectionPath()).block(LONG_TIMEOUT);
+            target.getBodyLength(samples.collectionPath()).block(FULL_LIST_TIMEOUT);
             waitForServerToSettle();
             davitResults.put(Measurement.MEMORY_RESTARTED, server.usage().residentBytes() / 1e6);
         }
-        measureBaseline(raw, rawTarget, (int)
+        measureBaseline(baselineServer, baselineTarget, (int)
                 baselineResults.get(Measurement.HEAP_PER_OBJECT).orElseThrow());
     }
 
     private BenchResults runWithPeer(
-            BenchSuite suite, SampleObjects samples, TurnScheduler turns, Consumer<BenchSuite> load) {
+            BenchSuite suite,
+            SampleObjects samples,
+            InterleavedLoadScheduler loadScheduler,
+            Consumer<BenchSuite> load) {
         BenchOptions.Peer other = options.peer();
         if (other == null) {
             load.accept(suite);
             return suite.results();
         }
         progress.println("  alternating with the peer at " + other.address());
-        PeerRun run = new PeerRun(other, samples, options, turns, progress, load);
+        PeerServerBench run = new PeerServerBench(other, samples, options, loadScheduler, progress, load);
         try (run) {
             load.accept(suite);
             peerResults = run.awaitResults();
         }
-        peerProblem = run.problems();
+        peerErrors = run.problems();
         return suite.results();
     }
 
@@ -239,13 +249,14 @@ public final class Bench {
         davitResults.put(Measurement.STARTUP_WITH_DATA, seconds[seconds.length / 2]);
     }
 
-    private void measureBaseline(ServerProcess raw, LoadTarget target, int objectBytes) {
+    private void measureBaseline(ServerProcess baselineServer, LoadTarget target, int objectBytes) {
         progress.println("beside it");
         progress.println("  raw server");
         String object = "/bytes/" + objectBytes;
-        ClosedLoopLoad.run(raw.usage(), CLIENT_COUNT, options.measurementTime(), client -> target.get(object));
-        LoadResult get =
-                ClosedLoopLoad.run(raw.usage(), CLIENT_COUNT, options.measurementTime(), client -> target.get(object));
+        ClosedLoopLoad.run(
+                baselineServer.usage(), CLIENT_COUNT, options.measurementTime(), client -> target.get(object));
+        LoadResult get = ClosedLoopLoad.run(
+                baselineServer.usage(), CLIENT_COUNT, options.measurementTime(), client -> target.get(object));
         baselineResults.put(Measurement.GET_RATE, get.requestsPerSecond());
         baselineResults.put(Measurement.GET_CPU, get.requestsPerCpuSecond());
         baselineResults.put(Measurement.GET_P50, get.percentileMillis(0.5));
@@ -254,14 +265,14 @@ public final class Bench {
         baselineResults.put(
                 Measurement.CREATE_CPU,
                 ClosedLoopLoad.run(
-                                raw.usage(),
+                                baselineServer.usage(),
                                 CLIENT_COUNT,
                                 options.measurementTime(),
                                 client -> target.create("/echo", sent))
                         .requestsPerCpuSecond());
         String page = "/bytes/" + 500L * objectBytes;
         LoadResult pages = ClosedLoopLoad.run(
-                raw.usage(), LIST_CLIENT_COUNT, options.measurementTime(), client -> target.get(page));
+                baselineServer.usage(), LIST_CLIENT_COUNT, options.measurementTime(), client -> target.get(page));
         baselineResults.put(Measurement.LIST_PAGES, pages.requestsPerSecond());
         baselineResults.put(Measurement.LIST_PAGES_CPU, pages.requestsPerCpuSecond());
         String fullListPath =
@@ -269,7 +280,10 @@ public final class Bench {
         baselineResults.put(
                 Measurement.LIST_ALL,
                 ClosedLoopLoad.run(
-                                raw.usage(), 1, options.measurementTime(), client -> target.getBodyLength(fullListPath))
+                                baselineServer.usage(),
+                                1,
+                                options.measurementTime(),
+                                client -> target.getBodyLength(fullListPath))
                         .percentileMillis(0));
         byte[] line = (new String(sent, StandardCharsets.UTF_8) + "\n").getBytes(StandardCharsets.UTF_8);
         baselineResults.put(
@@ -280,9 +294,9 @@ public final class Bench {
                                 options.measurementTime().dividedBy(2),
                                 line)
                         .cpuMicrosPerDelivery());
-        FanoutResults.addTo(
+        WatchFanoutResults.addTo(
                 baselineResults, measureFanout(target, options.watcherCount(), options.measurementTime(), line));
-        baselineResults.put(Measurement.MEMORY_LOADED, raw.usage().residentBytes() / 1e6);
+        baselineResults.put(Measurement.MEMORY_LOADED, baselineServer.usage().residentBytes() / 1e6);
         progress.println("  fsync baseline");
         byte[] entry = new byte[objectBytes];
         baselineResults.put(
@@ -325,12 +339,12 @@ public final class Bench {
         davitResults.get(other).ifPresent(value -> baselineResults.put(measurement, value));
     }
 
-    private static Fanout.Result measureFanout(LoadTarget target, int watchers, Duration time, byte[] line) {
-        return Fanout.run(target, "/watch", watchers, time, event -> target.create("/events", line));
+    private static WatchFanoutBench.Result measureFanout(LoadTarget target, int watchers, Duration time, byte[] line) {
+        return WatchFanoutBench.run(target, "/watch", watchers, time, event -> target.create("/events", line));
     }
 
-    private ServerProcess startRawServer() {
-        List<String> command = new ArrayList<>(options.rawServerCommand());
+    private ServerProcess startBaselineServer() {
+        List<String> command = new ArrayList<>(options.baselineServerCommand());
         command.add(directory.resolve("raw.crt").toString());
         return ServerProcess.start(command, directory.resolve("raw.err"));
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The benchmark options.
  *
  * @param serverCommand the command that starts an API server, to which {@code --data}, {@code --port} and so on are added
- * @param rawServerCommand the command that runs {@link RawServer}
+ * @param baselineServerCommand the command that runs {@link BaselineServer}
  * @param objectCount the number of 1.5 KB objects to create before measuring lists
  * @param watcherCount the number of watch connections
  * @param crdCount the number of large CRDs for the memory measurement
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record BenchOptions(
         List<String> serverCommand,
-        List<String> rawServerCommand,
+        List<String> baselineServerCommand,
         int objectCount,
         int watcherCount,
         int crdCount,
@@ -31,7 +31,7 @@ public record BenchOptions(
 
     public BenchOptions {
         serverCommand = List.copyOf(serverCommand);
-        rawServerCommand = List.copyOf(rawServerCommand);
+        baselineServerCommand = List.copyOf(baselineServerCommand);
         storeFlags = List.copyOf(storeFlags);
     }
 

@@ -20,23 +20,23 @@ final class BenchSuite {
 
     private static final int SEED_OBJECT_COUNT = 1000;
     private static final int CLIENT_COUNT = 16;
-    static final int FILL_CLIENT_COUNT = 64;
-    private static final int MIN_FILL_OBJECT_COUNT = 2000;
+    static final int PREFILL_CLIENT_COUNT = 64;
+    private static final int MIN_PREFILL_OBJECT_COUNT = 2000;
     private static final int LIST_CLIENT_COUNT = 4;
     private static final int PAGE_SIZE = 500;
     private static final int FULL_LIST_ATTEMPTS = 3;
     private static final int SMALL_FANOUT_WATCHER_COUNT = 100;
-    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
-    private static final long SLOWEST_CREATE_MILLIS = 2;
+    private static final Duration BULK_OPERATION_TIMEOUT = Duration.ofMinutes(5);
+    private static final long TIMEOUT_PER_CREATE_MILLIS = 2;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final String TABLE_MEDIA_TYPE = "application/json;as=Table;v=v1;g=meta.k8s.io";
     private static final String PROTOBUF_MEDIA_TYPE = "application/vnd.kubernetes.protobuf";
-    private static final Duration STALL_PROBE_INTERVAL = Duration.ofMillis(5);
+    private static final Duration LATENCY_PROBE_INTERVAL = Duration.ofMillis(5);
 
     private final LoadTarget target;
     private final BenchOptions options;
     private final int objectCount;
-    private final TurnScheduler turnScheduler;
+    private final InterleavedLoadScheduler loadScheduler;
     private final PrintStream progress;
     private final LongSupplier liveHeapBytes;
     private final SampleObjects samples;
@@ -47,8 +47,8 @@ final class BenchSuite {
     private final AtomicInteger payloadCounter = new AtomicInteger();
     private final AtomicInteger eventCounter = new AtomicInteger();
     private final BenchResults results = new BenchResults();
-    private final BenchResults smallStoreResults = new BenchResults();
-    private final CelRuleLoad celLoad;
+    private final BenchResults resultsBeforePrefill = new BenchResults();
+    private final CelValidationBench celBench;
 
     /**
      * @param objectCount the number of objects to create before measuring lists
@@ -59,32 +59,32 @@ final class BenchSuite {
             SampleObjects samples,
             BenchOptions options,
             int objectCount,
-            TurnScheduler turnScheduler,
+            InterleavedLoadScheduler loadScheduler,
             PrintStream progress,
             LongSupplier liveHeapBytes) {
         this.liveHeapBytes = liveHeapBytes;
         this.objectCount = objectCount;
         this.target = target;
         this.options = options;
-        this.turnScheduler = turnScheduler;
+        this.loadScheduler = loadScheduler;
         this.progress = progress;
         this.samples = samples;
         this.collectionPath = samples.collectionPath();
         this.watchPath = samples.watchPath();
-        this.celLoad = new CelRuleLoad(target, samples);
+        this.celBench = new CelValidationBench(target, samples);
     }
 
     void run() {
         logProgress("preparing");
-        turnScheduler.run(() -> {
-            samples.prepare(target);
-            fillStore(SEED_OBJECT_COUNT);
+        loadScheduler.run(() -> {
+            samples.createPrerequisites(target);
+            prefillStore(SEED_OBJECT_COUNT);
         });
         measureReads();
         measureWrites();
         measureWatch(Measurement.WATCH_EMPTY_CPU);
         measureUpdates();
-        measureGrowth();
+        measureCostAsStoreGrows();
         measureLists();
         measureCelRules();
         measureWatches();
@@ -92,18 +92,18 @@ final class BenchSuite {
     }
 
     /** Measures a server's first load. It takes one turn, or the JIT compiler would catch up during the peer's. */
-    void runCold() {
+    void runColdStart() {
         logProgress("create, 1 client and then 16");
         Duration time = options.measurementTime().multipliedBy(4).dividedBy(5);
-        turnScheduler.run(() -> {
-            samples.prepare(target);
+        loadScheduler.run(() -> {
+            samples.createPrerequisites(target);
             results.put(
                     Measurement.CREATE_COLD_1,
-                    ClosedLoopLoad.run(target.usage(), 1, time, client -> createNext())
+                    ClosedLoopLoad.run(target.usage(), 1, time, client -> createNextObject())
                             .requestsPerSecond());
             results.put(
                     Measurement.CREATE_COLD_16,
-                    ClosedLoopLoad.run(target.usage(), CLIENT_COUNT, time, client -> createNext())
+                    ClosedLoopLoad.run(target.usage(), CLIENT_COUNT, time, client -> createNextObject())
                             .requestsPerSecond());
         });
     }
@@ -117,8 +117,8 @@ final class BenchSuite {
      * Returns the GET and create figures from before the server was filled; empty if it already had half of its objects
      * then.
      */
-    BenchResults smallStoreResults() {
-        return smallStoreResults;
+    BenchResults resultsBeforePrefill() {
+        return resultsBeforePrefill;
     }
 
     /** Returns the number of objects in the full list. */
@@ -133,15 +133,15 @@ final class BenchSuite {
      * @return the objects that remain after the timeout; empty if there are none
      */
     String deleteCreatedObjects() {
-        Instant end = Instant.now().plus(LONG_TIMEOUT);
+        Instant end = Instant.now().plus(BULK_OPERATION_TIMEOUT);
         List<String> left = new ArrayList<>();
-        for (String each : Stream.concat(Stream.of(collectionPath, watchPath), celLoad.collectionPaths())
+        for (String each : Stream.concat(Stream.of(collectionPath, watchPath), celBench.collectionPaths())
                 .toList()) {
             if (!deleteWithRetry(each, end)) {
                 left.add(each);
             }
         }
-        for (String object : Stream.concat(celLoad.crdPaths(), samples.preparedPaths().stream())
+        for (String object : Stream.concat(celBench.crdPaths(), samples.prerequisitePaths().stream())
                 .toList()) {
             if (!deleteWithRetry(object, Instant.now().plus(LoadTarget.TIMEOUT))) {
                 left.add(object);
@@ -153,7 +153,7 @@ final class BenchSuite {
     private boolean deleteWithRetry(String path, Instant end) {
         while (Instant.now().isBefore(end)) {
             try {
-                Integer code = target.delete(path).block(LONG_TIMEOUT);
+                Integer code = target.delete(path).block(BULK_OPERATION_TIMEOUT);
                 if (code != null && (code < 300 || code == 404 || code == 409)) {
                     return true;
                 }
@@ -167,18 +167,18 @@ final class BenchSuite {
 
     private void measureReads() {
         logProgress("consistent GET");
-        turnScheduler.runLoad(
+        loadScheduler.runLoad(
                 target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getRandomObject(SEED_OBJECT_COUNT));
-        LoadResult get = turnScheduler.runLoad(
+        LoadResult get = loadScheduler.runLoad(
                 target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getRandomObject(SEED_OBJECT_COUNT));
         results.put(Measurement.GET_RATE, get.requestsPerSecond());
         putIfMeasured(Measurement.GET_CPU, get.requestsPerCpuSecond());
         results.put(Measurement.GET_P50, get.percentileMillis(0.5));
         results.put(Measurement.GET_P99, get.percentileMillis(0.99));
         logProgress("consistent GET over HTTP/2");
-        turnScheduler.runLoad(
+        loadScheduler.runLoad(
                 target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), client -> getOverHttp2());
-        LoadResult http2 = turnScheduler.runLoad(
+        LoadResult http2 = loadScheduler.runLoad(
                 target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getOverHttp2());
         results.put(Measurement.GET_HTTP2_RATE, http2.requestsPerSecond());
         putIfMeasured(Measurement.GET_HTTP2_CPU, http2.requestsPerCpuSecond());
@@ -186,17 +186,17 @@ final class BenchSuite {
 
     private void measureWrites() {
         logProgress("create, 16 clients");
-        turnScheduler.runLoad(
-                target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), client -> createNext());
-        LoadResult many =
-                turnScheduler.runLoad(target.usage(), CLIENT_COUNT, options.measurementTime(), client -> createNext());
+        loadScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), client -> createNextObject());
+        LoadResult many = loadScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime(), client -> createNextObject());
         results.put(Measurement.CREATE_16, many.requestsPerSecond());
         putIfMeasured(Measurement.CREATE_CPU, many.requestsPerCpuSecond());
         logProgress("create, 1 client");
         results.put(
                 Measurement.CREATE_1,
-                turnScheduler
-                        .runLoad(target.usage(), 1, options.measurementTime(), client -> createNext())
+                loadScheduler
+                        .runLoad(target.usage(), 1, options.measurementTime(), client -> createNextObject())
                         .requestsPerSecond());
     }
 
@@ -209,22 +209,22 @@ final class BenchSuite {
             resourceVersions[client] = stored == null ? "" : MetadataScanner.objectResourceVersion(stored);
         }
         logProgress("update, 16 clients");
-        turnScheduler.runLoad(
-                target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), this::updateClientObject);
-        LoadResult updates = turnScheduler.runLoad(
-                target.usage(), CLIENT_COUNT, options.measurementTime(), this::updateClientObject);
+        loadScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), this::updateObjectOfClient);
+        LoadResult updates = loadScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime(), this::updateObjectOfClient);
         results.put(Measurement.UPDATE_16, updates.requestsPerSecond());
         putIfMeasured(Measurement.UPDATE_CPU, updates.requestsPerCpuSecond());
         logProgress("server-side apply, 16 clients");
-        turnScheduler.runLoad(
-                target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), this::applyClientObject);
-        LoadResult applies =
-                turnScheduler.runLoad(target.usage(), CLIENT_COUNT, options.measurementTime(), this::applyClientObject);
+        loadScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime().dividedBy(2), this::applyObjectOfClient);
+        LoadResult applies = loadScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime(), this::applyObjectOfClient);
         results.put(Measurement.APPLY_16, applies.requestsPerSecond());
         putIfMeasured(Measurement.APPLY_CPU, applies.requestsPerCpuSecond());
     }
 
-    private Mono<Void> updateClientObject(int client) {
+    private Mono<Void> updateObjectOfClient(int client) {
         return Mono.defer(() -> {
             String name = "updated-" + client;
             return target.update(
@@ -235,7 +235,7 @@ final class BenchSuite {
         });
     }
 
-    private Mono<Void> applyClientObject(int client) {
+    private Mono<Void> applyObjectOfClient(int client) {
         return Mono.defer(() -> {
             String name = "applied-" + client;
             return target.apply(
@@ -244,50 +244,51 @@ final class BenchSuite {
         });
     }
 
-    private void measureGrowth() {
+    private void measureCostAsStoreGrows() {
         // one turn, because the condition differs between servers
-        turnScheduler.run(() -> {
+        loadScheduler.run(() -> {
             if (objectCount > 2 * createdCount.get()) {
-                TurnScheduler alone = new TurnScheduler(1);
-                putCpuCosts(smallStoreResults, createdCount.get(), measureRandomGets(alone), measureCreates(alone));
+                InterleavedLoadScheduler alone = new InterleavedLoadScheduler(1);
+                putCpuCosts(resultsBeforePrefill, createdCount.get(), measureRandomGets(alone), measureCreates(alone));
             }
         });
         // a fast server already has most objects, and a short fill would mostly measure warm-up
-        int missing = Math.max(Math.max(MIN_FILL_OBJECT_COUNT, objectCount / 2), objectCount - createdCount.get());
+        int missing = Math.max(Math.max(MIN_PREFILL_OBJECT_COUNT, objectCount / 2), objectCount - createdCount.get());
         logProgress("create, 64 clients, until there are " + (createdCount.get() + missing) + " objects");
-        turnScheduler.run(() -> {
+        loadScheduler.run(() -> {
             long heapBefore = liveHeapBytes.getAsLong();
             long filling = System.nanoTime();
-            fillStore(missing);
+            prefillStore(missing);
             results.put(Measurement.CREATE_64, missing * 1e9 / (System.nanoTime() - filling));
             putIfMeasured(Measurement.HEAP_PER_OBJECT, (double) (liveHeapBytes.getAsLong() - heapBefore) / missing);
         });
         int all = createdCount.get();
-        LoadResult get = measureRandomGets(turnScheduler);
+        LoadResult get = measureRandomGets(loadScheduler);
         results.put(Measurement.GET_FULL_RATE, get.requestsPerSecond());
         putIfMeasured(Measurement.GET_FULL_CPU, get.requestsPerCpuSecond());
-        LoadResult create = measureCreates(turnScheduler);
+        LoadResult create = measureCreates(loadScheduler);
         putCpuCosts(results, all, get, create);
         results.put(Measurement.CREATE_FULL_16, create.requestsPerSecond());
         putIfMeasured(Measurement.CREATE_FULL_CPU, create.requestsPerCpuSecond());
         results.put(
                 Measurement.CREATE_FULL_1,
-                turnScheduler
-                        .runLoad(target.usage(), 1, options.measurementTime(), client -> createNext())
+                loadScheduler
+                        .runLoad(target.usage(), 1, options.measurementTime(), client -> createNextObject())
                         .requestsPerSecond());
         measureWatch(Measurement.WATCH_FULL_CPU);
     }
 
-    private LoadResult measureRandomGets(TurnScheduler turnScheduler) {
+    private LoadResult measureRandomGets(InterleavedLoadScheduler loadScheduler) {
         int all = createdCount.get();
         logProgress("consistent GET and create among " + all + " objects");
-        turnScheduler.runLoad(target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getRandomObject(all));
-        return turnScheduler.runLoad(
+        loadScheduler.runLoad(target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getRandomObject(all));
+        return loadScheduler.runLoad(
                 target.usage(), CLIENT_COUNT, options.measurementTime(), client -> getRandomObject(all));
     }
 
-    private LoadResult measureCreates(TurnScheduler turnScheduler) {
-        return turnScheduler.runLoad(target.usage(), CLIENT_COUNT, options.measurementTime(), client -> createNext());
+    private LoadResult measureCreates(InterleavedLoadScheduler loadScheduler) {
+        return loadScheduler.runLoad(
+                target.usage(), CLIENT_COUNT, options.measurementTime(), client -> createNextObject());
     }
 
     private static void putCpuCosts(BenchResults targetResults, int stored, LoadResult get, LoadResult create) {
@@ -300,14 +301,14 @@ final class BenchSuite {
         logProgress("LIST 500 per page");
         String[] continueTokens = new String[LIST_CLIENT_COUNT];
         Arrays.fill(continueTokens, "");
-        LoadResult pages = turnScheduler.runLoad(
+        LoadResult pages = loadScheduler.runLoad(
                 target.usage(),
                 LIST_CLIENT_COUNT,
                 options.measurementTime(),
                 client -> fetchNextPage(continueTokens, client));
         results.put(Measurement.LIST_PAGES, pages.requestsPerSecond());
         putIfMeasured(Measurement.LIST_PAGES_CPU, pages.requestsPerCpuSecond());
-        turnScheduler.run(this::measureFullLists);
+        loadScheduler.run(this::measureFullLists);
     }
 
     private void measureFullLists() {
@@ -315,16 +316,16 @@ final class BenchSuite {
         AtomicLong bytes = new AtomicLong();
         results.put(
                 Measurement.LIST_ALL,
-                measureBestMillis(target.getBodyLength(collectionPath).doOnNext(bytes::set)));
+                measureFastestListMillis(target.getBodyLength(collectionPath).doOnNext(bytes::set)));
         results.put(Measurement.LIST_SIZE, bytes.get() / 1e6);
-        measureListAs(TABLE_MEDIA_TYPE, Measurement.LIST_TABLE, Measurement.LIST_TABLE_STALL);
+        measureListWithMediaType(TABLE_MEDIA_TYPE, Measurement.LIST_TABLE, Measurement.LIST_TABLE_STALL);
         if (!samples.usesCustomResources()) {
-            measureListAs(PROTOBUF_MEDIA_TYPE, Measurement.LIST_PROTOBUF, Measurement.LIST_PROTOBUF_STALL);
+            measureListWithMediaType(PROTOBUF_MEDIA_TYPE, Measurement.LIST_PROTOBUF, Measurement.LIST_PROTOBUF_STALL);
         }
     }
 
     /** Measures full lists in another encoding, while another client gets single objects. */
-    private void measureListAs(String mediaType, Measurement time, Measurement maxWait) {
+    private void measureListWithMediaType(String mediaType, Measurement time, Measurement maxWait) {
         logProgress("LIST as " + mediaType);
         AtomicLong maxLatency = new AtomicLong();
         Disposable bystander = Mono.defer(() -> {
@@ -332,11 +333,11 @@ final class BenchSuite {
                     return getRandomObject(SEED_OBJECT_COUNT)
                             .doFinally(end -> maxLatency.accumulateAndGet(System.nanoTime() - sentAt, Math::max));
                 })
-                .then(Mono.delay(STALL_PROBE_INTERVAL))
+                .then(Mono.delay(LATENCY_PROBE_INTERVAL))
                 .repeat()
                 .subscribe();
         try {
-            results.put(time, measureBestMillis(target.getBodyLength(collectionPath, mediaType)));
+            results.put(time, measureFastestListMillis(target.getBodyLength(collectionPath, mediaType)));
         } finally {
             bystander.dispose();
         }
@@ -344,11 +345,11 @@ final class BenchSuite {
     }
 
     /** Returns the best time of a few attempts, in milliseconds. */
-    private static double measureBestMillis(Mono<Long> list) {
+    private static double measureFastestListMillis(Mono<Long> list) {
         long best = Long.MAX_VALUE;
         for (int i = 0; i < FULL_LIST_ATTEMPTS; i++) {
             long start = System.nanoTime();
-            list.block(LONG_TIMEOUT);
+            list.block(BULK_OPERATION_TIMEOUT);
             best = Math.min(best, System.nanoTime() - start);
         }
         return best / 1e6;
@@ -356,12 +357,12 @@ final class BenchSuite {
 
     private void measureCelRules() {
         logProgress("create with CEL rules");
-        turnScheduler.run(() -> celLoad.run(results, CLIENT_COUNT, options.measurementTime()));
+        loadScheduler.run(() -> celBench.run(results, CLIENT_COUNT, options.measurementTime()));
     }
 
     private void measureWatches() {
         logProgress("watch, " + options.watcherCount() + " connections");
-        FanoutResults.addTo(results, measureWatch(options.watcherCount(), options.measurementTime()));
+        WatchFanoutResults.addTo(results, measureWatch(options.watcherCount(), options.measurementTime()));
     }
 
     /** Measures only the CPU cost of a small fan-out on a changing object. */
@@ -376,10 +377,10 @@ final class BenchSuite {
     }
 
     /** Watches from the current resourceVersion, like a client after a list. */
-    private Fanout.Result measureWatch(int watchers, Duration time) {
+    private WatchFanoutBench.Result measureWatch(int watchers, Duration time) {
         byte[] list = target.get(watchPath + "?limit=1").block(LoadTarget.TIMEOUT);
         String version = list == null ? "" : MetadataScanner.listResourceVersion(list);
-        return turnScheduler.runInTurn(() -> Fanout.run(
+        return loadScheduler.runExclusively(() -> WatchFanoutBench.run(
                 target,
                 watchPath + "?watch=true&resourceVersion=" + version,
                 watchers,
@@ -388,10 +389,10 @@ final class BenchSuite {
                         watchPath, samples.watchedObjectJson("event-" + eventCounter.getAndIncrement())))));
     }
 
-    private void fillStore(int count) {
+    private void prefillStore(int count) {
         Flux.range(0, count)
-                .flatMap(i -> createNext(), FILL_CLIENT_COUNT)
-                .blockLast(LONG_TIMEOUT.plusMillis(count * SLOWEST_CREATE_MILLIS));
+                .flatMap(i -> createNextObject(), PREFILL_CLIENT_COUNT)
+                .blockLast(BULK_OPERATION_TIMEOUT.plusMillis(count * TIMEOUT_PER_CREATE_MILLIS));
     }
 
     private Mono<byte[]> getRandomObject(int objects) {
@@ -404,7 +405,7 @@ final class BenchSuite {
                 collectionPath + "/" + objectName(ThreadLocalRandom.current().nextInt(SEED_OBJECT_COUNT)));
     }
 
-    private Mono<Void> createNext() {
+    private Mono<Void> createNextObject() {
         return Mono.defer(
                 () -> target.create(collectionPath, samples.objectJson(objectName(createdCount.getAndIncrement()))));
     }

@@ -17,7 +17,7 @@ import java.util.function.ToDoubleFunction;
  */
 public final class ReviewBench {
 
-    private static final String RAW_SERVER_TITLE = "raw server";
+    private static final String BASELINE_TITLE = "raw server";
     private static final int CLIENT_COUNT = 16;
     private static final int WARMUP_ROUNDS = 4;
     private static final int ROUND_COUNT = 5;
@@ -46,7 +46,7 @@ public final class ReviewBench {
                 }
                 addRound(
                         rounds,
-                        RAW_SERVER_TITLE,
+                        BASELINE_TITLE,
                         ClosedLoopLoad.run(
                                 baseline.usage(),
                                 CLIENT_COUNT,
@@ -62,7 +62,7 @@ public final class ReviewBench {
                                 client -> target.sendAdmissionReview(url.getPath(), review))));
             }
         }
-        double rawRate = median(rounds.getOrDefault(RAW_SERVER_TITLE, List.of()), LoadResult::requestsPerSecond);
+        double baselineRate = median(rounds.getOrDefault(BASELINE_TITLE, List.of()), LoadResult::requestsPerSecond);
         StringBuilder table = new StringBuilder(String.format(
                 Locale.ROOT,
                 "%-28s %13s %7s %11s %9s%n",
@@ -71,7 +71,7 @@ public final class ReviewBench {
                 "ratio",
                 "median, ms",
                 "99 %, ms"));
-        rounds.forEach((title, measured) -> table.append(formatLine(title, measured, rawRate)));
+        rounds.forEach((title, measured) -> table.append(formatLine(title, measured, baselineRate)));
         return table.toString();
     }
 
@@ -83,14 +83,14 @@ public final class ReviewBench {
         return new LoadTarget(address, "", null, CLIENT_COUNT, new ProcessUsage(List.of()));
     }
 
-    private static String formatLine(String title, List<LoadResult> rounds, double rawRate) {
+    private static String formatLine(String title, List<LoadResult> rounds, double baselineRate) {
         double rate = median(rounds, LoadResult::requestsPerSecond);
         return String.format(
                 Locale.ROOT,
                 "%-28s %,13.0f %6.2f× %11.1f %9.1f%n",
                 title,
                 rate,
-                rate / rawRate,
+                rate / baselineRate,
                 median(rounds, each -> each.percentileMillis(P50)),
                 median(rounds, each -> each.percentileMillis(P99)));
     }

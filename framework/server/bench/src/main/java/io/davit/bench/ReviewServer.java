@@ -21,7 +21,7 @@ final class ReviewServer implements AutoCloseable {
     private final DisposableServer server;
 
     ReviewServer() {
-        SslContext tls = RawServer.createSslContext(keyring.serving());
+        SslContext tls = BaselineServer.createSslContext(keyring.serving());
         server = HttpServer.create()
                 .host("127.0.0.1")
                 .port(0)

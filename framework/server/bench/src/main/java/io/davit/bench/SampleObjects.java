@@ -30,7 +30,7 @@ record SampleObjects(String runName, boolean usesCustomResources) {
     }
 
     /** Creates the namespaces or CRDs. */
-    void prepare(LoadTarget target) {
+    void createPrerequisites(LoadTarget target) {
         if (usesCustomResources) {
             BenchCrds.create(target, group(), "Sample", SCHEMA);
             BenchCrds.create(target, group(), "Signal", SCHEMA);
@@ -41,8 +41,8 @@ record SampleObjects(String runName, boolean usesCustomResources) {
         }
     }
 
-    /** Returns the paths of the objects that {@link #prepare} creates. */
-    List<String> preparedPaths() {
+    /** Returns the paths of the objects that {@link #createPrerequisites} creates. */
+    List<String> prerequisitePaths() {
         return usesCustomResources
                 ? List.of(BenchCrds.crdPath(group(), "Sample"), BenchCrds.crdPath(group(), "Signal"))
                 : List.of(NAMESPACES_PATH + "/" + runName, NAMESPACES_PATH + "/" + runName + "-watched");

@@ -26,7 +26,7 @@ class ClosedLoopLoadTest {
     @BeforeAll
     static void startServer() {
         Keyring keyring = Keyring.inMemory(HostNames.of(List.of("127.0.0.1")), Clock.systemUTC());
-        server = new RawServer().start(keyring.serving());
+        server = new BaselineServer().start(keyring.serving());
         String caPem = new Credential(keyring.serving().key(), List.of(keyring.authority())).certificatePem();
         target = new LoadTarget(
                 URI.create("https://127.0.0.1:" + server.port()),
@@ -66,8 +66,8 @@ class ClosedLoopLoadTest {
     void deliversEveryEventToEveryWatcher() {
         byte[] event = "an event\n".getBytes(StandardCharsets.UTF_8);
 
-        Fanout.Result result =
-                Fanout.run(target, "/watch", 5, LOAD_DURATION, number -> target.create("/events", event));
+        WatchFanoutBench.Result result =
+                WatchFanoutBench.run(target, "/watch", 5, LOAD_DURATION, number -> target.create("/events", event));
 
         assertThat(result.expectedDeliveryCount()).isEqualTo(30);
         assertThat(result.deliveryCount()).isEqualTo(30);

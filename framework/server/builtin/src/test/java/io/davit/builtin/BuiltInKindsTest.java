@@ -110,13 +110,13 @@ class BuiltInKindsTest {
     }
 
     @Test
-    void optionsKindsAreRegisteredInEveryGroup() {
+    void resolvesDeleteOptionsSchemaInAppsGroup() {
         Schema options = BuiltInSchemas.schemaFor(new GroupVersionKind("apps", "v1", "DeleteOptions"));
         assertThat(options.properties()).containsKey("gracePeriodSeconds");
     }
 
     @Test
-    void selectableFieldsReadTheirPathOrADefault() {
+    void selectableFieldsDeclarePathsAndDefaults() {
         assertThat(resourceDefinition(PODS_RESOURCE).selectableFields())
                 .extracting(SelectableField::label, SelectableField::defaultValue)
                 .contains(org.assertj.core.api.Assertions.tuple("spec.hostNetwork", "false"));

@@ -48,7 +48,7 @@ class ColumnsTest {
     }
 
     @Test
-    void printsEmptyObject() {
+    void printsDefaultCellsForEmptyObject() {
         assertThat(printCells("", "configmaps", "{}")).isEqualTo("[\"\",0,\"<unknown>\"]");
         assertThat(printCells("", "secrets", "{}")).isEqualTo("[\"\",\"\",0,\"<unknown>\"]");
         assertThat(printCells("", "limitranges", "{}")).isEqualTo("[\"\",\"0001-01-01T00:00:00Z\"]");
@@ -140,7 +140,7 @@ class ColumnsTest {
     }
 
     @Test
-    void countsSidecarsAmongTheContainers() {
+    void includesSidecarsInReadyAndRestartCounts() {
         assertThat(podCells("""
                 spec: {initContainers: [{name: i}, {name: s, restartPolicy: Always}], containers: [{name: a}]}
                 status:
@@ -153,7 +153,7 @@ class ColumnsTest {
     }
 
     @Test
-    void printsPodTermination() {
+    void printsStatusOfTerminatingPod() {
         String deleted = "metadata: {name: x, deletionTimestamp: '2026-03-01T12:00:00Z'}\n";
         assertThat(podCells(deleted + "status: {phase: Running}")).isEqualTo("0/0 Terminating 0");
         assertThat(podCells(deleted + "status: {phase: Succeeded}")).isEqualTo("0/0 Succeeded 0");

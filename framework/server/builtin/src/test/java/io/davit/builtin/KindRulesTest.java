@@ -194,7 +194,7 @@ class KindRulesTest {
     }
 
     @Test
-    void rejectsPriorityLevelExceedingShuffleShardingEntropy() {
+    void rejectsHandSizeTooLargeForQueueCount() {
         Strategy levels = strategy("flowcontrol.apiserver.k8s.io", "v1", "prioritylevelconfigurations");
         assertThat(
                         createErrors(

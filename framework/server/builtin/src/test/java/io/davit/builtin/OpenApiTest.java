@@ -33,7 +33,7 @@ class OpenApiTest {
 
     /** What kubectl explain shows and what a client checks against must be the same values. */
     @Test
-    void descriptionsListExactlyTheEnumValues() {
+    void enumValuesInDescriptionsMatchSchema() {
         int compared = 0;
         for (JsonNode definition : Json.parse(OPEN_API.v2Document().json()).path("definitions")) {
             compared += assertDescriptionsListEnumValues(definition);
@@ -115,7 +115,7 @@ class OpenApiTest {
     }
 
     @Test
-    void operationsCarryActionKindAndParameters() {
+    void operationsDeclareActionGvkAndParameters() {
         JsonNode path = parseV3Document("apis/apps/v1")
                 .path("paths")
                 .path("/apis/apps/v1/namespaces/{namespace}/deployments/{name}");
@@ -134,7 +134,7 @@ class OpenApiTest {
     }
 
     @Test
-    void parametersUseTheDescriptionsOfOptionFields() {
+    void parametersHaveUpstreamDescriptions() {
         JsonNode pods = parseV3Document("api/v1").path("paths").path("/api/v1/namespaces/{namespace}/pods");
         assertThat(parameterDescription(pods.path("get"), "limit"))
                 .startsWith("limit is a maximum number of responses to return for a list call.");
@@ -237,7 +237,7 @@ class OpenApiTest {
     }
 
     @Test
-    void watchEventListsTheGroupVersionOfItsDocument() {
+    void watchEventGvkIncludesDocumentGroupVersion() {
         assertThat(parseV3Document("apis/apps/v1")
                         .path("components")
                         .path("schemas")

@@ -59,7 +59,7 @@ public interface DeletionRules {
      * Returns whether a deletion sets only the deletion timestamp and whatever {@link #markDeleted} sets, without a
      * grace period or a new generation.
      */
-    default boolean hasCustomDeletionMarking() {
+    default boolean marksDeletedWithoutGracePeriod() {
         return false;
     }
 

@@ -122,8 +122,8 @@ public final class ResourceDefinition {
     }
 
     /** Returns whether OpenAPI declares the object as the DELETE response. */
-    public boolean documentsDeletedObject() {
-        return builder.documentsDeletedObject;
+    public boolean openApiReturnsDeletedObject() {
+        return builder.openApiReturnsDeletedObject;
     }
 
     public MetadataChecks metadataChecks() {
@@ -177,7 +177,7 @@ public final class ResourceDefinition {
         private boolean allowCreateOnUpdate;
         private boolean requiresResourceVersion;
         private boolean returnsDeletedObject;
-        private boolean documentsDeletedObject;
+        private boolean openApiReturnsDeletedObject;
         private MetadataChecks metadataChecks = MetadataChecks.DEFAULT;
         private GroupVersionKind storageVersionHashKind;
         private Supplier<Schema> schema = () -> Schema.builder().build();
@@ -253,8 +253,8 @@ public final class ResourceDefinition {
             return this;
         }
 
-        public Builder documentsDeletedObject(boolean value) {
-            documentsDeletedObject = value;
+        public Builder openApiReturnsDeletedObject(boolean value) {
+            openApiReturnsDeletedObject = value;
             return this;
         }
 

@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
  * #validate}, {@link #addWarnings}. On update: {@link #setDefaults}, mutating admission, {@link #setDefaults}, {@link
  * #prepareForUpdate}, {@link #validateUpdate}, {@link #addWarnings}.
  *
- * <p>For less common behavior, a strategy can also implement {@link DeletionRules}, {@link EarlyWarnings}, {@link
- * DecodingCheck}, {@link HiddenFields} or {@link FirstUpdateStrategy}.
+ * <p>For less common behavior, a strategy can also implement {@link DeletionRules}, {@link PreCreateWarningStrategy}, {@link
+ * DecodingValidator}, {@link HiddenFieldsStrategy} or {@link FirstUpdateStrategy}.
  */
 public interface Strategy {
 

@@ -12,7 +12,7 @@ import io.davit.registry.crd.CrdController;
 import io.davit.registry.crd.CrdStrategy;
 import io.davit.registry.extension.Extensions;
 import io.davit.registry.network.AllocationRepairController;
-import io.davit.registry.network.ServiceHook;
+import io.davit.registry.network.ServiceAllocationHook;
 import io.davit.registry.policy.TypeCheckingController;
 import io.davit.registry.rbac.StoredRbacAuthorizer;
 import io.davit.registry.rbac.nodes.NodeAuthorizer;
@@ -95,7 +95,7 @@ public final class Registry implements AutoCloseable {
 
         // write hooks
         hooks.put(CRDS_RESOURCE, crdController.writeHook());
-        hooks.put(new GroupResource("", "services"), new ServiceHook(catalog, writer, deleter, store));
+        hooks.put(new GroupResource("", "services"), new ServiceAllocationHook(catalog, writer, deleter, store));
     }
 
     /** Opens a registry that calls no webhooks. */
@@ -185,7 +185,7 @@ public final class Registry implements AutoCloseable {
     /** Blocks until all writes that any process made to the store before this call are visible and served. */
     public void catchUp() {
         store.catchUp();
-        crdController.catchUp();
+        crdController.refreshServedCrds();
     }
 
     /**

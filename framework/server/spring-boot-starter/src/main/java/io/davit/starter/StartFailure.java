@@ -19,11 +19,11 @@ final class StartFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final String action;
+    private final String suggestedAction;
 
-    StartFailure(String description, String action, @Nullable Throwable cause) {
+    StartFailure(String description, String suggestedAction, @Nullable Throwable cause) {
         super(description, cause);
-        this.action = action;
+        this.suggestedAction = suggestedAction;
     }
 
     /** Creates a component, attributing a failure to the given property. */
@@ -82,7 +82,7 @@ final class StartFailure extends RuntimeException {
         public @Nullable FailureAnalysis analyze(Throwable failure) {
             for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
                 if (cause instanceof StartFailure startFailure) {
-                    return new FailureAnalysis(startFailure.getMessage(), startFailure.action, startFailure);
+                    return new FailureAnalysis(startFailure.getMessage(), startFailure.suggestedAction, startFailure);
                 }
             }
             return null;

@@ -50,7 +50,7 @@ public final class BoltWriter implements Closeable {
     public final class Bucket implements Closeable {
 
         private final String name;
-        private final Level leaves = new Level(BoltPage.LEAF_PAGE_FLAG);
+        private final TreeLevel leaves = new TreeLevel(BoltPage.LEAF_PAGE_FLAG);
 
         private Bucket(String name) {
             this.name = name;
@@ -72,14 +72,14 @@ public final class BoltWriter implements Closeable {
     }
 
     /** One level of a B+ tree. Only its last page is held in memory. */
-    private final class Level {
+    private final class TreeLevel {
 
         private final int pageType;
         private final List<Element> pendingElements = new ArrayList<>();
-        private @Nullable Level parentLevel;
+        private @Nullable TreeLevel parentLevel;
         private int pageSizeBytes = BoltPage.HEADER_SIZE;
 
-        Level(int pageType) {
+        TreeLevel(int pageType) {
             this.pageType = pageType;
         }
 
@@ -92,8 +92,8 @@ public final class BoltWriter implements Closeable {
         }
 
         /** Writes the current page, and returns the parent level. */
-        private Level flushPage() throws IOException {
-            Level parent = parentLevel == null ? new Level(BoltPage.BRANCH_PAGE_FLAG) : parentLevel;
+        private TreeLevel flushPage() throws IOException {
+            TreeLevel parent = parentLevel == null ? new TreeLevel(BoltPage.BRANCH_PAGE_FLAG) : parentLevel;
             parentLevel = parent;
             parent.add(new Element(
                     pendingElements.getFirst().key(),
@@ -155,7 +155,7 @@ public final class BoltWriter implements Closeable {
 
     /** Completes the file and syncs it to disk. */
     public void finish() throws IOException {
-        Level root = new Level(BoltPage.LEAF_PAGE_FLAG);
+        TreeLevel root = new TreeLevel(BoltPage.LEAF_PAGE_FLAG);
         for (Map.Entry<String, Long> bucket : rootPageIdByBucket.entrySet()) {
             byte[] header = ByteBuffer.allocate(BoltPage.HEADER_SIZE)
                     .order(ByteOrder.LITTLE_ENDIAN)

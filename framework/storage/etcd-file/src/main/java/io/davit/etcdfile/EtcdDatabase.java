@@ -116,20 +116,20 @@ public final class EtcdDatabase implements Closeable {
      * @return their zero-based positions among the entries of the {@code key} bucket that have a value
      */
     public BitSet findLatestWritesAt(long revision) {
-        return findLatestWritesAt(revision, new KeyStates());
+        return findLatestWritesAt(revision, new KeyVersionTable());
     }
 
-    BitSet findLatestWritesAt(long revision, KeyStates states) {
+    BitSet findLatestWritesAt(long revision, KeyVersionTable states) {
         BitSet current = new BitSet();
         do {
             RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
             for (int position = 0; revisionCursor.next() && revisionCursor.revision() <= revision; position++) {
                 int slot = states.findSlot(revisionCursor.read().rawKey());
-                if (slot != KeyStates.OTHER_PASS_SLOT) {
+                if (slot != KeyVersionTable.DEFERRED_TO_LATER_PASS) {
                     states.set(slot, position, revisionCursor.isDeletion() ? 0 : 1);
                 }
             }
-            states.forEachLive(position -> current.set((int) position));
+            states.forEachLiveCreateRevision(position -> current.set((int) position));
         } while (states.nextPass());
         return current;
     }

@@ -7,7 +7,7 @@ final class KeyHistoryCheck {
 
     private final SnapshotFile file;
     private final long compactedRevision;
-    private final KeyStates keyStates = new KeyStates();
+    private final KeyVersionTable keyVersionTable = new KeyVersionTable();
 
     private KeyHistoryCheck(SnapshotFile file, long compactedRevision) {
         this.file = file;
@@ -18,7 +18,7 @@ final class KeyHistoryCheck {
         KeyHistoryCheck history =
                 new KeyHistoryCheck(file, RevisionCursor.readCompactedRevision(new PageTraversal(file)));
         history.check(revisionCursor);
-        while (history.keyStates.nextPass()) {
+        while (history.keyVersionTable.nextPass()) {
             history.check(new RevisionCursor(new PageTraversal(file)));
         }
     }
@@ -36,15 +36,16 @@ final class KeyHistoryCheck {
     }
 
     private void checkDelete(long revision, KeyValue write) {
-        int state = keyStates.findSlot(write.rawKey());
-        if (state == KeyStates.OTHER_PASS_SLOT) {
+        int state = keyVersionTable.findSlot(write.rawKey());
+        if (state == KeyVersionTable.DEFERRED_TO_LATER_PASS) {
             return;
         }
-        boolean existed = keyStates.isOccupied(state) ? keyStates.version(state) > 0 : revision <= compactedRevision;
+        boolean existed =
+                keyVersionTable.isOccupied(state) ? keyVersionTable.version(state) > 0 : revision <= compactedRevision;
         if (!existed) {
             throw historyError(revision, write, "deletes a key that did not exist");
         }
-        keyStates.set(state, 0, 0);
+        keyVersionTable.set(state, 0, 0);
     }
 
     private void checkPut(long revision, KeyValue write) {
@@ -61,22 +62,22 @@ final class KeyHistoryCheck {
             throw historyError(
                     revision, write, "cannot be version " + version + " of a key created at revision " + created);
         }
-        int state = keyStates.findSlot(write.rawKey());
-        if (state == KeyStates.OTHER_PASS_SLOT) {
+        int state = keyVersionTable.findSlot(write.rawKey());
+        if (state == KeyVersionTable.DEFERRED_TO_LATER_PASS) {
             return;
         }
         boolean follows;
-        if (!keyStates.isOccupied(state)) {
+        if (!keyVersionTable.isOccupied(state)) {
             follows = version == 1 || revision <= compactedRevision;
-        } else if (keyStates.version(state) == 0) {
+        } else if (keyVersionTable.version(state) == 0) {
             follows = version == 1;
         } else {
-            follows = version == keyStates.version(state) + 1 && created == keyStates.createRevision(state);
+            follows = version == keyVersionTable.version(state) + 1 && created == keyVersionTable.createRevision(state);
         }
         if (!follows) {
             throw historyError(revision, write, "is version " + version + ", but the previous version is missing");
         }
-        keyStates.set(state, created, version);
+        keyVersionTable.set(state, created, version);
     }
 
     private DamagedException historyError(long revision, KeyValue write, String problem) {

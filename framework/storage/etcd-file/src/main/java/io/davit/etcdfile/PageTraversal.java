@@ -58,7 +58,7 @@ final class PageTraversal {
         if (id < 2 || id >= meta.pageCount()) {
             throw file.corruptionError(referringOffset, "reference to invalid page " + id);
         }
-        requireComplete(id);
+        requireNotTruncated(id);
         long start = id * meta.pageSize();
         long overflow = file.readU32(start + 12);
         if (file.readS64(start) != id) {
@@ -67,7 +67,7 @@ final class PageTraversal {
         if (overflow >= meta.pageCount() - id) {
             throw file.corruptionError(start, "page " + id + " extends beyond the end of the database");
         }
-        requireComplete(id + overflow);
+        requireNotTruncated(id + overflow);
         int first = (int) id;
         int end = (int) (id + overflow + 1);
         int duplicate = visitedPages.nextSetBit(first);
@@ -81,7 +81,7 @@ final class PageTraversal {
     /**
      * @param lastPageId the ID of the last page that the file must contain
      */
-    void requireComplete(long lastPageId) {
+    void requireNotTruncated(long lastPageId) {
         if (lastPageId >= file.databaseSize() / meta.pageSize()) {
             throw file.invalidFileError(
                     Kind.CUT_OFF,

@@ -17,7 +17,7 @@ final class SnapshotVerifier {
     private static final int CHUNK_SIZE = 1024 * 1024;
 
     /** The problems that make a checksum finding meaningless. */
-    private static final Set<Kind> KINDS_THAT_SUPPRESS_CHECKSUM_FINDING = Set.of(Kind.CUT_OFF, Kind.NOT_A_SNAPSHOT);
+    private static final Set<Kind> FINDINGS_THAT_SKIP_CHECKSUM = Set.of(Kind.CUT_OFF, Kind.NOT_A_SNAPSHOT);
 
     private final SnapshotFile file;
     private final List<Finding> findings = new ArrayList<>();
@@ -30,7 +30,7 @@ final class SnapshotVerifier {
         CompletableFuture<Optional<Finding>> checksum = CompletableFuture.supplyAsync(this::verifyChecksum);
         runCheck(this::verifyDatabase);
         Optional<Finding> mismatch = checksum.join();
-        if (findings.stream().noneMatch(finding -> KINDS_THAT_SUPPRESS_CHECKSUM_FINDING.contains(finding.kind()))) {
+        if (findings.stream().noneMatch(finding -> FINDINGS_THAT_SKIP_CHECKSUM.contains(finding.kind()))) {
             mismatch.ifPresent(findings::add);
         }
         return List.copyOf(findings);
@@ -39,7 +39,7 @@ final class SnapshotVerifier {
     private void verifyDatabase() {
         PageTraversal pages = new PageTraversal(file);
         BoltMeta.findCorruption(file, pages.meta()).ifPresent(findings::add);
-        pages.requireComplete(pages.meta().pageCount() - 1);
+        pages.requireNotTruncated(pages.meta().pageCount() - 1);
         BucketCursor buckets = pages.openRootBucket();
         boolean hasKeyBucket = false;
         while (buckets.next()) {

@@ -20,14 +20,14 @@ import org.springframework.test.context.MergedContextConfiguration;
 record ApplicationUnderFaults(
         Class<?> testClass,
         ConfigurableApplicationContext testContext,
-        ProvidedBeans externalBeans,
+        TestProvidedBeans externalBeans,
         FirstState initialState,
         ApiServer server,
         ProcessPool processPool)
         implements AutoCloseable {
 
     /** How long a wait lasts before the run considers advancing the clock. */
-    private static final Duration WAIT_SLICE = Duration.ofMillis(400);
+    private static final Duration WAIT_BEFORE_CLOCK_ADVANCE = Duration.ofMillis(400);
 
     static ApplicationUnderFaults of(Class<?> test, ConfigurableApplicationContext testContext) {
         testContext.getBean(Operators.class).stop();
@@ -43,7 +43,7 @@ record ApplicationUnderFaults(
     private static ApplicationUnderFaults create(Class<?> test, ConfigurableApplicationContext testContext) {
         // The runs have other namespaces.
         testContext.getBean(OperatorServiceAccount.class).grantClusterWide();
-        ProvidedBeans externalBeans = ProvidedBeans.of(test, testContext.getBeanFactory());
+        TestProvidedBeans externalBeans = TestProvidedBeans.of(test, testContext.getBeanFactory());
         return new ApplicationUnderFaults(
                 test,
                 testContext,
@@ -78,7 +78,7 @@ record ApplicationUnderFaults(
     }
 
     /** Returns whether progress depends only on the operators, and not on real pods starting. */
-    boolean dependsOnlyOnOperators() {
+    boolean usesEmbeddedCluster() {
         return SharedCluster.get() instanceof EmbeddedCluster;
     }
 
@@ -96,7 +96,7 @@ record ApplicationUnderFaults(
                 classRun.crds(),
                 classRun.runsPods(),
                 false, // its namespace is deleted while the next run starts
-                WAIT_SLICE,
+                WAIT_BEFORE_CLOCK_ADVANCE,
                 operators,
                 new AppliedObjects());
     }

@@ -19,11 +19,11 @@ final class ClusterWaiter {
     private static final int SHORT_WAIT_MILLIS = 100;
 
     private final TestRun testRun;
-    private final ObjectAccess objectAccess;
+    private final GenericResourceClient genericClient;
 
     ClusterWaiter(TestRun testRun) {
         this.testRun = testRun;
-        this.objectAccess = testRun.objectAccess();
+        this.genericClient = testRun.objectAccess();
     }
 
     /**
@@ -35,7 +35,7 @@ final class ClusterWaiter {
     GenericKubernetesResource awaitExpectation(
             ObjectRef objectRef, Expectation expectation, String failureDescription) {
         AtomicReference<String> actualState = new AtomicReference<>("its state is unknown");
-        CompletableFuture<List<GenericKubernetesResource>> satisfied = objectAccess
+        CompletableFuture<List<GenericKubernetesResource>> satisfied = genericClient
                 .resource(objectRef)
                 .informOnCondition(objects -> {
                     Optional<String> unmet =
@@ -59,7 +59,7 @@ final class ClusterWaiter {
                                 .formatted(
                                         objectRef,
                                         failureDescription,
-                                        formatTimeout(timeoutCount),
+                                        formatTotalWaitTime(timeoutCount),
                                         actualState,
                                         new FailureDiagnostics(testRun).describe(objectRef)));
                     }
@@ -102,7 +102,7 @@ final class ClusterWaiter {
             DeniedRequests.assertNone(testRun.operators());
             if (System.nanoTime() - startTime > timeoutCount * testRun.timeout().toNanos()) {
                 if (!testRun.operators().tryUnblock()) {
-                    throw new AssertionError("the operators are still busy after " + formatTimeout(timeoutCount)
+                    throw new AssertionError("the operators are still busy after " + formatTotalWaitTime(timeoutCount)
                             + new FailureDiagnostics(testRun).describeOperators());
                 }
                 timeoutCount++;
@@ -119,7 +119,7 @@ final class ClusterWaiter {
         });
     }
 
-    private String formatTimeout(int timeoutCount) {
+    private String formatTotalWaitTime(int timeoutCount) {
         return timeoutCount * testRun.timeout().toMillis() / 1000.0 + " s";
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.test;
 
-import io.davit.generator.rbac.PermissionAdvice;
-import io.davit.generator.rbac.PermissionAdvice.Caller;
-import io.davit.generator.rbac.PermissionAdvice.DeniedRequest;
+import io.davit.generator.rbac.PermissionAdvisor;
+import io.davit.generator.rbac.PermissionAdvisor.Caller;
+import io.davit.generator.rbac.PermissionAdvisor.DeniedRequest;
 import io.davit.rbac.Action;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +45,7 @@ final class DeniedRequests {
 
     /** @param watchedNamespace the namespace that the operators watch */
     static List<String> describe(
-            ServiceAccountRequestLog requests, Supplier<PermissionAdvice> adviceSupplier, String watchedNamespace) {
+            ServiceAccountRequestLog requests, Supplier<PermissionAdvisor> adviceSupplier, String watchedNamespace) {
         Map<RuleScope, List<String>> verbs = new LinkedHashMap<>();
         for (Action.OnResource each : requests.drainDenied()) {
             String resource =

@@ -83,7 +83,7 @@ final class EmbeddedCluster extends SharedCluster {
     }
 
     @Override
-    boolean collectsGarbage() {
+    boolean hasGarbageCollector() {
         return !controllers.isEmpty();
     }
 

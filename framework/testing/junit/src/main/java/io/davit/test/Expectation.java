@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 interface Expectation {
 
     /** Expects that no object has this name. */
-    Expectation ABSENT = object -> Optional.ofNullable(object).map(Expectation::describeRemaining);
+    Expectation ABSENT = object -> Optional.ofNullable(object).map(Expectation::describeWhyNotDeleted);
 
     /**
      * Returns a description of the actual state, or empty if the expectation is met. The object is null if it does not
@@ -20,8 +20,8 @@ interface Expectation {
      */
     Optional<String> describeMismatch(@Nullable GenericKubernetesResource object);
 
-    static Expectation ready(ObjectAccess objects) {
-        return requireExistsAnd(object -> ObjectRef.of(object).isCustomResource()
+    static Expectation ready(GenericResourceClient objects) {
+        return existsAndMatches(object -> ObjectRef.of(object).isCustomResource()
                 ? ReadyCondition.findCurrent(object)
                         .map(ready -> ready.isTrue() ? Optional.<String>empty() : Optional.of(ready.toString()))
                         .orElseGet(() -> Optional.of("it has no Ready condition for generation "
@@ -30,7 +30,7 @@ interface Expectation {
     }
 
     static Expectation notReady(String reason) {
-        return requireExistsAnd(object -> {
+        return existsAndMatches(object -> {
             Optional<ReadyCondition> ready = ReadyCondition.findCurrent(object);
             return ready.filter(it -> !it.isTrue() && it.reason().equals(reason))
                             .isPresent()
@@ -39,8 +39,9 @@ interface Expectation {
         });
     }
 
-    static <T extends HasMetadata> Expectation matching(Class<T> kind, Predicate<T> predicate, ObjectAccess objects) {
-        return requireExistsAnd(object -> {
+    static <T extends HasMetadata> Expectation matching(
+            Class<T> kind, Predicate<T> predicate, GenericResourceClient objects) {
+        return existsAndMatches(object -> {
             try {
                 return predicate.test(objects.convert(object, kind))
                         ? Optional.empty()
@@ -61,14 +62,14 @@ interface Expectation {
                 : ABSENT.describeMismatch(existing);
     }
 
-    private static String describeRemaining(GenericKubernetesResource object) {
+    private static String describeWhyNotDeleted(GenericKubernetesResource object) {
         return object.getMetadata().getDeletionTimestamp() == null
                 ? "its deletion has not been requested"
                 : "it is terminating, blocked by the finalizers "
                         + object.getMetadata().getFinalizers();
     }
 
-    private static Expectation requireExistsAnd(Function<GenericKubernetesResource, Optional<String>> mismatch) {
+    private static Expectation existsAndMatches(Function<GenericKubernetesResource, Optional<String>> mismatch) {
         return object -> object == null ? Optional.of("it does not exist") : mismatch.apply(object);
     }
 }

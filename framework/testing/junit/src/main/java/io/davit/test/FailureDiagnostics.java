@@ -23,18 +23,18 @@ final class FailureDiagnostics {
     private static final int MAX_LINES = 60;
 
     private final TestRun testRun;
-    private final ObjectAccess objectAccess;
+    private final GenericResourceClient genericClient;
 
     FailureDiagnostics(TestRun testRun) {
         this.testRun = testRun;
-        this.objectAccess = testRun.objectAccess();
+        this.genericClient = testRun.objectAccess();
     }
 
     /** Returns the lines to append to a failure message. */
     String describe(ObjectRef objectRef) {
         StringJoiner joiner = new StringJoiner("\n", "\n", "").setEmptyValue("");
         try {
-            GenericKubernetesResource object = objectAccess.resource(objectRef).get();
+            GenericKubernetesResource object = genericClient.resource(objectRef).get();
             joiner.add(object == null ? describeOtherObjects(objectRef) : toYaml(object));
             List<ObjectRef> explained = testRun.operators().explain(objectRef).isPresent()
                     ? List.of(objectRef)
@@ -51,7 +51,7 @@ final class FailureDiagnostics {
     /** Lists the existing objects of a kind. */
     String describeOtherObjects(ObjectRef objectRef) {
         List<String> names =
-                objectAccess
+                genericClient
                         .resources(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
                         .list()
                         .getItems()
@@ -109,7 +109,7 @@ final class FailureDiagnostics {
         String all = testRun.appliedObjects().allOldestFirst().stream()
                 .filter(objectRef -> !objectRef.equals(except) && !explained.contains(objectRef))
                 .flatMap(objectRef ->
-                        Optional.ofNullable(objectAccess.resource(objectRef).get()).stream())
+                        Optional.ofNullable(genericClient.resource(objectRef).get()).stream())
                 .flatMap(object -> ReadyCondition.findCurrent(object).stream()
                         .filter(ready -> !ready.isTrue())
                         .map(ready -> "\n  " + ObjectRef.of(object) + ": " + ready))
@@ -119,8 +119,8 @@ final class FailureDiagnostics {
 
     private Optional<String> describeEvents(@Nullable String namespace) {
         var all = namespace == null
-                ? objectAccess.client().v1().events().inAnyNamespace()
-                : objectAccess.client().v1().events().inNamespace(namespace);
+                ? genericClient.client().v1().events().inAnyNamespace()
+                : genericClient.client().v1().events().inNamespace(namespace);
         String last = all.list().getItems().stream()
                 .sorted(Comparator.comparing(FailureDiagnostics::eventTime).reversed())
                 .limit(MAX_EVENTS)
@@ -145,7 +145,8 @@ final class FailureDiagnostics {
         if (object.getKind().equals("Secret")) {
             object.getAdditionalProperties().computeIfPresent("data", (name, data) -> ((Map<?, ?>) data).keySet());
         }
-        List<String> lines = objectAccess.serialization().asYaml(object).lines().toList();
+        List<String> lines =
+                genericClient.serialization().asYaml(object).lines().toList();
         String more = lines.size() > MAX_LINES ? "\n…" : "";
         return lines.stream().limit(MAX_LINES).collect(Collectors.joining("\n")) + more;
     }

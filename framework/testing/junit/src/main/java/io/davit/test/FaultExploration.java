@@ -29,7 +29,7 @@ import org.opentest4j.TestAbortedException;
 final class FaultExploration {
 
     /** The clock advance between the first two runs, so that values derived from the time or date differ. */
-    private static final Duration CLOCK_OFFSET = Duration.ofSeconds(90_061);
+    private static final Duration BASELINE_CLOCK_OFFSET = Duration.ofSeconds(90_061);
 
     /** The time after which operators have resynced everything. */
     private static final Duration RESYNC_CLOCK_ADVANCE = Duration.ofMinutes(11);
@@ -40,7 +40,7 @@ final class FaultExploration {
 
     private final List<String> selectedFaultNames;
     private final List<OptionalFault> includedFaults;
-    private final List<OptionalFault> onlyFaults;
+    private final List<OptionalFault> faultsFromProperty;
     private final List<String> ignoredFields;
     private final List<String> disposableObjects;
     private final boolean injectsAtWrites;
@@ -69,7 +69,7 @@ final class FaultExploration {
     /** A seed or fault kinds on the command line override the annotation. */
     FaultExploration(ExploreFaults annotation) {
         String seed = System.getProperty(SEED_PROPERTY);
-        this.onlyFaults = parseFaults(System.getProperty(ONLY_FAULTS_PROPERTY, ""));
+        this.faultsFromProperty = parseFaults(System.getProperty(ONLY_FAULTS_PROPERTY, ""));
         this.includedFaults = List.of(annotation.include());
         this.ignoredFields = List.of(annotation.ignore());
         this.disposableObjects = List.of(annotation.disposable());
@@ -78,7 +78,7 @@ final class FaultExploration {
             throw new IllegalArgumentException("@ExploreFaults(atWrites = false) has no fault to try: set include");
         }
         this.selectedFaultNames =
-                seed != null ? List.of(seed) : onlyFaults.isEmpty() ? List.of(annotation.value()) : List.of();
+                seed != null ? List.of(seed) : faultsFromProperty.isEmpty() ? List.of(annotation.value()) : List.of();
         this.reusesProcesses = this.selectedFaultNames.isEmpty();
     }
 
@@ -121,8 +121,8 @@ final class FaultExploration {
         if (currentFault == null) {
             return thrown;
         }
-        if (run.hasInheritedProcess()) {
-            return abortAndRepeat(thrown);
+        if (run.isProcessReused()) {
+            return abortAndRetryInNewProcess(thrown);
         }
         if (thrown instanceof TestAbortedException) {
             shouldContinue = true;
@@ -151,7 +151,7 @@ final class FaultExploration {
     void verifyFinalState(FaultRun run) {
         if (firstBaseline == null) {
             firstBaseline = Baseline.of(run);
-            run.advanceClock(CLOCK_OFFSET);
+            run.advanceClock(BASELINE_CLOCK_OFFSET);
         } else if (expectedState == null) {
             secondBaseline = Baseline.of(run);
             recordBaseline(firstBaseline, secondBaseline);
@@ -160,8 +160,8 @@ final class FaultExploration {
                 compareFinalState(run, expectedState);
                 rejectDestructiveSteps(run, firstBaseline, Objects.requireNonNull(secondBaseline));
             } catch (AssertionError | TestAbortedException e) {
-                if (run.hasInheritedProcess()) {
-                    throw abortAndRepeat(e);
+                if (run.isProcessReused()) {
+                    throw abortAndRetryInNewProcess(e);
                 }
                 throw e;
             }
@@ -170,7 +170,7 @@ final class FaultExploration {
                 && !remainingFaults.isEmpty()
                 && !needsFreshProcess(currentFault)
                 && !needsFreshProcess(remainingFaults.peek())) {
-            run.keepProcess();
+            run.markProcessReusable();
         }
         shouldContinue = true;
     }
@@ -179,7 +179,7 @@ final class FaultExploration {
         return planned != null && planned.fault().needsOwnProcess();
     }
 
-    private TestAbortedException abortAndRepeat(Throwable cause) {
+    private TestAbortedException abortAndRetryInNewProcess(Throwable cause) {
         remainingFaults.addFirst(Objects.requireNonNull(currentFault));
         reusesProcesses &= cause instanceof TestAbortedException;
         shouldContinue = true;
@@ -212,8 +212,8 @@ final class FaultExploration {
         if (System.getProperty(SEED_PROPERTY) != null) {
             return;
         }
-        if (!onlyFaults.isEmpty()) {
-            onlyFaults.forEach(
+        if (!faultsFromProperty.isEmpty()) {
+            faultsFromProperty.forEach(
                     kind -> remainingFaults.addAll(other.optionalFaults().plan(kind)));
             return;
         }
@@ -231,7 +231,7 @@ final class FaultExploration {
     }
 
     private void compareFinalState(FaultRun run, ExpectedEnding expected) {
-        if (expected.differences(run.awaitProvisionalState()).isEmpty()
+        if (expected.differences(run.captureStateAtFirstIdle()).isEmpty()
                 && run.plan().isDone()) {
             return;
         }

@@ -110,7 +110,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
                 throws Throwable {
             proceed(test, context);
             try {
-                currentRun(context).finish();
+                currentRun(context).afterTestMethod();
             } catch (AssertionError e) {
                 throw exploration.wrapFailure(e, currentRun(context));
             }

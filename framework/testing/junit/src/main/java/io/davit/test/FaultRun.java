@@ -33,7 +33,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
      * The steps by which the clock advances when nothing else happens, so that operators resync what they may have
      * missed.
      */
-    private static final List<Duration> CLOCK_JUMPS =
+    private static final List<Duration> CLOCK_ADVANCE_STEPS =
             List.of(Duration.ofSeconds(10), Duration.ofMinutes(1), Duration.ofMinutes(11), Duration.ofHours(1));
 
     private final ApplicationUnderFaults application;
@@ -44,13 +44,13 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final ProcessEnvironment environment;
     private final Ending initialState;
     private final RunRecorder recorder;
-    private final boolean inheritedProcess;
+    private final boolean processReused;
     private final long deadlineNanos;
-    private final Queue<Duration> clockJumps = new ArrayDeque<>(CLOCK_JUMPS);
+    private final Queue<Duration> clockJumps = new ArrayDeque<>(CLOCK_ADVANCE_STEPS);
     private final List<OperatorProcess> crashedProcesses = new ArrayList<>();
     private @Nullable OperatorProcess currentProcess;
     private @Nullable RuntimeException failure;
-    private boolean keepsProcess;
+    private boolean keepProcessForReuse;
     private boolean finished;
 
     /**
@@ -61,7 +61,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         this.faultPlan = faultPlan;
         OperatorProcess reusedProcess = application.processPool().takeReusable();
         this.currentProcess = reusedProcess;
-        this.inheritedProcess = reusedProcess != null;
+        this.processReused = reusedProcess != null;
         this.namespace =
                 reusedProcess != null ? reusedProcess.namespace() : TestNamespace.nameFor(application.testClass());
         this.testRun = application.createTestRun(this);
@@ -77,7 +77,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         this.initialState = captureExternalState();
         this.recorder = new RunRecorder(namespace, this::captureExternalState, this::onCrash);
         application.permissions().requestLog().addNamespace(namespace);
-        application.cluster().setDelegate(new LiveCluster(testRun, namespace));
+        application.cluster().setDelegate(new HttpTestCluster(testRun, namespace));
         try {
             if (reusedProcess != null) {
                 reusedProcess.proxy().follow(faultPlan, recorder);
@@ -86,7 +86,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
             if (reusedProcess == null) {
                 startProcess();
             } else {
-                reusedProcess.restoreStateKeys(testRun.objectAccess().client());
+                reusedProcess.restoreStateKeySecrets(testRun.objectAccess().client());
             }
             new ClusterWaiter(testRun).awaitIdle(1);
         } catch (RuntimeException | AssertionError e) {
@@ -100,21 +100,21 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     /** Returns whether the run reused the process of an earlier run, which may have leftover state. */
-    boolean hasInheritedProcess() {
-        return inheritedProcess;
+    boolean isProcessReused() {
+        return processReused;
     }
 
     /** Keeps the process for the next run, if the cluster can empty a namespace immediately. */
-    synchronized void keepProcess() {
-        keepsProcess = application.dependsOnlyOnOperators();
-        if (keepsProcess && currentProcess != null) {
-            currentProcess.saveStateKeys(testRun.objectAccess().client());
+    synchronized void markProcessReusable() {
+        keepProcessForReuse = application.usesEmbeddedCluster();
+        if (keepProcessForReuse && currentProcess != null) {
+            currentProcess.saveStateKeySecrets(testRun.objectAccess().client());
         }
     }
 
     @Override
     public GenericKubernetesResource apply(ObjectRef object, Supplier<GenericKubernetesResource> request) {
-        GenericKubernetesResource applied = performTestChange("apply", object, () -> {
+        GenericKubernetesResource applied = performChangeWithFault("apply", object, () -> {
             GenericKubernetesResource stored = request.get();
             recorder.recordApply(Objects.requireNonNull(
                     testRun.objectAccess().serialization().convertValue(stored, JsonNode.class)));
@@ -126,10 +126,10 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     @Override
     public void delete(ObjectRef object, Supplier<List<StatusDetails>> request) {
-        performTestChange("delete", object, request);
+        performChangeWithFault("delete", object, request);
     }
 
-    private <T> T performTestChange(String verb, ObjectRef object, Supplier<T> request) {
+    private <T> T performChangeWithFault(String verb, ObjectRef object, Supplier<T> request) {
         // An apply names the run's namespace even if the kind is cluster-scoped.
         String location =
                 Objects.requireNonNullElse(object.namespace(), namespace).replace(namespace, Write.HOME);
@@ -148,7 +148,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     /** Call after the last statement of the test. */
-    void finish() {
+    void afterTestMethod() {
         recorder.beforeTestStep();
         if (faultPlan.atEnd() == Fault.RESTORE_AT_END) {
             restoreDependents();
@@ -197,7 +197,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     /** Returns the state after a single idle check, which may be premature on a busy machine. */
-    Ending awaitProvisionalState() {
+    Ending captureStateAtFirstIdle() {
         new ClusterWaiter(testRun).awaitIdle(1);
         return captureState();
     }
@@ -221,7 +221,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         OperatorProcess process = currentProcess;
         return process != null
                 && process.operators().isIdle()
-                && writtenObjects().allMatch(objectRef -> isObserved(objectRef, process.proxy()))
+                && writtenObjects().allMatch(objectRef -> isObservedByOperators(objectRef, process.proxy()))
                 && process.isIdle()
                 && process.operators().isIdle();
     }
@@ -236,7 +236,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
      * Returns whether the operators have received an object's current version, which on a busy machine may lag behind
      * their appearing idle.
      */
-    private boolean isObserved(ObjectRef objectRef, ApiProxy proxy) {
+    private boolean isObservedByOperators(ObjectRef objectRef, ApiProxy proxy) {
         if (objectRef.namespace() != null && !objectRef.namespace().equals(namespace)) {
             return true;
         }
@@ -285,7 +285,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         if (clockJump != null) {
             advanceClock(clockJump);
         }
-        return clockJump != null || !application.dependsOnlyOnOperators();
+        return clockJump != null || !application.usesEmbeddedCluster();
     }
 
     private synchronized boolean hasFailed() {
@@ -301,17 +301,17 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                     .testContext()
                     .getBean(TestNamespace.class)
                     .recordDenial(new TestCleanup(testRun, namespace).run());
-            if (keepsProcess && becomesIdle()) {
+            if (keepProcessForReuse && tryAwaitIdle()) {
                 // An in-flight write may have arrived after the namespace was discarded.
                 SharedCluster.get().discardNamespace(namespace);
                 releaseProcess();
             }
         } finally {
-            endRun();
+            closeProcesses();
         }
     }
 
-    private boolean becomesIdle() {
+    private boolean tryAwaitIdle() {
         try {
             new ClusterWaiter(testRun).awaitIdle(1);
             return true;
@@ -327,7 +327,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         }
     }
 
-    private synchronized void endRun() {
+    private synchronized void closeProcesses() {
         finished = true;
         crashedProcesses.forEach(OperatorProcess::close);
         if (currentProcess != null) {

@@ -14,7 +14,7 @@ record NamespaceContent(KubernetesClient client, String namespace) {
      * Returns whether deleting the objects may need the application, to handle a finalizer or to convert a custom
      * resource.
      */
-    boolean mayNeedOperators() {
+    boolean deletionMayNeedOperators() {
         try {
             return Stream.concat(
                             Stream.of("v1"),

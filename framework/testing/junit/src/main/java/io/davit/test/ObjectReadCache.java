@@ -10,13 +10,13 @@ import java.util.OptionalLong;
 final class ObjectReadCache {
 
     private final SharedCluster cluster;
-    private final ObjectAccess objectAccess;
+    private final GenericResourceClient genericClient;
     private final Map<ObjectRef, Optional<GenericKubernetesResource>> cache = new HashMap<>();
     private OptionalLong cachedRevision = OptionalLong.empty();
 
-    ObjectReadCache(SharedCluster cluster, ObjectAccess objectAccess) {
+    ObjectReadCache(SharedCluster cluster, GenericResourceClient genericClient) {
         this.cluster = cluster;
-        this.objectAccess = objectAccess;
+        this.genericClient = genericClient;
     }
 
     /** Returns the current state of an object. */
@@ -28,6 +28,6 @@ final class ObjectReadCache {
         }
         return cache.computeIfAbsent(
                 objectRef,
-                ignored -> Optional.ofNullable(objectAccess.resource(objectRef).get()));
+                ignored -> Optional.ofNullable(genericClient.resource(objectRef).get()));
     }
 }

@@ -41,7 +41,7 @@ record OperatorProcess(
             String namespace,
             Config config,
             KubernetesJson json,
-            ProvidedBeans externalBeans,
+            TestProvidedBeans externalBeans,
             ExternalCallInterceptor callInterceptor) {
 
         /** Routes requests through the proxy, with immediate retries. */
@@ -61,12 +61,12 @@ record OperatorProcess(
         }
 
         /**
-         * Registers the shared beans. {@link ProvidedBeans} is registered as a bean, so that it runs after the
+         * Registers the shared beans. {@link TestProvidedBeans} is registered as a bean, so that it runs after the
          * post-processors that define the test's beans.
          */
         void register(BeanDefinitionRegistry beans) {
             beans.registerBeanDefinition(
-                    "davitTestOutside", new RootBeanDefinition(ProvidedBeans.class, () -> externalBeans));
+                    "davitTestOutside", new RootBeanDefinition(TestProvidedBeans.class, () -> externalBeans));
             beans.registerBeanDefinition(
                     "davitTestCalls", new RootBeanDefinition(ExternalCallInterceptor.class, () -> callInterceptor));
             RootBeanDefinition shared = new RootBeanDefinition(KubernetesJson.class, () -> json);
@@ -92,14 +92,14 @@ record OperatorProcess(
                 .flatMapToLong(OperatorCluster::watchResourceVersions));
     }
 
-    void saveStateKeys(KubernetesClient client) {
+    void saveStateKeySecrets(KubernetesClient client) {
         stateKeySecrets.clear();
         client.secrets().inNamespace(namespace).list().getItems().stream()
                 .filter(secret -> secret.getMetadata().getName().endsWith(ApiProxy.STATE_KEY))
                 .forEach(stateKeySecrets::add);
     }
 
-    void restoreStateKeys(KubernetesClient client) {
+    void restoreStateKeySecrets(KubernetesClient client) {
         for (Secret key : stateKeySecrets) {
             key.setMetadata(new ObjectMetaBuilder()
                     .withNamespace(namespace)

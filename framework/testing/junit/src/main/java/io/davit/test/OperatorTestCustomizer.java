@@ -93,7 +93,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                 "davitTestPresentCluster",
                 new RootBeanDefinition(
                         DelegatingTestCluster.class,
-                        () -> new DelegatingTestCluster(new LiveCluster(context.getBean(TestRun.class), namespace))));
+                        () -> new DelegatingTestCluster(
+                                new HttpTestCluster(context.getBean(TestRun.class), namespace))));
         beans.registerBeanDefinition(
                 "davitTestCluster",
                 new RootBeanDefinition(
@@ -141,11 +142,11 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
     private TestRun createTestRun(SharedCluster cluster, BeanFactory beans) {
         return new TestRun(
                 testClass,
-                new ObjectAccess(
+                new GenericResourceClient(
                         cluster.client(), beans.getBean(KubernetesJson.class).serialization()),
                 cluster.crds(),
                 cluster.runsPods(),
-                cluster.collectsGarbage(),
+                cluster.hasGarbageCollector(),
                 cluster.timeout(),
                 new ApplicationOperators(
                         beans.getBean(Operators.class),

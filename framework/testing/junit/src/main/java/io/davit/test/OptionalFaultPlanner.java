@@ -18,8 +18,8 @@ record OptionalFaultPlanner(FaultPlan baselinePlan, boolean endsWithDependents) 
 
     List<PlannedFault> plan(OptionalFault kind) {
         return switch (kind) {
-            case UNREADABLE_NEIGHBOR -> unreadableNeighborFaults();
-            case RESTORED_DEPENDENTS -> restoreFaults();
+            case UNREADABLE_NEIGHBOR -> unreadableObjectFaults();
+            case RESTORED_DEPENDENTS -> backupRestoreFaults();
             case RESTART_BETWEEN_CHANGES -> restartFaults();
         };
     }
@@ -33,14 +33,14 @@ record OptionalFaultPlanner(FaultPlan baselinePlan, boolean endsWithDependents) 
         };
     }
 
-    private List<PlannedFault> unreadableNeighborFaults() {
+    private List<PlannedFault> unreadableObjectFaults() {
         return baselinePlan.neighbors().stream()
                 .flatMap(neighbor -> Stream.of(Fault.UNREADABLE_IN_LIST, Fault.UNREADABLE_IN_WATCH)
                         .map(fault -> new PlannedFault(fault, neighbor, 1)))
                 .toList();
     }
 
-    private List<PlannedFault> restoreFaults() {
+    private List<PlannedFault> backupRestoreFaults() {
         List<PlannedFault> faults = new ArrayList<>();
         if (baselinePlan.objects().stream().anyMatch(Write::mayCreate)) {
             baselinePlan.changes().stream()

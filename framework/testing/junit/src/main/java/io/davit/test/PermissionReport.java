@@ -85,17 +85,19 @@ final class PermissionReport {
         Map<Permission, Set<String>> used = new LinkedHashMap<>();
         for (TestedPermissions each : testedPermissions) {
             List<Permission> unused = each.unusedPermissions();
-            each.grantedPermissions().stream().filter(Permission::isExplicit).forEach(permission -> {
-                Set<String> verbs = unused.stream()
-                        .filter(permission::isSameRule)
-                        .flatMap(it -> it.verbs().stream())
-                        .collect(Collectors.toSet());
-                used.merge(
-                        permission,
-                        Set.copyOf(permission.withoutVerbs(verbs).verbs()),
-                        (one, other) ->
-                                Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet()));
-            });
+            each.grantedPermissions().stream()
+                    .filter(Permission::isFromRbacRuleAnnotation)
+                    .forEach(permission -> {
+                        Set<String> verbs = unused.stream()
+                                .filter(permission::isSameRule)
+                                .flatMap(it -> it.verbs().stream())
+                                .collect(Collectors.toSet());
+                        used.merge(
+                                permission,
+                                Set.copyOf(permission.withoutVerbs(verbs).verbs()),
+                                (one, other) -> Stream.concat(one.stream(), other.stream())
+                                        .collect(Collectors.toSet()));
+                    });
         }
         return used.entrySet().stream()
                 .map(each -> each.getKey().withoutVerbs(each.getValue()))

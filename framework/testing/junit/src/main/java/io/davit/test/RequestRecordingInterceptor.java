@@ -2,7 +2,7 @@ package io.davit.test;
 
 import io.davit.apiserver.request.Query;
 import io.davit.apiserver.request.RequestInfo;
-import io.davit.generator.rbac.PermissionAdvice.Caller;
+import io.davit.generator.rbac.PermissionAdvisor.Caller;
 import io.davit.model.json.Json;
 import io.davit.rbac.Action;
 import io.fabric8.kubernetes.client.http.AsyncBody;

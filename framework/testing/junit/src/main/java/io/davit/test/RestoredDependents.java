@@ -18,13 +18,13 @@ import java.util.stream.Stream;
  *
  * @param backedUpObjects the objects as they were, oldest first
  */
-record RestoredDependents(ObjectAccess objectAccess, List<GenericKubernetesResource> backedUpObjects) {
+record RestoredDependents(GenericResourceClient genericClient, List<GenericKubernetesResource> backedUpObjects) {
 
     private static final PatchContext MERGE_PATCH_CONTEXT = PatchContext.of(PatchType.JSON_MERGE);
     private static final List<String> JOB_UID_LABELS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
 
     /** Call while the operators are down. */
-    static RestoredDependents restore(ObjectAccess objects, List<ObjectRef> dependents) {
+    static RestoredDependents restore(GenericResourceClient objects, List<ObjectRef> dependents) {
         RestoredDependents restored = new RestoredDependents(
                 objects,
                 dependents.stream()
@@ -41,7 +41,7 @@ record RestoredDependents(ObjectAccess objectAccess, List<GenericKubernetesResou
     void verifySecretDataUnchanged() {
         for (GenericKubernetesResource before : backedUpObjects) {
             GenericKubernetesResource current = hasKind(before, "v1", "Secret")
-                    ? objectAccess.resource(ObjectRef.of(before)).get()
+                    ? genericClient.resource(ObjectRef.of(before)).get()
                     : null;
             if (current != null && !Objects.equals(before.get("data"), current.get("data"))) {
                 throw new AssertionError("the operators replaced the data of the restored " + ObjectRef.of(before));
@@ -50,7 +50,7 @@ record RestoredDependents(ObjectAccess objectAccess, List<GenericKubernetesResou
     }
 
     private void delete(GenericKubernetesResource object) {
-        var resource = objectAccess.resource(ObjectRef.of(object));
+        var resource = genericClient.resource(ObjectRef.of(object));
         if (hasKind(object, "v1", "Namespace")) {
             // Its content would be deleted with it, so it only loses its owners.
             resource.patch(MERGE_PATCH_CONTEXT, "{\"metadata\":{\"ownerReferences\":null}}");
@@ -68,7 +68,7 @@ record RestoredDependents(ObjectAccess objectAccess, List<GenericKubernetesResou
         if (hasKind(object, "v1", "Namespace")) {
             return;
         }
-        ObjectNode copy = objectAccess.serialization().convertValue(object, ObjectNode.class);
+        ObjectNode copy = genericClient.serialization().convertValue(object, ObjectNode.class);
         copy.withObjectProperty("metadata").retain("name", "namespace", "labels", "annotations", "finalizers");
         if (hasKind(object, "batch/v1", "Job")
                 && !copy.at("/spec/manualSelector").asBoolean()) {
@@ -82,15 +82,15 @@ record RestoredDependents(ObjectAccess objectAccess, List<GenericKubernetesResou
         }
         JsonNode status = copy.get("status");
         ObjectRef objectRef = ObjectRef.of(object);
-        GenericKubernetesResource created = objectAccess
+        GenericKubernetesResource created = genericClient
                 .resources(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
-                .resource(objectAccess.serialization().convertValue(copy, GenericKubernetesResource.class))
+                .resource(genericClient.serialization().convertValue(copy, GenericKubernetesResource.class))
                 .create();
         if (status instanceof ObjectNode fields && !fields.isEmpty()) {
             if (fields.has("observedGeneration")) {
                 fields.put("observedGeneration", created.getMetadata().getGeneration());
             }
-            patchIfFound(objectRef, "status", objectAccess.serialization().asJson(Map.of("status", fields)));
+            patchIfFound(objectRef, "status", genericClient.serialization().asJson(Map.of("status", fields)));
         }
     }
 
@@ -98,9 +98,9 @@ record RestoredDependents(ObjectAccess objectAccess, List<GenericKubernetesResou
     private void patchIfFound(ObjectRef objectRef, String subresource, String patch) {
         try {
             if (subresource.isEmpty()) {
-                objectAccess.resource(objectRef).patch(MERGE_PATCH_CONTEXT, patch);
+                genericClient.resource(objectRef).patch(MERGE_PATCH_CONTEXT, patch);
             } else {
-                objectAccess.resource(objectRef).subresource(subresource).patch(MERGE_PATCH_CONTEXT, patch);
+                genericClient.resource(objectRef).subresource(subresource).patch(MERGE_PATCH_CONTEXT, patch);
             }
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {

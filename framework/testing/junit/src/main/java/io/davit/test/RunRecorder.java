@@ -21,7 +21,7 @@ final class RunRecorder implements RunObserver {
     private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
     /** Kinds that hold no data, and that controllers replace routinely. */
-    private static final Set<String> REPLACEABLE_KINDS = Set.of("Pod", "EndpointSlice");
+    private static final Set<String> EPHEMERAL_KINDS = Set.of("Pod", "EndpointSlice");
 
     private final RunHistory history = new RunHistory();
     private final String namespace;
@@ -44,7 +44,7 @@ final class RunRecorder implements RunObserver {
     @Override
     public void wrote(Write write, byte[] response) {
         recordExternalState(false);
-        if (!write.part().isEmpty() || REPLACEABLE_KINDS.contains(write.kind())) {
+        if (!write.part().isEmpty() || EPHEMERAL_KINDS.contains(write.kind())) {
             return;
         }
         if (write.verb().equals("delete")) {

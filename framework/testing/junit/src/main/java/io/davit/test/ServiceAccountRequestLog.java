@@ -1,6 +1,6 @@
 package io.davit.test;
 
-import io.davit.generator.rbac.PermissionAdvice.Caller;
+import io.davit.generator.rbac.PermissionAdvisor.Caller;
 import io.davit.rbac.Action;
 import io.davit.rbac.usage.EverybodysRights;
 import io.davit.rbac.usage.HeldRule;
@@ -19,15 +19,15 @@ final class ServiceAccountRequestLog {
 
     private final String watchedNamespace;
     private final Set<String> aliasNamespaces = ConcurrentHashMap.newKeySet();
-    private final RightsInUse permissions;
+    private final RightsInUse permissionUsage;
     private final Set<Action.OnResource> ungrantedActions = ConcurrentHashMap.newKeySet();
     private final Set<Action.OnResource> deniedActions = new LinkedHashSet<>();
     private final Map<Action, Caller> callers = new ConcurrentHashMap<>();
 
     /** @param watchedNamespace the one that the operators watch */
-    ServiceAccountRequestLog(String watchedNamespace, Collection<HeldRule> permissions) {
+    ServiceAccountRequestLog(String watchedNamespace, Collection<HeldRule> permissionUsage) {
         this.watchedNamespace = watchedNamespace;
-        this.permissions = new RightsInUse(permissions);
+        this.permissionUsage = new RightsInUse(permissionUsage);
     }
 
     /** Counts requests in another, temporarily watched namespace as requests in the test's namespace. */
@@ -58,7 +58,7 @@ final class ServiceAccountRequestLog {
     /** Records an allowed request, and returns false if no known permission covers it. */
     boolean recordAllowed(Action.OnResource resource) {
         Action.OnResource action = mapToWatchedNamespace(resource);
-        if (permissions.use(action)) {
+        if (permissionUsage.use(action)) {
             return true;
         }
         if (!EverybodysRights.allow(action)) {
@@ -69,7 +69,7 @@ final class ServiceAccountRequestLog {
 
     /** Returns whether a known permission covers the action. */
     boolean isGranted(Action.OnResource action) {
-        return permissions.use(mapToWatchedNamespace(action));
+        return permissionUsage.use(mapToWatchedNamespace(action));
     }
 
     /** Returns the allowed actions that no known permission covers. */
@@ -101,6 +101,6 @@ final class ServiceAccountRequestLog {
     }
 
     List<UnusedRight> unusedPermissions() {
-        return permissions.unused();
+        return permissionUsage.unused();
     }
 }

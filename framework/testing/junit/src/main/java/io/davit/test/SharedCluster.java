@@ -104,7 +104,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     /** Returns whether objects are garbage collected with their owners and namespaces. */
-    boolean collectsGarbage() {
+    boolean hasGarbageCollector() {
         return true;
     }
 
@@ -122,7 +122,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     /** Whether the operators keep running until this namespace is gone. Kubernetes takes at least five seconds to delete one. */
     boolean shouldAwaitNamespaceDeletion(String namespace) {
-        return new NamespaceContent(client(), namespace).mayNeedOperators();
+        return new NamespaceContent(client(), namespace).deletionMayNeedOperators();
     }
 
     /** Deletes a namespace whose operators are about to end, and does not wait for it. */

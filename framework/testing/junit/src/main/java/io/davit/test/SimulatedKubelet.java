@@ -20,25 +20,25 @@ import java.util.Set;
  */
 final class SimulatedKubelet implements ResourceEventHandler<Pod>, AutoCloseable {
 
-    private final ObjectAccess objectAccess;
+    private final GenericResourceClient genericClient;
     private final boolean runsToCompletion;
     private final SharedIndexInformer<Pod> podInformer;
     private volatile boolean closed;
 
-    private SimulatedKubelet(ObjectAccess objectAccess, GenericKubernetesResource workload) {
-        this.objectAccess = objectAccess;
+    private SimulatedKubelet(GenericResourceClient genericClient, GenericKubernetesResource workload) {
+        this.genericClient = genericClient;
         this.runsToCompletion = workload.getKind().equals("Job");
-        this.podInformer = objectAccess
+        this.podInformer = genericClient
                 .client()
                 .pods()
                 .inNamespace(workload.getMetadata().getNamespace())
-                .withLabelSelector(objectAccess
+                .withLabelSelector(genericClient
                         .serialization()
                         .convertValue(workload.get("spec", "selector"), LabelSelector.class))
                 .runnableInformer(0);
     }
 
-    static SimulatedKubelet start(ObjectAccess objects, GenericKubernetesResource workload) {
+    static SimulatedKubelet start(GenericResourceClient objects, GenericKubernetesResource workload) {
         SimulatedKubelet kubelet = new SimulatedKubelet(objects, workload);
         kubelet.podInformer.addEventHandler(kubelet).run();
         return kubelet;
@@ -52,12 +52,12 @@ final class SimulatedKubelet implements ResourceEventHandler<Pod>, AutoCloseable
         }
         Object status = runsToCompletion ? Map.of("phase", "Succeeded") : SimulatedStatus.statusFor(pod);
         try {
-            objectAccess
+            genericClient
                     .resource(ObjectRef.of(pod))
                     .subresource("status")
                     .patch(
                             PatchContext.of(PatchType.JSON_MERGE),
-                            objectAccess.serialization().asJson(Map.of("status", status)));
+                            genericClient.serialization().asJson(Map.of("status", status)));
         } catch (KubernetesClientException e) {
             // Closing interrupts a request whose response is still in flight.
             if (!closed && e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {

@@ -62,7 +62,7 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
             return;
         }
         KubernetesClient client = testRun.objectAccess().client();
-        OperatedKinds kinds = OperatedKinds.of(beanFactory);
+        OperatorKinds kinds = OperatorKinds.of(beanFactory);
         Stream.of(kinds.primaryKinds(), kinds.secondaryKinds())
                 .flatMap(Set::stream)
                 .forEach(testRun.objectAccess().serialization()::registerKubernetesResource);

@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 record TestRun(
         Class<?> testClass,
-        ObjectAccess objectAccess,
+        GenericResourceClient objectAccess,
         TestCrds crds,
         boolean runsPods,
         boolean collectsGarbage,

@@ -49,7 +49,7 @@ record TestWebhooks(SharedCluster cluster, String configurationName, Map<String,
         if (!(cluster instanceof ExistingCluster) || cluster.settings().webhookAddress() == null) {
             return;
         }
-        List<String> converted = OperatedKinds.of(beans).convertedKinds().stream()
+        List<String> converted = OperatorKinds.of(beans).convertedKinds().stream()
                 .map(HasMetadata::getFullResourceName)
                 .distinct()
                 .toList();

@@ -2,7 +2,7 @@ package io.davit.test;
 
 import io.davit.generator.build.RunningOperatorPermissions;
 import io.davit.generator.rbac.Permission;
-import io.davit.generator.rbac.PermissionAdvice;
+import io.davit.generator.rbac.PermissionAdvisor;
 import io.davit.generator.rbac.PermissionScope;
 import io.davit.generator.rbac.RecordedPermissions;
 import io.davit.operator.Operator;
@@ -166,7 +166,7 @@ final class TestedPermissions {
 
     /** Returns a message for each request denied since the last call, with the rule that would allow it. */
     List<String> describeDeniedRequests() {
-        return DeniedRequests.describe(requestLog, () -> PermissionAdvice.forClasses(classes), namespace);
+        return DeniedRequests.describe(requestLog, () -> PermissionAdvisor.forClasses(classes), namespace);
     }
 
     /** Returns the granted permissions that no request has used. */
@@ -196,7 +196,7 @@ final class TestedPermissions {
     }
 
     private Permission toPermission(Action.OnResource action) {
-        PermissionAdvice.Caller by = requestLog.callerOf(action);
+        PermissionAdvisor.Caller by = requestLog.callerOf(action);
         String name = DeniedRequests.resourceNameOf(action);
         return new Permission(
                 action.namespace().equals(namespace) ? PermissionScope.WATCHED : PermissionScope.CLUSTER,

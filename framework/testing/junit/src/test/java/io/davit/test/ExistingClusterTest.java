@@ -170,7 +170,7 @@ class ExistingClusterTest {
     }
 
     @Test
-    void keepsTheConversionOfAnExistingCrd() {
+    void doesNotOverwriteConversionConfigOfExistingCrd() {
         CustomResourceDefinition crd =
                 CrdGenerator.of(List.of(Rope.class, RopeV2.class)).getFirst();
         CustomResourceDefinition installed = client.resource(crd).create();

@@ -71,14 +71,14 @@ class TestClusterTest {
         };
         TestRun run = new TestRun(
                 TestClusterTest.class,
-                new ObjectAccess(SharedCluster.get().client(), KUBERNETES_JSON.serialization()),
+                new GenericResourceClient(SharedCluster.get().client(), KUBERNETES_JSON.serialization()),
                 SharedCluster.get().crds(),
                 false,
                 false,
                 timeout,
                 none,
                 new AppliedObjects());
-        return new LiveCluster(run, namespace);
+        return new HttpTestCluster(run, namespace);
     }
 
     @Test

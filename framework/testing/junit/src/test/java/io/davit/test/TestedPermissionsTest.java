@@ -26,7 +26,7 @@ class TestedPermissionsTest {
     }
 
     @Test
-    void restrictsRecordedBindAndSignToResourceName() {
+    void recordsResourceNamesForBindAndSignVerbs() {
         permissions
                 .requestLog()
                 .recordAllowed(new Action.OnResource("bind", RBAC_GROUP, "clusterroles", "", TEST_NAMESPACE, "view"));

@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 /** Checks for backup and recovery. Davit and Velero schedules both count, unless suspended. */
 final class BackupChecks {
 
-    private static final String EXPLAIN_SOURCES_COMMAND = "kubectl explain backups.davit.io.spec.sources";
+    private static final String EXPLAIN_BACKUP_SOURCES_COMMAND = "kubectl explain backups.davit.io.spec.sources";
 
     static final List<Check> CHECKS = List.of(
             new Check("etcd-backup", "etcd is backed up regularly", BackupChecks::checkEtcdBackup),
@@ -61,7 +61,7 @@ final class BackupChecks {
                         .map(each -> each.object()
                                 .createFinding(
                                         "no scheduled backup covers its volumes or dumps its data",
-                                        EXPLAIN_SOURCES_COMMAND)),
+                                        EXPLAIN_BACKUP_SOURCES_COMMAND)),
                 "every StatefulSet with volumes has a scheduled backup");
     }
 
@@ -135,7 +135,7 @@ final class BackupChecks {
                                 .noneMatch(volume ->
                                         volume.path("claimName").asString("").equals(claim.name())))
                         .map(claim -> claim.createFinding(
-                                "no scheduled backup covers it", EXPLAIN_SOURCES_COMMAND + ".volume")),
+                                "no scheduled backup covers it", EXPLAIN_BACKUP_SOURCES_COMMAND + ".volume")),
                 "every PVC has a scheduled backup");
     }
 
@@ -179,7 +179,7 @@ final class BackupChecks {
                         cluster,
                         Outcome.failed(
                                 "no scheduled backup covers all cluster objects, and no GitOps controller is running",
-                                EXPLAIN_SOURCES_COMMAND + ".cluster")));
+                                EXPLAIN_BACKUP_SOURCES_COMMAND + ".cluster")));
     }
 
     private static Stream<ClusterObject> activeSchedules(Cluster cluster, AuditedResource resource) {

@@ -144,7 +144,7 @@ final class Cluster {
                     .path("items")
                     .valueStream()
                     .map(each -> new ClusterObject(resource, each))
-                    .filter(Cluster::isRelevant)
+                    .filter(Cluster::shouldAudit)
                     .forEach(each -> items.add(stripUnusedFields(each)));
             continueToken = page.body().at("/metadata/continue").asString("");
             if (continueToken.isEmpty()) {
@@ -165,10 +165,10 @@ final class Cluster {
      * Filters out objects created from a pod template, which make up most of a large cluster. The template is audited
      * instead.
      */
-    private static boolean isRelevant(ClusterObject clusterObject) {
+    private static boolean shouldAudit(ClusterObject clusterObject) {
         return switch (clusterObject.resource()) {
-            case PODS -> clusterObject.namespace().equals("kube-system") || !Workload.isFromTemplate(clusterObject);
-            case REPLICA_SETS, JOBS -> !Workload.isFromTemplate(clusterObject);
+            case PODS -> clusterObject.namespace().equals("kube-system") || !Workload.isOwnedByWorkload(clusterObject);
+            case REPLICA_SETS, JOBS -> !Workload.isOwnedByWorkload(clusterObject);
             case LEASES -> clusterObject.namespace().equals("kube-system");
             default -> true;
         };

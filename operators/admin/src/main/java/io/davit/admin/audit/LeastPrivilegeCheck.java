@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class LeastPrivilegeCheck {
 
-    private static final Set<String> PUBLIC_SUBJECTS =
+    private static final Set<String> OVERLY_BROAD_SUBJECTS =
             Set.of("system:anonymous", "system:unauthenticated", "system:authenticated", "system:serviceaccounts");
 
     private LeastPrivilegeCheck() {}
@@ -52,7 +52,7 @@ final class LeastPrivilegeCheck {
         return binding.elementsAt("/subjects").flatMap(subject -> {
             String name = subject.path("name").asString("");
             String account = serviceAccountName(subject, binding);
-            if (account.isEmpty() && PUBLIC_SUBJECTS.contains(name) && sensitive) {
+            if (account.isEmpty() && OVERLY_BROAD_SUBJECTS.contains(name) && sensitive) {
                 return Stream.of(binding.createFinding(
                         "lets " + name + " write objects or read Secrets through " + role.displayName(),
                         binding.kubectlCommand("edit")));

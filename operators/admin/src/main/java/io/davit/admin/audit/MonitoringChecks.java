@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** Checks for monitoring, alerting and logging. */
 final class MonitoringChecks {
 
-    private static final String GET_RULES_COMMAND = "kubectl get prometheusrules -A";
+    private static final String GET_PROMETHEUS_RULES_COMMAND = "kubectl get prometheusrules -A";
 
     static final List<Check> CHECKS = List.of(
             new Check(
@@ -65,6 +65,7 @@ final class MonitoringChecks {
                         .anyMatch(expression -> Stream.of(words).anyMatch(expression::contains)))
                 .findFirst()
                 .<Outcome>map(object -> new Outcome.Passed("found " + object.displayName()))
-                .orElseGet(() -> Outcome.failed("no PrometheusRule has an alert for " + subject, GET_RULES_COMMAND));
+                .orElseGet(() ->
+                        Outcome.failed("no PrometheusRule has an alert for " + subject, GET_PROMETHEUS_RULES_COMMAND));
     }
 }

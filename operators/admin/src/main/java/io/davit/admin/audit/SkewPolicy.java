@@ -14,7 +14,8 @@ final class SkewPolicy {
     private SkewPolicy() {}
 
     /** Checks a kubelet or kube-proxy against the oldest and the newest API server. */
-    static Optional<String> checkNodeAgent(ComponentVersion agent, ComponentVersion oldest, ComponentVersion newest) {
+    static Optional<String> checkNodeComponent(
+            ComponentVersion agent, ComponentVersion oldest, ComponentVersion newest) {
         int allowed = allowedMinorVersionSkew(agent);
         if (agent.minor() > oldest.minor()) {
             return Optional.of(agent + " is newer than the API server " + oldest);

@@ -67,7 +67,7 @@ final class VersionChecks {
         return checkVersions(
                 cluster.listAll(AuditedResource.NODES).toList(),
                 VersionChecks::kubeletVersion,
-                (_, version) -> SkewPolicy.checkNodeAgent(version, servers.getFirst(), servers.getLast())
+                (_, version) -> SkewPolicy.checkNodeComponent(version, servers.getFirst(), servers.getLast())
                         .map(problem -> "kubelet " + problem),
                 "kubeadm upgrade node",
                 new Outcome.Manual(
@@ -83,7 +83,7 @@ final class VersionChecks {
         return checkVersions(
                 ControlPlane.componentPods(cluster, "kube-proxy"),
                 VersionChecks::imageVersion,
-                (pod, version) -> SkewPolicy.checkNodeAgent(version, servers.getFirst(), servers.getLast())
+                (pod, version) -> SkewPolicy.checkNodeComponent(version, servers.getFirst(), servers.getLast())
                         .or(() -> Optional.ofNullable(kubelets.get(pod.textAt("/spec/nodeName")))
                                 .flatMap(kubelet -> SkewPolicy.checkProxyAndKubelet(version, kubelet))),
                 "kubectl set image daemonset/kube-proxy -n kube-system kube-proxy=IMAGE:v" + servers.getFirst(),

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /** A workload resource with its pod template, or a standalone pod. */
 record Workload(ClusterObject object, JsonNode template) {
 
-    private static final Set<String> TEMPLATE_KINDS =
+    private static final Set<String> WORKLOAD_OWNER_KINDS =
             Set.of("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob");
 
     /** Returns the workloads in all namespaces, excluding finished pods and Jobs. */
@@ -39,7 +39,7 @@ record Workload(ClusterObject object, JsonNode template) {
     static Stream<Workload> list(Cluster cluster, AuditedResource... resources) {
         return Stream.of(resources)
                 .flatMap(cluster::listAll)
-                .filter(each -> !isFromTemplate(each) && !isFinished(each))
+                .filter(each -> !isOwnedByWorkload(each) && !isFinished(each))
                 .map(each -> new Workload(
                         each,
                         switch (each.resource()) {
@@ -50,13 +50,13 @@ record Workload(ClusterObject object, JsonNode template) {
     }
 
     /** Returns whether the object was created from another workload's template. */
-    static boolean isFromTemplate(ClusterObject clusterObject) {
+    static boolean isOwnedByWorkload(ClusterObject clusterObject) {
         return clusterObject
                 .elementsAt("/metadata/ownerReferences")
                 .anyMatch(owner -> owner.path("controller").asBoolean(false)
                         && Set.of("apps/v1", "batch/v1")
                                 .contains(owner.path("apiVersion").asString(""))
-                        && TEMPLATE_KINDS.contains(owner.path("kind").asString("")));
+                        && WORKLOAD_OWNER_KINDS.contains(owner.path("kind").asString("")));
     }
 
     private static boolean isFinished(ClusterObject clusterObject) {

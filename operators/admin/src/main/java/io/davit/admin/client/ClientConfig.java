@@ -180,7 +180,7 @@ public record ClientConfig(
         if (kubeconfigSource != null) {
             return Kubeconfigs.translateErrors(() -> kubeconfigSource.context().toFabric8Config(_ -> {}));
         }
-        Config config = toConnectionConfig();
+        Config config = toFabric8ConfigWithoutHeaders();
         if (!token.isEmpty()) {
             config.setOauthToken(token);
         }
@@ -188,7 +188,7 @@ public record ClientConfig(
     }
 
     /** Returns a configuration for fabric8's client that adds none of the {@link #headers}. */
-    Config toConnectionConfig() {
+    Config toFabric8ConfigWithoutHeaders() {
         ConfigBuilder builder = new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.toString())
                 .withTrustCerts(insecure)

@@ -56,7 +56,7 @@ public final class Kubeconfigs {
         return translateErrors(() -> {
             KubeconfigFiles kubeconfig = read(List.of(file));
             KubeconfigContext context = kubeconfig.resolveContext(null, "", Clock.systemUTC());
-            requireNoPlugin(context.user());
+            requireNoExecPlugin(context.user());
             if (!context.impersonation().isEmpty()) {
                 throw new ClientException(kubeconfig + " uses impersonation (as), which is not supported here");
             }
@@ -73,7 +73,7 @@ public final class Kubeconfigs {
             KubeconfigFiles kubeconfig = read(List.of(file));
             Map<String, WebhookUsers.User> users = new HashMap<>();
             kubeconfig.users().forEach((name, user) -> {
-                requireNoPlugin(user);
+                requireNoExecPlugin(user);
                 requireNoAuthProvider(user);
                 UserCredentials credentials = user.readCredentials();
                 users.put(
@@ -109,7 +109,7 @@ public final class Kubeconfigs {
                 new ClientConfig.KubeconfigSource(context, credentials));
     }
 
-    private static void requireNoPlugin(KubeconfigUser user) {
+    private static void requireNoExecPlugin(KubeconfigUser user) {
         if (user.hasExecPlugin()) {
             throw new ClientException(
                     user.sourceDescription()

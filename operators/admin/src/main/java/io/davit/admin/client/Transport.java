@@ -31,7 +31,7 @@ sealed interface Transport extends AutoCloseable permits JdkTransport, Fabric8Tr
     /** The JDK's client starts faster than fabric8's, but has no SOCKS proxies and always sends the URL's host with SNI. */
     static Transport create(ClientConfig config) {
         if (config.proxyUrl() != null || !config.tlsServerName().isEmpty()) {
-            return new Fabric8Transport(config.toConnectionConfig());
+            return new Fabric8Transport(config.toFabric8ConfigWithoutHeaders());
         }
         return new JdkTransport(config.server().getScheme().equals("https") ? config.sslContext() : null);
     }

@@ -86,16 +86,16 @@ public final class ObjectHistory implements AutoCloseable {
             state = deletion.lastState();
         }
         while (remaining-- > 0) {
-            Predecessor previous = fetchPredecessor(state);
+            PreviousRevision previous = fetchPreviousRevision(state);
             consumer.accept(toRevision(state, previous));
             switch (previous) {
-                case Predecessor.NoPredecessor none -> {
+                case PreviousRevision.NoPredecessor none -> {
                     return true;
                 }
-                case Predecessor.Compacted compacted -> {
+                case PreviousRevision.Compacted compacted -> {
                     return false;
                 }
-                case Predecessor.State before -> state = before.object();
+                case PreviousRevision.State before -> state = before.object();
             }
         }
         return true;
@@ -107,28 +107,28 @@ public final class ObjectHistory implements AutoCloseable {
     }
 
     /** The result of looking up the previous revision. */
-    private sealed interface Predecessor {
+    private sealed interface PreviousRevision {
 
-        record State(ObjectNode object) implements Predecessor {}
+        record State(ObjectNode object) implements PreviousRevision {}
 
-        record NoPredecessor() implements Predecessor {}
+        record NoPredecessor() implements PreviousRevision {}
 
-        record Compacted() implements Predecessor {}
+        record Compacted() implements PreviousRevision {}
     }
 
     private record Deletion(Revision revision, ObjectNode lastState) {}
 
-    private Revision toRevision(ObjectNode state, Predecessor previous) {
-        ObjectNode before = previous instanceof Predecessor.State found ? found.object() : null;
+    private Revision toRevision(ObjectNode state, PreviousRevision previous) {
+        ObjectNode before = previous instanceof PreviousRevision.State found ? found.object() : null;
         List<FieldChange> changes = before == null ? List.of() : computeChanges(before, state);
-        Author author = Author.infer(before, state, changes);
+        FieldManager author = FieldManager.infer(before, state, changes);
         Event event = switch (previous) {
-            case Predecessor.State found -> Event.CHANGED;
-            case Predecessor.NoPredecessor none -> Event.CREATED;
-            case Predecessor.Compacted compacted -> Event.OLDEST_KEPT;
+            case PreviousRevision.State found -> Event.CHANGED;
+            case PreviousRevision.NoPredecessor none -> Event.CREATED;
+            case PreviousRevision.Compacted compacted -> Event.OLDEST_KEPT;
         };
         String time = event == Event.CREATED ? Meta.of(state).creationTimestamp() : author == null ? "" : author.time();
-        String notBefore = time.isEmpty() ? Author.latestTimestamp(before == null ? state : before) : "";
+        String notBefore = time.isEmpty() ? FieldManager.latestTimestamp(before == null ? state : before) : "";
         return new Revision(parseResourceVersion(state), event, time, notBefore, author, changes);
     }
 
@@ -137,22 +137,22 @@ public final class ObjectHistory implements AutoCloseable {
         return resource.isSecret() ? SecretRedaction.redactChanges(changes) : changes;
     }
 
-    private Predecessor fetchPredecessor(ObjectNode state) {
+    private PreviousRevision fetchPreviousRevision(ObjectNode state) {
         long revision = parseResourceVersion(state);
         if (revision <= 1) {
-            return new Predecessor.NoPredecessor();
+            return new PreviousRevision.NoPredecessor();
         }
         ApiResponse response = api.get(pathAtRevision(revision - 1));
         return switch (response.code()) {
-            case 404 -> new Predecessor.NoPredecessor();
-            case 410 -> new Predecessor.Compacted();
+            case 404 -> new PreviousRevision.NoPredecessor();
+            case 410 -> new PreviousRevision.Compacted();
             case 200 -> {
                 if (parseResourceVersion(response.body()) >= revision) {
                     throw new ClientException(
                             api.server()
                                     + " cannot show the past revisions of a single object: it returned the latest state (Davit supports this)");
                 }
-                yield new Predecessor.State(response.body());
+                yield new PreviousRevision.State(response.body());
             }
             default -> throw new ClientException(response.message());
         };
@@ -210,7 +210,7 @@ public final class ObjectHistory implements AutoCloseable {
         long revision = parseResourceVersion(deleted);
         ObjectNode last = fetchAtRevision(revision - 1);
         String time = Meta.of(last).deletionTimestamp();
-        String notBefore = time.isEmpty() ? Author.latestTimestamp(last) : "";
+        String notBefore = time.isEmpty() ? FieldManager.latestTimestamp(last) : "";
         return new Deletion(new Revision(revision, Event.DELETED, time, notBefore, null, List.of()), last);
     }
 

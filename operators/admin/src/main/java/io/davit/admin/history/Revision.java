@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time the RFC 3339 time of the write; empty if unknown
  * @param notBefore a lower bound for an unknown time; empty if that is unknown too
- * @param author null if unknown
+ * @param fieldManager null if unknown
  * @param changes empty if there is no previous revision to compare with
  */
 record Revision(
@@ -16,7 +16,7 @@ record Revision(
         Event event,
         String time,
         String notBefore,
-        @Nullable Author author,
+        @Nullable FieldManager fieldManager,
         List<FieldChange> changes) {
 
     enum Event {

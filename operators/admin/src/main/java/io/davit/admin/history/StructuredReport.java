@@ -42,7 +42,7 @@ final class StructuredReport implements Report {
         node.put("event", formatEvent(revision.event()));
         putIfNotEmpty(node, "time", revision.time());
         putIfNotEmpty(node, "notBefore", revision.notBefore());
-        Author author = revision.author();
+        FieldManager author = revision.fieldManager();
         if (author != null) {
             putIfNotEmpty(node, "manager", author.manager());
             putIfNotEmpty(node, "operation", author.operation());

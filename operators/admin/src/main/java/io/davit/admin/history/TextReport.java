@@ -54,7 +54,7 @@ final class TextReport implements Report {
     }
 
     private static String headerLine(Revision revision) {
-        return revision.resourceVersion() + "  " + formatTime(revision) + formatAuthor(revision);
+        return revision.resourceVersion() + "  " + formatTime(revision) + formatFieldManager(revision);
     }
 
     private static String formatTime(Revision revision) {
@@ -64,16 +64,16 @@ final class TextReport implements Report {
     }
 
     /** Returns the manager to display. The API does not record who deleted an object. */
-    private static String formatAuthor(Revision revision) {
-        Author author = revision.author();
-        if (author != null) {
-            return "  " + formatAuthor(author);
+    private static String formatFieldManager(Revision revision) {
+        FieldManager fieldManager = revision.fieldManager();
+        if (fieldManager != null) {
+            return "  " + formatFieldManager(fieldManager);
         }
         return revision.event() == Revision.Event.DELETED ? "" : "  (manager not recorded)";
     }
 
-    private static String formatAuthor(Author author) {
-        String subresource = author.subresource().isEmpty() ? "" : " of " + author.subresource();
-        return author.manager() + " (" + author.operation() + subresource + ")";
+    private static String formatFieldManager(FieldManager fieldManager) {
+        String subresource = fieldManager.subresource().isEmpty() ? "" : " of " + fieldManager.subresource();
+        return fieldManager.manager() + " (" + fieldManager.operation() + subresource + ")";
     }
 }

@@ -34,12 +34,12 @@ public final class Timeline {
     private static final int MAX_FIELDS_PER_CHANGE = 4;
 
     /** The size of the first revision window that a request scans. Later windows grow. */
-    private static final int INITIAL_WINDOW_SIZE = 1_000;
+    private static final int INITIAL_SCAN_REVISIONS = 1_000;
 
-    private static final int MAX_WINDOW_SIZE = 64_000;
+    private static final int MAX_SCAN_REVISIONS = 64_000;
 
     /** A revision without a timestamp inherits that of a revision at most this far before it. */
-    private static final int MAX_TIMESTAMP_DISTANCE = 100;
+    private static final int TIMESTAMP_LOOKBACK_REVISIONS = 100;
 
     /** Leases are renewed every few seconds, so they are only shown on explicit request. */
     private static final String LEASES_RESOURCE = "leases.coordination.k8s.io";
@@ -83,7 +83,7 @@ public final class Timeline {
         ObjectNode response =
                 Json.object().put("oldest", store.compactedRevision() + 1).put("newest", store.revision());
         long at = parseRevision(query, "at", 0);
-        LongStream.range(0, MAX_TIMESTAMP_DISTANCE)
+        LongStream.range(0, TIMESTAMP_LOOKBACK_REVISIONS)
                 .mapToObj(lookback -> registry.authors().authorOf(at - lookback))
                 .flatMap(Optional::stream)
                 .findFirst()
@@ -106,8 +106,8 @@ public final class Timeline {
         ObjectNode response = Json.object().put("to", to);
         ArrayNode items = response.putArray("items");
         try {
-            for (int window = INITIAL_WINDOW_SIZE;
-                    to > from && window <= MAX_WINDOW_SIZE && items.size() < PAGE_SIZE;
+            for (int window = INITIAL_SCAN_REVISIONS;
+                    to > from && window <= MAX_SCAN_REVISIONS && items.size() < PAGE_SIZE;
                     window *= 4) {
                 to = fillPage(items, filter, caller, Math.max(from, to - window), to);
             }
@@ -201,13 +201,13 @@ public final class Timeline {
         if (after != null) {
             putFieldChanges(item, objectKey, before, after);
         }
-        registry.authors().authorOf(keyWrite.revision()).ifPresent(write -> putAuthor(item, write));
+        registry.authors().authorOf(keyWrite.revision()).ifPresent(write -> putUserAndTime(item, write));
         return item;
     }
 
     private void putFieldChanges(ObjectNode item, ObjectKey objectKey, @Nullable ObjectNode before, ObjectNode after) {
         List<FieldChange> changes = before == null ? List.of() : FieldDiff.compute(before, after);
-        Author author = Author.infer(before, after, changes);
+        FieldManager author = FieldManager.infer(before, after, changes);
         if (author != null) {
             item.put("manager", author.manager()).put("time", author.time());
         }
@@ -223,7 +223,7 @@ public final class Timeline {
         }
     }
 
-    private static void putAuthor(ObjectNode item, RevisionAuthors.Authorship write) {
+    private static void putUserAndTime(ObjectNode item, RevisionAuthors.AuthorAndTime write) {
         item.put("user", write.user()).put("time", write.time().toString());
     }
 

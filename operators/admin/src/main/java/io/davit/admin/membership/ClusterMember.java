@@ -159,7 +159,7 @@ public final class ClusterMember implements AutoCloseable {
 
     private void awaitVotingMember() {
         try (Membership local = Membership.of(etcdOptions())) {
-            if (!awaitLearnerStatus(local)) {
+            if (!awaitEtcdAndCheckIfLearner(local)) {
                 return;
             }
         }
@@ -171,7 +171,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /** Waits until etcd responds, and returns whether this member is still a learner. */
-    private boolean awaitLearnerStatus(Membership local) {
+    private boolean awaitEtcdAndCheckIfLearner(Membership local) {
         boolean reported = false;
         while (true) {
             requireRunning();

@@ -46,7 +46,7 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
     private static final String ROLE_NAME = "davit:join";
     private static final String CORE_API_PATH = "/api/v1/namespaces/kube-system/";
     private static final String RBAC_API_PATH = "/apis/rbac.authorization.k8s.io/v1/namespaces/kube-system/";
-    private static final String SEALED_KEYS_FIELD = "sealed-keys";
+    private static final String ENCRYPTED_KEYS_FIELD = "sealed-keys";
     private static final String TOKEN_ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
 
     /**
@@ -101,7 +101,7 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
                         "true",
                         "description",
                         "join token for servers: davit up --join",
-                        SEALED_KEYS_FIELD,
+                        ENCRYPTED_KEYS_FIELD,
                         sealed)
                 .forEach((name, text) ->
                         data.put(name, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
@@ -151,7 +151,10 @@ record SharedCredentials(Map<String, String> files, List<URI> etcdEndpoints) {
                                 : " rejected the join request: " + response.message()));
             }
             byte[] sealed = Base64.getDecoder()
-                    .decode(response.body().path("data").path(SEALED_KEYS_FIELD).asString(""));
+                    .decode(response.body()
+                            .path("data")
+                            .path(ENCRYPTED_KEYS_FIELD)
+                            .asString(""));
             return fromJson(StringEncryption.decrypt(
                     new String(sealed, StandardCharsets.US_ASCII), joinCredentials.certificateKey()));
         } catch (ClientException e) {

@@ -15,7 +15,7 @@ class SkewPolicyTest {
         "1.24.0, 1.26.0, 1.26.0, true", "1.25.0, 1.28.0, 1.28.0, true"
     })
     void kubeletsMayBeOlderButNeverNewer(String kubelet, String oldest, String newest, boolean supported) {
-        assertThat(SkewPolicy.checkNodeAgent(version(kubelet), version(oldest), version(newest))
+        assertThat(SkewPolicy.checkNodeComponent(version(kubelet), version(oldest), version(newest))
                         .isEmpty())
                 .isEqualTo(supported);
     }

@@ -25,7 +25,7 @@ class JoinCredentialsTest {
     }
 
     @Test
-    void reportsAMissingPartWithoutRevealingSecrets() {
+    void rejectsInvalidJoinFlagsWithoutRevealingSecrets() {
         String key = StringEncryption.newKey();
         assertThatThrownBy(() -> JoinCredentials.parse("10.0.0.1:6443", "", CA_HASH, key))
                 .isInstanceOf(ClusterException.class)

@@ -12,7 +12,7 @@ class MemberInitializerTest {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere there is one loopback address")
-    void avoidsALoopbackPortOfAnotherEtcd() throws Exception {
+    void skipsPortAlreadyBoundOnLoopback() throws Exception {
         int port = MemberInitializer.findFreePortPair("127.0.0.2");
         try (ServerSocket other = new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             assertThat(MemberInitializer.findFreePortPair("127.0.0.2")).isNotEqualTo(other.getLocalPort());

@@ -26,7 +26,7 @@ public final class TaskRetries<S> {
     private final TaskContext<S> taskContext;
     private final InstantSource clock;
     private final Instant startTime;
-    private volatile @Nullable S recoveredStatus;
+    private volatile @Nullable S statusAfterRecovery;
 
     public TaskRetries(TaskContext<S> taskContext, InstantSource clock) {
         this.taskContext = taskContext;
@@ -37,7 +37,7 @@ public final class TaskRetries<S> {
     public void report(S status) {
         taskContext.report(status);
         if (clock.instant().isAfter(startTime.plus(RECOVERY_THRESHOLD))) {
-            recoveredStatus = status;
+            statusAfterRecovery = status;
         }
     }
 
@@ -45,7 +45,7 @@ public final class TaskRetries<S> {
     public void checkpoint(S status) {
         try {
             taskContext.checkpoint(status);
-            recoveredStatus = null;
+            statusAfterRecovery = null;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Waiting("Interrupted", "interrupted while storing the status");
@@ -67,7 +67,7 @@ public final class TaskRetries<S> {
                 // The task was canceled, or the operator is stopping, so the work itself has not failed.
                 throw new Waiting("Interrupted", cause.message());
             }
-            Optional.ofNullable(recoveredStatus).ifPresent(this::checkpoint);
+            Optional.ofNullable(statusAfterRecovery).ifPresent(this::checkpoint);
             Duration failing = taskContext
                     .waitingSince()
                     .map(since -> Duration.between(since, clock.instant()))

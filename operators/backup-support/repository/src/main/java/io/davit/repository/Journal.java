@@ -61,7 +61,7 @@ public final class Journal {
      */
     public byte[] read(long number) {
         String file = fileName(number);
-        byte[] compressed = derivedKeys.decrypt(blobStore, file, blobStore.openVolume(file));
+        byte[] compressed = derivedKeys.decrypt(blobStore, file, blobStore.readAllBytes(file));
         return Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed));
     }
 

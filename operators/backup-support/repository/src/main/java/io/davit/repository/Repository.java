@@ -22,8 +22,8 @@ import io.davit.repository.run.Run;
 import io.davit.repository.run.RunCatalog;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
-import io.davit.repository.run.RunSlot;
-import io.davit.repository.run.RunSlotNames;
+import io.davit.repository.run.RunStorageId;
+import io.davit.repository.run.RunStorageIdFactory;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
 import java.time.Duration;
@@ -52,7 +52,7 @@ public final class Repository implements AutoCloseable {
     private final DerivedKeys derivedKeys;
     private final EncryptedDocuments documents;
     private final RunCatalog catalog;
-    private final RunSlotNames slotNames;
+    private final RunStorageIdFactory storageIdFactory;
     private final Optional<Function<List<Run>, Origin>> originResolver;
 
     private Repository(Repository other, Function<List<Run>, Origin> identity) {
@@ -62,7 +62,7 @@ public final class Repository implements AutoCloseable {
         this.derivedKeys = other.derivedKeys;
         this.documents = other.documents;
         this.catalog = other.catalog;
-        this.slotNames = other.slotNames;
+        this.storageIdFactory = other.storageIdFactory;
         this.originResolver = Optional.of(identity);
     }
 
@@ -74,7 +74,7 @@ public final class Repository implements AutoCloseable {
         this.derivedKeys = new DerivedKeys(keyFiles.unwrapRepositoryKey(key));
         this.documents = new EncryptedDocuments(blobStore, derivedKeys);
         this.catalog = new RunCatalog(blobStore, documents);
-        this.slotNames = new RunSlotNames(derivedKeys);
+        this.storageIdFactory = new RunStorageIdFactory(derivedKeys);
     }
 
     /** Opens the repository in a blob store, and initializes one if the store is empty. */
@@ -122,7 +122,7 @@ public final class Repository implements AutoCloseable {
      * @throws RepositoryException with {@link Reason#Exists} if the run is there
      */
     public RunWriter beginRun(RunId id) {
-        return new RunInitializer(blobStore, derivedKeys, documents, catalog, slotNames, clock)
+        return new RunInitializer(blobStore, derivedKeys, documents, catalog, storageIdFactory, clock)
                 .begin(id, originResolver.map(each -> each.apply(runs(id.series()))));
     }
 
@@ -133,14 +133,14 @@ public final class Repository implements AutoCloseable {
 
     /** Returns the committed runs of a series, newest first. */
     public List<Run> runs(String series) {
-        return catalog.list(slotNames.seriesPrefix(series)).runs();
+        return catalog.list(storageIdFactory.seriesPrefix(series)).runs();
     }
 
     /**
      * Returns the committed runs of a series, newest first, omitting those that record a cluster other than {@linkplain
      * #forCluster this one}.
      */
-    public List<Run> localRuns(String series) {
+    public List<Run> ownClusterRuns(String series) {
         List<Run> runs = runs(series);
         Optional<String> ownCluster = clusterId(runs);
         return runs.stream()
@@ -163,7 +163,8 @@ public final class Repository implements AutoCloseable {
                 all.stream().filter(run -> choice.includes(run.cluster())).toList();
         Optional<Run> newest = runs.stream().filter(Run::isVerified).findFirst();
         catalog.findCorruptionAfter(
-                        slotNames.seriesPrefix(series), newest.map(Run::started).orElse(Instant.MIN))
+                        storageIdFactory.seriesPrefix(series),
+                        newest.map(Run::started).orElse(Instant.MIN))
                 .ifPresent(damage -> {
                     String alternative = newest.map(
                                     run -> ". To restore the older " + run.id().name() + ", specify it by name")
@@ -191,7 +192,7 @@ public final class Repository implements AutoCloseable {
                             .formatted(
                                     name,
                                     blobStore,
-                                    requireSlot(newer.id()).verificationPrefix(),
+                                    requireStorageId(newer.id()).verificationPrefix(),
                                     name,
                                     selected.id().name()));
         }
@@ -233,17 +234,17 @@ public final class Repository implements AutoCloseable {
 
     /** Like {@link #readableRuns()}, for one series. */
     public List<Run> readableRuns(String series) {
-        return catalog.list(slotNames.seriesPrefix(series)).readableRuns();
+        return catalog.list(storageIdFactory.seriesPrefix(series)).readableRuns();
     }
 
     /** Returns an error for each corrupt manifest and verification record of a series. */
     public List<RepositoryException> unreadableRunErrors(String series) {
-        return catalog.list(slotNames.seriesPrefix(series)).problems();
+        return catalog.list(storageIdFactory.seriesPrefix(series)).problems();
     }
 
     /** Returns a run. If only its verification record is corrupt, it counts as unverified. */
     public Optional<Run> findRun(RunId id) {
-        RunCatalog.Listing listing = catalog.list(slotNames.runPrefix(id));
+        RunCatalog.Listing listing = catalog.list(storageIdFactory.runPrefix(id));
         List<Run> readable = listing.readableRuns();
         if (readable.isEmpty() && !listing.problems().isEmpty()) {
             throw listing.problems().getFirst();
@@ -252,7 +253,7 @@ public final class Repository implements AutoCloseable {
     }
 
     public RunReader openRun(RunId id) {
-        Manifest manifest = catalog.readManifest(requireSlot(id));
+        Manifest manifest = catalog.readManifest(requireStorageId(id));
         return new DefaultRunReader(
                 manifest.run(),
                 new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.indexRoot()),
@@ -261,12 +262,12 @@ public final class Repository implements AutoCloseable {
 
     /** Records the result of verifying a run. */
     public void recordVerification(RunId id, Verification verification) {
-        catalog.recordVerification(requireSlot(id), verification);
+        catalog.recordVerification(requireStorageId(id), verification);
     }
 
     /** Returns the journal that is stored alongside the runs of a series. */
     public Journal journal(String series) {
-        return new Journal(blobStore, derivedKeys, slotNames.seriesPrefix(series));
+        return new Journal(blobStore, derivedKeys, storageIdFactory.seriesPrefix(series));
     }
 
     /**
@@ -275,15 +276,15 @@ public final class Repository implements AutoCloseable {
      */
     public void deleteVerification(RunId id) {
         blobStore
-                .list(RunSlot.VERIFICATIONS_FOLDER + slotNames.runPrefix(id))
+                .list(RunStorageId.VERIFICATIONS_FOLDER + storageIdFactory.runPrefix(id))
                 .forEach(file -> blobStore.delete(file.name()));
     }
 
     /** Deletes a run if it exists, even a corrupt one. Its data is reclaimed by {@link #collectGarbage}. */
     public void delete(RunId id) {
-        for (RunSlot slot : catalog.listSlots(slotNames.runPrefix(id))) {
-            blobStore.delete(slot.manifestFile());
-            blobStore.list(slot.verificationPrefix()).forEach(file -> blobStore.delete(file.name()));
+        for (RunStorageId storageId : catalog.listStorageIds(storageIdFactory.runPrefix(id))) {
+            blobStore.delete(storageId.manifestFile());
+            blobStore.list(storageId.verificationPrefix()).forEach(file -> blobStore.delete(file.name()));
         }
     }
 
@@ -320,7 +321,7 @@ public final class Repository implements AutoCloseable {
      * @return an error for each corrupt file, whose runs {@link #invalidateDamagedRuns} then finds
      */
     public List<RepositoryException> scrub(String series, int days) {
-        List<Run> runs = localRuns(series);
+        List<Run> runs = ownClusterRuns(series);
         return runs.isEmpty() || isReadOnly()
                 ? List.of()
                 : volumeRepositories()
@@ -349,16 +350,17 @@ public final class Repository implements AutoCloseable {
 
     /** Like {@link #invalidateDamagedRuns()}, for one series. */
     public void invalidateDamagedRuns(String series) {
-        invalidateRunsWithLostPacks(slotNames.seriesPrefix(series));
+        invalidateRunsWithLostPacks(storageIdFactory.seriesPrefix(series));
     }
 
     private void invalidateRunsWithLostPacks(String prefix) {
         new IntegrityChecker(blobStore, catalog, volumeRepositories())
                 .findLostPacks(prefix)
-                .forEach((slot, damage) -> {
-                    if (catalog.list(slot.name()).runs().stream().anyMatch(Run::isVerified)) {
+                .forEach((storageId, damage) -> {
+                    if (catalog.list(storageId.name()).runs().stream().anyMatch(Run::isVerified)) {
                         catalog.recordVerification(
-                                slot, new Verification(clock.instant(), false, 0, String.valueOf(damage.getMessage())));
+                                storageId,
+                                new Verification(clock.instant(), false, 0, String.valueOf(damage.getMessage())));
                     }
                 });
     }
@@ -378,9 +380,9 @@ public final class Repository implements AutoCloseable {
     }
 
     /** Returns whether the store denies deleting the run. Tries its writer's marker, which a committed run does not need. */
-    public boolean isLocked(RunId id) {
-        return !catalog.listSlots(slotNames.runPrefix(id)).stream()
-                .allMatch(slot -> blobStore.deleteIfAllowed(slot.markerFile()));
+    public boolean isRetentionLocked(RunId id) {
+        return !catalog.listStorageIds(storageIdFactory.runPrefix(id)).stream()
+                .allMatch(storageId -> blobStore.deleteIfAllowed(storageId.markerFile()));
     }
 
     /** Returns the total size of the blob store's contents. */
@@ -408,8 +410,10 @@ public final class Repository implements AutoCloseable {
         blobStore.close();
     }
 
-    private RunSlot requireSlot(RunId id) {
-        return catalog.listSlots(slotNames.runPrefix(id)).stream().findFirst().orElseThrow(() -> runNotFound(id));
+    private RunStorageId requireStorageId(RunId id) {
+        return catalog.listStorageIds(storageIdFactory.runPrefix(id)).stream()
+                .findFirst()
+                .orElseThrow(() -> runNotFound(id));
     }
 
     private static RepositoryException runNotFound(RunId id) {

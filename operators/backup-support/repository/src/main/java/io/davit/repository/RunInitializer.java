@@ -22,8 +22,8 @@ import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunCatalog;
 import io.davit.repository.run.RunId;
-import io.davit.repository.run.RunSlot;
-import io.davit.repository.run.RunSlotNames;
+import io.davit.repository.run.RunStorageId;
+import io.davit.repository.run.RunStorageIdFactory;
 import io.davit.repository.run.RunVolumes;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.WriterMarker;
@@ -49,7 +49,7 @@ final class RunInitializer {
     private final DerivedKeys derivedKeys;
     private final EncryptedDocuments documents;
     private final RunCatalog catalog;
-    private final RunSlotNames slotNames;
+    private final RunStorageIdFactory storageIdFactory;
     private final InstantSource clock;
 
     RunInitializer(
@@ -57,13 +57,13 @@ final class RunInitializer {
             DerivedKeys derivedKeys,
             EncryptedDocuments documents,
             RunCatalog catalog,
-            RunSlotNames slotNames,
+            RunStorageIdFactory storageIdFactory,
             InstantSource clock) {
         this.blobStore = blobStore;
         this.derivedKeys = derivedKeys;
         this.documents = documents;
         this.catalog = catalog;
-        this.slotNames = slotNames;
+        this.storageIdFactory = storageIdFactory;
         this.clock = clock;
     }
 
@@ -78,11 +78,11 @@ final class RunInitializer {
     /** Returns empty if another cluster has written, or is writing, a run with this ID. */
     private Optional<RunWriter> tryToBegin(RunId id, Optional<Origin> origin) {
         long writer = ThreadLocalRandom.current().nextLong();
-        RunSlot slot = slotNames.slotFor(id, writer);
-        WriterMarker marker = WriterMarker.create(blobStore, slot, clusterPseudonym(origin), clock);
+        RunStorageId storageId = storageIdFactory.storageIdFor(id, writer);
+        WriterMarker marker = WriterMarker.create(blobStore, storageId, obfuscatedClusterId(origin), clock);
         try {
-            if (!fenceEarlierWriters(id, slot, origin)) {
-                WriterMarker.remove(blobStore, slot);
+            if (!fenceEarlierWriters(id, storageId, origin)) {
+                WriterMarker.remove(blobStore, storageId);
                 return Optional.empty();
             }
             ChunkIndex chunkIndex = new ChunkIndex();
@@ -94,24 +94,24 @@ final class RunInitializer {
                     clock,
                     id,
                     origin,
-                    slot,
+                    storageId,
                     marker,
                     new Chunker(derivedKeys),
                     packWriter,
                     new RunVolumes(
                             new VolumeRepositories(blobStore, derivedKeys),
                             catalog,
-                            slot,
+                            storageId,
                             marker,
-                            this::loadDeletionMarks)));
+                            this::loadPendingDeletionFilter)));
         } catch (RuntimeException e) {
-            WriterMarker.remove(blobStore, slot);
+            WriterMarker.remove(blobStore, storageId);
             throw e;
         }
     }
 
-    private String clusterPseudonym(Optional<Origin> origin) {
-        return origin.map(each -> derivedKeys.derivePseudonym("cluster " + each.cluster(), Long.BYTES))
+    private String obfuscatedClusterId(Optional<Origin> origin) {
+        return origin.map(each -> derivedKeys.obfuscateName("cluster " + each.cluster(), Long.BYTES))
                 .orElse("");
     }
 
@@ -120,24 +120,24 @@ final class RunInitializer {
      *
      * @return false if another cluster uses the ID
      */
-    private boolean fenceEarlierWriters(RunId id, @Nullable RunSlot ownSlot, Optional<Origin> origin) {
+    private boolean fenceEarlierWriters(RunId id, @Nullable RunStorageId ownStorageId, Optional<Origin> origin) {
         boolean free = true;
-        for (BlobInfo marker : blobStore.list(RunSlot.MARKERS_FOLDER + slotNames.runPrefix(id))) {
-            RunSlot other = RunSlot.fromFileName(marker.name());
-            if (other.equals(ownSlot)) {
+        for (BlobInfo marker : blobStore.list(RunStorageId.MARKERS_FOLDER + storageIdFactory.runPrefix(id))) {
+            RunStorageId other = RunStorageId.fromFileName(marker.name());
+            if (other.equals(ownStorageId)) {
                 continue;
             }
-            if (WriterMarker.belongsToOtherCluster(blobStore, other, clusterPseudonym(origin))) {
+            if (WriterMarker.belongsToOtherCluster(blobStore, other, obfuscatedClusterId(origin))) {
                 free = false;
-            } else if (blobStore.create(other.manifestFile(), RunSlot.ABANDONED_MANIFEST_CONTENT)) {
+            } else if (blobStore.create(other.manifestFile(), RunStorageId.ABANDONED_MANIFEST_CONTENT)) {
                 WriterMarker.remove(blobStore, other);
             }
         }
-        if (catalog.listSlots(slotNames.runPrefix(id)).isEmpty()) {
+        if (catalog.listStorageIds(storageIdFactory.runPrefix(id)).isEmpty()) {
             return free;
         }
         boolean foreign = origin.isPresent()
-                && catalog.list(slotNames.runPrefix(id)).readableRuns().stream()
+                && catalog.list(storageIdFactory.runPrefix(id)).readableRuns().stream()
                         .flatMap(run -> run.cluster().stream())
                         .anyMatch(cluster -> !cluster.equals(origin.get().cluster()));
         if (!foreign) {
@@ -159,8 +159,8 @@ final class RunInitializer {
         Map<String, Long> packSizes = reusablePacks();
         Map<PackId, PackUsage> packs = new HashMap<>();
         Set<String> series = new HashSet<>();
-        List<Run> runs =
-                new ArrayList<>(catalog.list(slotNames.ownerPrefix(id.series())).runs());
+        List<Run> runs = new ArrayList<>(
+                catalog.list(storageIdFactory.namespacePrefix(id.series())).runs());
         // The run's own series is the most similar, so the others must not fill the index first.
         runs.sort(Comparator.comparing(run -> !run.id().series().equals(id.series())));
         for (Run run : runs) {
@@ -173,16 +173,16 @@ final class RunInitializer {
 
     /** Returns the sizes of the packs that new runs may reuse. Must be called before any manifest is read. */
     private Map<String, Long> reusablePacks() {
-        Predicate<String> isMarkedForDeletion = loadDeletionMarks();
+        Predicate<String> isMarkedForDeletion = loadPendingDeletionFilter();
         Map<String, Long> packSizes = IntegrityChecker.listPackSizes(blobStore);
         packSizes.keySet().removeIf(isMarkedForDeletion);
         blobStore
                 .list(BlockReader.CORRUPT_MARKER_FOLDER)
-                .forEach(file -> packSizes.remove(BlockReader.packFileForMarker(file.name())));
+                .forEach(file -> packSizes.remove(BlockReader.packFileForCorruptMarker(file.name())));
         return packSizes;
     }
 
-    private Predicate<String> loadDeletionMarks() {
+    private Predicate<String> loadPendingDeletionFilter() {
         Collection<UnreferencedPacks> all =
                 UnreferencedPacks.readAll(blobStore, documents).values();
         return file ->
@@ -193,8 +193,8 @@ final class RunInitializer {
     private void indexChunks(
             RunId run, Map<String, Long> usablePacks, ChunkIndex chunkIndex, Map<PackId, PackUsage> packs) {
         try {
-            for (RunSlot slot : catalog.listSlots(slotNames.runPrefix(run))) {
-                Manifest manifest = catalog.readManifest(slot);
+            for (RunStorageId storageId : catalog.listStorageIds(storageIdFactory.runPrefix(run))) {
+                Manifest manifest = catalog.readManifest(storageId);
                 Map<PackId, PackUsage> reusable = new HashMap<>(manifest.packs());
                 reusable.entrySet()
                         .removeIf(each -> !each.getValue().isWorthReusing()

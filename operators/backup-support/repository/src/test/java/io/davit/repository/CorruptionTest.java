@@ -15,7 +15,7 @@ import io.davit.repository.pack.PackId;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
-import io.davit.repository.run.RunSlot;
+import io.davit.repository.run.RunStorageId;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class CorruptionTest {
         repository = Repository.open(blobStore, KEY, () -> now);
         writeRun(MONDAY_RUN, "one", "two");
         firstPack = blobStore.list(PackId.FOLDER).getFirst().name();
-        firstManifest = blobStore.list(RunSlot.MANIFESTS_FOLDER).getFirst().name();
+        firstManifest = blobStore.list(RunStorageId.MANIFESTS_FOLDER).getFirst().name();
         now = now.plus(Duration.ofDays(1));
         writeRun(TUESDAY_RUN, "three", "four");
     }
@@ -154,7 +154,7 @@ class CorruptionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"keys/", RunSlot.VERIFICATIONS_FOLDER, UnreferencedPacks.FOLDER})
+    @ValueSource(strings = {"keys/", RunStorageId.VERIFICATIONS_FOLDER, UnreferencedPacks.FOLDER})
     void toleratesCorruptKeyVerificationAndGcFiles(String folder) {
         repository.recordVerification(MONDAY_RUN, new Verification(now, true, 2, "equal"));
         writeRun(WEDNESDAY_RUN, "five");
@@ -185,7 +185,8 @@ class CorruptionTest {
     void reportsACorruptVerificationUntilTheRunIsReverified() {
         Verification verification = new Verification(now, true, 2, "equal");
         repository.recordVerification(MONDAY_RUN, verification);
-        String file = blobStore.list(RunSlot.VERIFICATIONS_FOLDER).getFirst().name();
+        String file =
+                blobStore.list(RunStorageId.VERIFICATIONS_FOLDER).getFirst().name();
         flipBit(file);
         assertThat(repository.runs()).extracting(Run::id).containsExactly(TUESDAY_RUN);
         assertThat(repository.findCorruption())
@@ -201,7 +202,7 @@ class CorruptionTest {
 
     @Test
     void opensWithAnyFlippedBitInOneKeyFile() {
-        byte[] file = blobStore.openVolume("keys/1");
+        byte[] file = blobStore.readAllBytes("keys/1");
         for (int i = 0; i < file.length; i++) {
             byte[] flipped = file.clone();
             flipped[i] ^= 1;

@@ -63,7 +63,7 @@ class JournalTest {
         List<String> files = blobStore.list("journals/").stream()
                 .map(BlobStore.BlobInfo::name)
                 .toList();
-        blobStore.files.put(files.getLast(), blobStore.openVolume(files.getFirst()));
+        blobStore.files.put(files.getLast(), blobStore.readAllBytes(files.getFirst()));
 
         assertThatThrownBy(() -> journal.read(2)).hasMessageContaining("is damaged");
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.repository.blobstore.InMemoryBlobStore;
-import io.davit.repository.blobstore.Prefixes;
+import io.davit.repository.blobstore.RepositoryPrefixes;
 import io.davit.repository.crypto.KeyEncryptionKey;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
@@ -52,7 +52,7 @@ class KeyRotationTest {
         openRepository(previousKey).rotateKey(previousKey, nextKey);
 
         assertThat(openRepository(nextKey).journal("shop/log").read(0)).containsExactly(7);
-        assertThat(store.list(Prefixes.KEYS_PREFIX)).hasSize(2);
+        assertThat(store.list(RepositoryPrefixes.KEYS_PREFIX)).hasSize(2);
         assertThatThrownBy(() -> openRepository(previousKey)).hasMessageContaining("cannot be opened with this key");
     }
 
@@ -62,6 +62,6 @@ class KeyRotationTest {
 
         openRepository(previousKey).rotateKey(previousKey, previousKey);
 
-        assertThat(store.list(Prefixes.KEYS_PREFIX)).hasSize(4);
+        assertThat(store.list(RepositoryPrefixes.KEYS_PREFIX)).hasSize(4);
     }
 }

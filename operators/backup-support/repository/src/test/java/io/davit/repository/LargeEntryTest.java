@@ -7,10 +7,10 @@ import io.davit.repository.blobstore.InMemoryBlobStore;
 import io.davit.repository.chunk.ContentHash;
 import io.davit.repository.crypto.DerivedKeys;
 import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.index.DeltaListWriter;
 import io.davit.repository.index.IndexEntry;
 import io.davit.repository.index.IndexReader;
 import io.davit.repository.index.IndexWriter;
-import io.davit.repository.index.ListWriter;
 import io.davit.repository.pack.BlockReader;
 import io.davit.repository.pack.ChunkIndex;
 import io.davit.repository.pack.ChunkLocation;
@@ -41,7 +41,7 @@ class LargeEntryTest {
 
     /** Stores a content in small chunks, and lists them. */
     private byte[] storeInChunks(byte[] content, int size) {
-        ListWriter list = new ListWriter();
+        DeltaListWriter list = new DeltaListWriter();
         for (int from = 0; from < content.length; from += size) {
             byte[] chunk = Arrays.copyOfRange(content, from, Math.min(content.length, from + size));
             list.writeHash(ContentHash.of(chunk, chunk.length)).writeLocation(store(chunk));

@@ -13,8 +13,8 @@ import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
-import io.davit.repository.run.RunSlot;
-import io.davit.repository.run.RunSlotNames;
+import io.davit.repository.run.RunStorageId;
+import io.davit.repository.run.RunStorageIdFactory;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
 import java.time.Duration;
@@ -92,7 +92,7 @@ class RandomDamageTest {
     @Test
     void reportsAManifestTruncatedAtAnyLength() {
         String manifest = manifestFileOf(writeRuns(new Random(1)));
-        byte[] intact = blobStore.openVolume(manifest);
+        byte[] intact = blobStore.readAllBytes(manifest);
         for (int length = 0; length < 40; length++) {
             blobStore.files.put(manifest, Arrays.copyOf(intact, length));
             assertThatThrownBy(() -> openRepository().findNewestVerifiedRun(SERIES, Assertions::fail))
@@ -114,7 +114,7 @@ class RandomDamageTest {
                         .findNewestVerifiedRun(SERIES, Assertions::fail)
                         .map(Run::id))
                 .contains(next);
-        assertThat(blobStore.list(RunSlot.fromFileName(manifest).verificationPrefix()))
+        assertThat(blobStore.list(RunStorageId.fromFileName(manifest).verificationPrefix()))
                 .isEmpty();
     }
 
@@ -129,9 +129,10 @@ class RandomDamageTest {
     }
 
     private String manifestFileOf(RunId id) {
-        RunSlotNames names = new RunSlotNames(new DerivedKeys(new KeyFiles(blobStore).unwrapRepositoryKey(KEY)));
+        RunStorageIdFactory names =
+                new RunStorageIdFactory(new DerivedKeys(new KeyFiles(blobStore).unwrapRepositoryKey(KEY)));
         return blobStore
-                .list(RunSlot.MANIFESTS_FOLDER + names.runPrefix(id))
+                .list(RunStorageId.MANIFESTS_FOLDER + names.runPrefix(id))
                 .getFirst()
                 .name();
     }

@@ -35,7 +35,7 @@ class RetentionLockTest {
             Repository.open(store, KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes()), InstantSource.system());
 
     @Test
-    void probesLeaveOneFileUntilTheLockExpires() {
+    void writeProbesLeaveOneFileUntilRetentionLockExpires() {
         assertThat(List.of(repository.probeWriteAccess(), repository.probeWriteAccess(), repository.probeWriteAccess()))
                 .containsOnly(false);
         assertThat(store.list("probe/")).hasSize(1);
@@ -55,9 +55,9 @@ class RetentionLockTest {
         repository.recordVerification(RUN_ID, new Verification(Instant.EPOCH, false, 1, "damaged"));
         repository.recordVerification(RUN_ID, new Verification(Instant.EPOCH.plusSeconds(1), true, 1, "intact"));
 
-        assertThat(repository.isLocked(RUN_ID)).isTrue();
+        assertThat(repository.isRetentionLocked(RUN_ID)).isTrue();
         locked = false;
-        assertThat(repository.isLocked(RUN_ID)).isFalse();
+        assertThat(repository.isRetentionLocked(RUN_ID)).isFalse();
         assertThat(repository.runs()).singleElement().matches(Run::isVerified);
     }
 }

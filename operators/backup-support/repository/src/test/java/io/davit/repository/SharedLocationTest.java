@@ -9,7 +9,7 @@ import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
-import io.davit.repository.run.RunSlot;
+import io.davit.repository.run.RunStorageId;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
 import java.time.Instant;
@@ -99,7 +99,7 @@ class SharedLocationTest {
     }
 
     @Test
-    void runsWithoutAClusterIdAreAmbiguousOnlyIfTheyAreNewer() {
+    void onlyNewerLegacyRunsMakeSelectionAmbiguous() {
         commitAndVerifyRun(repositoryWithoutCluster, "before-upgrade", true);
         commitAndVerifyRun(westRepository, "after-upgrade", true);
         assertThat(newestVerifiedRunName(repositoryWithoutCluster)).isEqualTo("after-upgrade");
@@ -117,14 +117,14 @@ class SharedLocationTest {
         blobStore
                 .files
                 .keySet()
-                .removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS_FOLDER) && !previous.contains(file));
+                .removeIf(file -> file.startsWith(RunStorageId.VERIFICATIONS_FOLDER) && !previous.contains(file));
 
         assertThatThrownBy(() -> newestVerifiedRunName(westRepository))
                 .hasMessageContainingAll("tuesday", "verifications/", "the older verified monday");
     }
 
     @Test
-    void skippedRunsAreReported() {
+    void warnsWhenSkippingNewerUnverifiedRuns() {
         commitAndVerifyRun(westRepository, "monday", true);
         commitAndVerifyRun(westRepository, "tuesday", false);
         commitRun(westRepository, "wednesday");

@@ -55,8 +55,8 @@ public final class BackupCapture {
      *
      * @param progress receives a description of the current step
      */
-    public CaptureResult captureStandalone(Backup backup, RunWriter run, Consumer<String> progress) {
-        return capture(backup, run, CaptureContext.standalone(progress));
+    public CaptureResult captureWithoutBackupRun(Backup backup, RunWriter run, Consumer<String> progress) {
+        return capture(backup, run, CaptureContext.withoutBackupRun(progress));
     }
 
     /**
@@ -87,7 +87,7 @@ public final class BackupCapture {
                 new VolumeCapture(client, api, data, snapshots, result.metadata(), context.progressListener())) {
             volumes.prepare(selector.select(sources, scopes));
             selector.missingVolumes().forEach(volumes::recordFailedVolume);
-            data.setExpectedStreamCount(volumes.pendingStreamCount()
+            data.setExpectedTransferCount(volumes.pendingCopyCount()
                     + sources.stream()
                             .filter(source -> source.command() != null)
                             .count());
@@ -98,7 +98,7 @@ public final class BackupCapture {
                             context.progressListener(),
                             warnings,
                             () -> sources.stream().distinct().forEach(source -> {
-                                volumes.captureLive(source);
+                                volumes.snapshotOrCopyVolumes(source);
                                 if (source.command() != null) {
                                     context.progressListener()
                                             .accept("running command "

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 public record CaptureContext(String runUid, TransferMeter transferMeter, Consumer<String> progressListener) {
 
     /** Returns the context of a capture that has no BackupRun. */
-    public static CaptureContext standalone(Consumer<String> progressListener) {
+    public static CaptureContext withoutBackupRun(Consumer<String> progressListener) {
         return new CaptureContext(
                 UUID.randomUUID().toString(), new TransferMeter(InstantSource.system(), _ -> {}), progressListener);
     }

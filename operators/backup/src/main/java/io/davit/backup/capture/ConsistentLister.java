@@ -93,10 +93,10 @@ final class ConsistentLister {
                     request, "resourceVersionMatch=Exact&resourceVersion=" + ListRequest.urlEncode(revision)));
         } catch (KubernetesClientException e) {
             if (!strict || !(RETRYABLE_CODES.contains(e.getCode()) || e.getCode() >= 500)) {
-                return listAtOwnRevision(request);
+                return listAtLatestRevision(request);
             }
             if (ExtensionResources.isUnavailable(resource, e)
-                    && listAtOwnRevision(request).isEmpty()) {
+                    && listAtLatestRevision(request).isEmpty()) {
                 return Optional.empty();
             }
             throw new StaleRevisionException(request, e);
@@ -104,7 +104,7 @@ final class ConsistentLister {
     }
 
     /** Reads all pages of a list at its own revision; empty if its resource is unavailable. */
-    private Optional<ListResult> listAtOwnRevision(ListRequest request) {
+    private Optional<ListResult> listAtLatestRevision(ListRequest request) {
         String resource = ObjectPath.resource(request.resource());
         for (int attempt = 1; ; attempt++) {
             try {

@@ -43,7 +43,7 @@ final class DataCapture {
     private final RunWriter runWriter;
     private final TransferMeter transferMeter;
     private final ExecPods execPods;
-    private final DataEntries dataEntries;
+    private final DataEntryWriter dataEntries;
     private final DataProgress dataProgress;
 
     DataCapture(
@@ -62,7 +62,7 @@ final class DataCapture {
                 .orElse(List.of());
         this.runWriter = runWriter;
         this.transferMeter = transferMeter;
-        this.dataEntries = new DataEntries(runWriter);
+        this.dataEntries = new DataEntryWriter(runWriter);
         this.dataProgress = new DataProgress(transferMeter);
         this.execPods = new ExecPods(
                 client,
@@ -80,7 +80,7 @@ final class DataCapture {
     }
 
     /** Sets the number of volumes and commands that will be copied. */
-    void setExpectedStreamCount(long count) {
+    void setExpectedTransferCount(long count) {
         dataProgress.setExpectedTransferCount(count);
     }
 
@@ -177,7 +177,7 @@ final class DataCapture {
                 bytes -> dataProgress.addTransferredBytes(path, bytes));
         try {
             return Disruptions.retry(
-                    () -> copyOnce(path, copy, desired, workload, timeout), () -> !dataEntries.hasStream(path));
+                    () -> attemptCopy(path, copy, desired, workload, timeout), () -> !dataEntries.hasStream(path));
         } catch (BackupException e) {
             if (copy.hasStartedUpload() && Disruptions.isDisruption(e)) {
                 dataEntries.markIncomplete(path);
@@ -188,7 +188,7 @@ final class DataCapture {
         }
     }
 
-    private VolumeFileCopy copyOnce(
+    private VolumeFileCopy attemptCopy(
             DataPath path, VolumeFileCopy copy, Pod desired, Optional<Pod> workload, Duration timeout) {
         PodUser user = workload.flatMap(pod -> PodUser.of(pod, path.name())).orElse(null);
         try {

@@ -86,7 +86,7 @@ final class ObjectCapture {
                     "Unreadable", "%s are unavailable: %s".formatted(first.resource(), first.cause()));
         }
         if (snapshot.missing().isEmpty()) {
-            rejectEmpty(sources, counts.keySet());
+            rejectEmptyBackup(sources, counts.keySet());
         }
         CaptureResult captureResult = CaptureResult.of(
                 snapshot.revision(),
@@ -168,7 +168,7 @@ final class ObjectCapture {
      *
      * @param found the resources whose objects were backed up
      */
-    static void rejectEmpty(List<Source> sources, Set<String> found) {
+    static void rejectEmptyBackup(List<Source> sources, Set<String> found) {
         // The Namespace objects are backed up regardless of their labels.
         boolean selected = sources.stream().allMatch(source -> source.selector() != null && !source.cluster());
         if (found.isEmpty() || (selected && found.equals(Set.of(SourceSelector.NAMESPACES_RESOURCE)))) {

@@ -55,7 +55,7 @@ final class PendingSnapshot implements AutoCloseable {
         this.backupNamespace = backupNamespace;
         this.runId = runId;
         this.path = VolumeSnapshots.snapshotPath(pvc.getMetadata().getNamespace(), "davit-" + UUID.randomUUID());
-        ObjectNode desired = withMarkerLabel("true", runId);
+        ObjectNode desired = newUncommittedObject("true", runId);
         desired.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", "VolumeSnapshot");
         desired.withObject("/metadata").put("name", path.name());
         desired.withObject("/spec")
@@ -67,7 +67,7 @@ final class PendingSnapshot implements AutoCloseable {
                 .asText();
     }
 
-    private static ObjectNode withMarkerLabel(String label, RunId runId) {
+    private static ObjectNode newUncommittedObject(String label, RunId runId) {
         ObjectNode object = ObjectJson.newObject();
         object.withObject("/metadata/labels").put(VolumeSnapshots.BACKUP_SNAPSHOT_LABEL, label);
         object.withObject("/metadata/annotations").put(VolumeSnapshots.UNCOMMITTED_ANNOTATION, runId.toString());
@@ -138,7 +138,7 @@ final class PendingSnapshot implements AutoCloseable {
     }
 
     private JsonNode setDeletionPolicy(String name, String policy) {
-        ObjectNode patch = withMarkerLabel(backupNamespace, runId);
+        ObjectNode patch = newUncommittedObject(backupNamespace, runId);
         patch.withObject("/spec").put("deletionPolicy", policy);
         return api.send(
                 "PATCH",

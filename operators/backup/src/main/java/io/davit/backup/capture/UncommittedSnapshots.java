@@ -68,7 +68,7 @@ public final class UncommittedSnapshots {
      *
      * @param isFinished tests the namespace and the name of a BackupRun
      */
-    public static void deleteTemporary(ClusterClient api, BiPredicate<String, String> isFinished) {
+    public static void deleteSnapshotsOfFinishedRuns(ClusterClient api, BiPredicate<String, String> isFinished) {
         list(api, VolumeSnapshots.snapshotsPath()).forEach(each -> {
             String[] run = each.run().split("/", -1);
             try {
@@ -82,7 +82,7 @@ public final class UncommittedSnapshots {
     }
 
     /** Returns the runs of a series that have unsettled snapshots older than the given time. */
-    public static Set<RunId> findAffectedRuns(ClusterClient api, String series, Instant before) {
+    public static Set<RunId> findRunsWithStaleSnapshots(ClusterClient api, String series, Instant before) {
         return listAll(api)
                 .filter(each -> each.createdAt().isBefore(before))
                 .map(UncommittedSnapshot::run)

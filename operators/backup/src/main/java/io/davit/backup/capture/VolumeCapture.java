@@ -152,14 +152,14 @@ final class VolumeCapture implements AutoCloseable {
     }
 
     /** Returns the number of volumes whose files remain to be copied. */
-    long pendingStreamCount() {
+    long pendingCopyCount() {
         return tasks.stream()
                 .filter(task -> task.method != VolumeMethod.Snapshot)
                 .count();
     }
 
     /** Takes the snapshots of a source's volumes, all at once, and copies the files of its other volumes. */
-    void captureLive(Source source) {
+    void snapshotOrCopyVolumes(Source source) {
         List<VolumeTask> matching = tasks.stream()
                 .filter(task -> task.volume.source().equals(source))
                 .toList();

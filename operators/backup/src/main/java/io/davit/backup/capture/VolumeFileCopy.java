@@ -3,7 +3,7 @@ package io.davit.backup.capture;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.VolumeArchive;
-import io.davit.backup.progress.TransferPosition;
+import io.davit.backup.progress.TransferOffsetTracker;
 import io.davit.locations.BackupException;
 import io.davit.locations.command.DataMover;
 import io.davit.locations.command.ExcludedPaths;
@@ -14,7 +14,7 @@ import io.davit.locations.command.ResticTransfer;
 import io.davit.locations.command.Tar;
 import io.davit.locations.command.VolumeFiles;
 import io.davit.operator.client.ClusterClient;
-import io.davit.repository.restic.RepositoryView;
+import io.davit.repository.restic.ResticRepositoryView;
 import io.davit.repository.restic.VolumeWriter;
 import io.davit.repository.restic.format.FormatException;
 import java.io.IOException;
@@ -43,9 +43,9 @@ final class VolumeFileCopy {
     private final MountMode mountMode;
     private final String image;
     private final ExcludedPaths excludedPaths;
-    private final DataEntries dataEntries;
+    private final DataEntryWriter dataEntries;
     private final ResticTransfer resticTransfer;
-    private final TransferPosition position;
+    private final TransferOffsetTracker position;
     private Optional<VolumeWriter> volumeWriter = Optional.empty();
     private Optional<Restic.Result> uploadResult = Optional.empty();
     private Optional<String> modifiedDatabaseFile = Optional.empty();
@@ -56,7 +56,7 @@ final class VolumeFileCopy {
             MountMode mountMode,
             String image,
             DataMover dataMover,
-            DataEntries dataEntries,
+            DataEntryWriter dataEntries,
             LongConsumer progress) {
         this.volume = volume;
         this.path = volume.path();
@@ -66,7 +66,7 @@ final class VolumeFileCopy {
                 new ExcludedPaths(Objects.requireNonNullElse(volume.settings().excludedPaths(), List.of()));
         this.dataEntries = dataEntries;
         this.resticTransfer = new ResticTransfer(dataMover);
-        this.position = new TransferPosition(progress);
+        this.position = new TransferOffsetTracker(progress);
     }
 
     boolean hasStartedUpload() {
@@ -80,7 +80,7 @@ final class VolumeFileCopy {
                 ? files.watchDatabases(excludedPaths)
                 : null;
         if (databases != null && mountMode == MountMode.LIVE) {
-            databases.serverMarkerFile().ifPresent(file -> {
+            databases.databaseMarkerFile().ifPresent(file -> {
                 throw databaseInUseException("contains the files of a running database (%s)".formatted(file));
             });
         }
@@ -109,7 +109,7 @@ final class VolumeFileCopy {
         archive = new VolumeArchive(tar, image, user, warnings);
     }
 
-    private Optional<RepositoryView> openRepositoryView() {
+    private Optional<ResticRepositoryView> openRepositoryView() {
         volumeWriter = volumeWriter.or(() -> dataEntries.beginVolume(path));
         return volumeWriter.map(VolumeWriter::openView);
     }
@@ -118,7 +118,8 @@ final class VolumeFileCopy {
     List<String> finish(ClusterClient api) {
         if (uploadResult.isPresent()) {
             try (VolumeWriter finished = volumeWriter.orElseThrow()) {
-                dataEntries.addTree(path, finished.finish(uploadResult.get().bytes()));
+                dataEntries.addResticTreeId(
+                        path, finished.finish(uploadResult.get().bytes()));
             } catch (FormatException e) {
                 throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
             }

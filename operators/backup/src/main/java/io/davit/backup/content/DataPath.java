@@ -17,7 +17,7 @@ public record DataPath(String kind, String namespace, String name) {
 
     private static final String DESCRIPTOR_FILE = "how.json";
     private static final String DATA_FILE = "data";
-    private static final String TREE_FILE = "tree";
+    private static final String RESTIC_TREE_ID_FILE = "tree";
 
     /** Parses the path of a descriptor; empty for any other path. */
     public static Optional<DataPath> parseDescriptorPath(String path) {
@@ -43,14 +43,14 @@ public record DataPath(String kind, String namespace, String name) {
     }
 
     /** Returns the path that holds the ID of a volume's root tree instead, if its files are in a restic repository. */
-    public String treePath() {
-        return this + "/" + TREE_FILE;
+    public String resticTreeIdPath() {
+        return this + "/" + RESTIC_TREE_ID_FILE;
     }
 
-    /** Parses the path of a {@linkplain #treePath tree}; empty for any other path. */
-    public static Optional<DataPath> parseTreePath(String path) {
-        return path.endsWith("/" + TREE_FILE)
-                ? parseDescriptorPath(path.substring(0, path.length() - TREE_FILE.length()) + DESCRIPTOR_FILE)
+    /** Parses the path of a {@linkplain #resticTreeIdPath tree}; empty for any other path. */
+    public static Optional<DataPath> parseResticTreeIdPath(String path) {
+        return path.endsWith("/" + RESTIC_TREE_ID_FILE)
+                ? parseDescriptorPath(path.substring(0, path.length() - RESTIC_TREE_ID_FILE.length()) + DESCRIPTOR_FILE)
                 : Optional.empty();
     }
 

@@ -63,14 +63,15 @@ public final class FieldDiff {
                 || (ignoreAdditions && isUnset(backup))) {
             return;
         }
-        if ((backup.isObject() && existing.isObject()) || shouldExpand(backup, existing, JsonNodeType.OBJECT)) {
+        if ((backup.isObject() && existing.isObject())
+                || shouldCompareChildren(backup, existing, JsonNodeType.OBJECT)) {
             TreeSet<String> names = new TreeSet<>();
             backup.fieldNames().forEachRemaining(names::add);
             existing.fieldNames().forEachRemaining(names::add);
             for (String name : names) {
                 compare(path.isEmpty() ? name : path + "." + name, backup.path(name), existing.path(name));
             }
-        } else if (shouldExpand(backup, existing, JsonNodeType.ARRAY)) {
+        } else if (shouldCompareChildren(backup, existing, JsonNodeType.ARRAY)) {
             for (int i = 0; i < Math.max(backup.size(), existing.size()); i++) {
                 compare(path + "[" + i + "]", backup.path(i), existing.path(i));
             }
@@ -88,7 +89,7 @@ public final class FieldDiff {
         }
     }
 
-    private boolean shouldExpand(JsonNode one, JsonNode other, JsonNodeType type) {
+    private boolean shouldCompareChildren(JsonNode one, JsonNode other, JsonNodeType type) {
         return detailed
                 && one.size() + other.size() > 0
                 && (one.isMissingNode() || one.getNodeType() == type)

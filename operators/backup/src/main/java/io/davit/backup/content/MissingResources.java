@@ -17,7 +17,7 @@ public final class MissingResources {
     /** Records a missing resource, keeping only its first cause. */
     public static void addToMetadata(ObjectNode metadata, MissingResource missing) {
         String cause = missing.cause();
-        metadata.withObjectProperty(Run.MISSING_KEY)
+        metadata.withObjectProperty(Run.MISSING_METADATA_KEY)
                 .putIfAbsent(
                         missing.resource(),
                         metadata.stringNode(
@@ -32,7 +32,7 @@ public final class MissingResources {
     }
 
     public static List<MissingResource> read(JsonNode metadata) {
-        return metadata.path(Run.MISSING_KEY).properties().stream()
+        return metadata.path(Run.MISSING_METADATA_KEY).properties().stream()
                 .map(each -> new MissingResource(each.getKey(), each.getValue().asString()))
                 .toList();
     }

@@ -31,7 +31,7 @@ public final class VolumeCoverage {
      *
      * @param runs all runs of a Backup, newest first
      */
-    public static List<Run> withoutLastVolumeBackups(List<Run> expired, List<Run> runs, Repository repository) {
+    public static List<Run> excludeLastBackupsOfVolumes(List<Run> expired, List<Run> runs, Repository repository) {
         Set<String> desired = runs.stream()
                 .filter(run -> !expired.contains(run))
                 .flatMap(run -> volumeNames(run, SKIPPED_FIELD))

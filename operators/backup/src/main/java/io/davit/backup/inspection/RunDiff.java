@@ -89,7 +89,7 @@ public final class RunDiff {
     private static Optional<String> displayName(String path) {
         return ObjectPath.parse(path)
                 .map(ObjectPath::toString)
-                .or(() -> DataPath.parseTreePath(path).map(DataPath::dataPath))
+                .or(() -> DataPath.parseResticTreeIdPath(path).map(DataPath::dataPath))
                 .or(() -> DataPath.parseDescriptorPath(path).isPresent() ? Optional.empty() : Optional.of(path));
     }
 }

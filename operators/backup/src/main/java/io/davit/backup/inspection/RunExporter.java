@@ -48,7 +48,7 @@ public final class RunExporter {
             for (Iterator<Entry> each = entries.iterator(); each.hasNext(); written++) {
                 Entry entry = each.next();
                 Optional<ObjectPath> object = ObjectPath.parse(entry.path());
-                Optional<DataPath> volume = DataPath.parseTreePath(entry.path());
+                Optional<DataPath> volume = DataPath.parseResticTreeIdPath(entry.path());
                 Path file = resolveSafely(
                         directory,
                         object.map(ObjectPath::exportFilePath)
@@ -72,7 +72,7 @@ public final class RunExporter {
             }
         }
         try {
-            damaged.requireNone();
+            damaged.throwIfNotEmpty();
         } catch (IOException e) {
             throw new BackupException("Damaged", "the exported archives have " + e.getMessage(), e);
         }

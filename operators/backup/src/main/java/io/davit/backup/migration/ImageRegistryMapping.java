@@ -52,9 +52,10 @@ final class ImageRegistryMapping {
 
     void apply(ObjectNode object) {
         for (String list : CONTAINER_LIST_FIELDS) {
-            Templates.findFieldValues(object, list).forEach(container -> mapField(container, "image"));
+            TemplateFields.findFieldValues(object, list).forEach(container -> mapField(container, "image"));
         }
-        Templates.findFieldValues(object, "volumes").forEach(volume -> mapField(volume.path("image"), "reference"));
+        TemplateFields.findFieldValues(object, "volumes")
+                .forEach(volume -> mapField(volume.path("image"), "reference"));
     }
 
     private void mapField(JsonNode parent, String field) {

@@ -75,7 +75,7 @@ public final class Migration {
     }
 
     /** Returns a warning for each mapping and patch that has not matched any object so far. */
-    public List<String> unmatchedWarnings() {
+    public List<String> unmatchedRuleWarnings() {
         List<String> warnings = new ArrayList<>();
         storageClassMapping
                 .unmatchedClasses()

@@ -35,8 +35,8 @@ public final class StorageClassMapping {
         if (resource.equals("persistentvolumeclaims") || resource.equals("persistentvolumes")) {
             mapStorageClass(object);
         }
-        Templates.findFieldValues(object, "volumeClaimTemplate").forEach(this::mapStorageClass);
-        Templates.findFieldValues(object, "volumeClaimTemplates").forEach(this::mapStorageClass);
+        TemplateFields.findFieldValues(object, "volumeClaimTemplate").forEach(this::mapStorageClass);
+        TemplateFields.findFieldValues(object, "volumeClaimTemplates").forEach(this::mapStorageClass);
     }
 
     private void mapStorageClass(JsonNode pvc) {

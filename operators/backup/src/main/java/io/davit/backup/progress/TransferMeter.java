@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransferMeter {
 
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration MAX_ESTIMATE = Duration.ofDays(365);
+    private static final Duration MAX_TIME_REMAINING = Duration.ofDays(365);
 
     private final InstantSource clock;
     private final Consumer<Transfer> listener;
@@ -54,7 +54,7 @@ public final class TransferMeter {
 
     /** Returns a stream that counts the bytes read from it. */
     public InputStream countingStream(InputStream data) {
-        return new TransferPosition(this::addBytes).countingStream(data);
+        return new TransferOffsetTracker(this::addBytes).countingStream(data);
     }
 
     /** Returns the progress so far. It has no estimate in the first two seconds, or once the total is exceeded. */
@@ -69,7 +69,7 @@ public final class TransferMeter {
         }
         double seconds = Math.ceil(
                 elapsed.toMillis() / 1000.0 * (totalBytes - transferredBytes) / (transferredBytes - initialBytes));
-        Duration left = Duration.ofSeconds((long) Math.min(seconds, (double) MAX_ESTIMATE.toSeconds()));
+        Duration left = Duration.ofSeconds((long) Math.min(seconds, (double) MAX_TIME_REMAINING.toSeconds()));
         return new Transfer(
                 transferredBytes, totalBytes, now.plus(left).truncatedTo(ChronoUnit.SECONDS), formatDuration(left));
     }

@@ -62,12 +62,12 @@ public final class ClusterRestorer {
     }
 
     /** Returns a restorer whose status lists every change, and so may be too large for the API server. */
-    public ClusterRestorer withAllChangesListed() {
+    public ClusterRestorer withUnlimitedChangeList() {
         return new ClusterRestorer(client, api, dataMover, Integer.MAX_VALUE);
     }
 
     /** Returns whether an earlier attempt restored the objects and data, so that only hooks remain. */
-    public static boolean hasReachedHooks(Restore.@Nullable Status status) {
+    public static boolean isInHookPhase(Restore.@Nullable Status status) {
         return status != null && status.hooks() != null && !status.hooks().isEmpty();
     }
 
@@ -82,11 +82,11 @@ public final class ClusterRestorer {
         String name = run.run().id().name();
         RestoreFilter restoreFilter = RestoreFilter.of(restore.getSpec());
         PostRestoreHooks hooks = new PostRestoreHooks(client, restore, restoreFilter, CLOCK, progress);
-        if (hasReachedHooks(restore.getStatus())) {
+        if (isInHookPhase(restore.getStatus())) {
             return hooks.resume(restore.getStatus());
         }
         Migration migration = new Migration(restore.getSpec());
-        ClusterObjects clusterObjects = new ClusterObjects(api, dryRun);
+        ClusterObjectClient clusterObjects = new ClusterObjectClient(api, dryRun);
         ObjectPreparer objectPreparer = new ObjectPreparer(
                 ScheduleSuspendingRunReader.wrapIfFromOtherCluster(run, api), restoreFilter, migration, clusterObjects);
         Map<String, Entry> data = dataEntries(run);
@@ -98,7 +98,7 @@ public final class ClusterRestorer {
         if (!dryRun && awaitTerminatingNamespaces(planned, clusterObjects, initialProgress)) {
             planned = plan.planAll(run);
         }
-        List<DataPath> paths = selectData(data.keySet(), planned, restoreFilter);
+        List<DataPath> paths = selectDataPathsToRestore(data.keySet(), planned, restoreFilter);
         UnmatchedFilters.requireNamedObjectsExist(restoreFilter, planned, paths);
         hooks.requireRunnable(targetNamespaces(planned, paths, restoreFilter));
         RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), maxListedChanges, progress);
@@ -107,7 +107,7 @@ public final class ClusterRestorer {
                         restoreProgress.warn("the backup is partial, without %s: %s; an earlier run may have them"
                                 .formatted(missing.resource(), missing.cause())));
         UnmatchedFilters.warnings(restoreFilter, planned, paths).forEach(restoreProgress::warn);
-        migration.unmatchedWarnings().forEach(restoreProgress::warn);
+        migration.unmatchedRuleWarnings().forEach(restoreProgress::warn);
         if (!dryRun) {
             rejectConflicts(planned, restoreProgress);
         }
@@ -142,7 +142,7 @@ public final class ClusterRestorer {
                 dryRun);
         RestorableVolumes volumes = RestorableVolumes.of(paths, dataRestorer::snapshotSize, name, uid);
         planned = planned.stream()
-                .map(each -> volumes.omitReplacedPv(each, objectPreparer))
+                .map(each -> volumes.omitPvIfReplaced(each, objectPreparer))
                 .toList();
         VolumeBinding binding = new VolumeBinding(clusterObjects, volumes, planned, restoreProgress);
         ObjectWriter writer =
@@ -157,10 +157,10 @@ public final class ClusterRestorer {
                 object ->
                         dataRestorer.blockingReason(object, () -> objectPreparer.readMigrated(object.entry()), paths));
         restoreExecutor.restoreAll(() -> dataRestorer.restoreVolumes(paths, restore));
-        dataRestorer.awaitForeignSnapshots(paths);
-        dataRestorer.restoreCommands(paths, restore);
+        dataRestorer.awaitCrossClusterSnapshotPvcs(paths);
+        dataRestorer.runRestoreCommands(paths, restore);
         transfer.reportFinalCount();
-        return hooks.run(restoreProgress.finish(dryRun), dataRestorer::findFailedData);
+        return hooks.run(restoreProgress.finish(dryRun), dataRestorer::findFirstFailedDataPath);
     }
 
     /** Returns the namespaces that objects or data are restored into. */
@@ -191,7 +191,7 @@ public final class ClusterRestorer {
         }
     }
 
-    private static List<DataPath> selectData(
+    private static List<DataPath> selectDataPathsToRestore(
             Set<String> data, List<PlannedAction> planned, RestoreFilter restoreFilter) {
         Set<String> objects =
                 planned.stream().map(each -> each.sourcePath().toString()).collect(Collectors.toSet());
@@ -205,7 +205,7 @@ public final class ClusterRestorer {
 
     /** Waits for terminating namespaces to be deleted, because nothing can be created in them. */
     private static boolean awaitTerminatingNamespaces(
-            List<PlannedAction> planned, ClusterObjects clusterObjects, RestoreProgress restoreProgress) {
+            List<PlannedAction> planned, ClusterObjectClient clusterObjects, RestoreProgress restoreProgress) {
         boolean waited = false;
         for (PlannedAction each : planned) {
             if (each.targetPath().resource().equals("namespaces")

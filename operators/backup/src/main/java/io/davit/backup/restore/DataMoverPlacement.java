@@ -47,7 +47,7 @@ final class DataMoverPlacement {
     private final VolumeConsumers volumeConsumers;
 
     /** A pod that does not exist yet, and whose volumes have been restored on a node. */
-    private record Peer(Map<String, String> labels, Set<String> pvcNames, Map<String, String> nodeLabels) {}
+    private record PlacedPod(Map<String, String> labels, Set<String> pvcNames, Map<String, String> nodeLabels) {}
 
     DataMoverPlacement(
             ClusterClient api, ExecPods execPods, AccessChecker accessChecker, VolumeConsumers volumeConsumers) {
@@ -73,7 +73,7 @@ final class DataMoverPlacement {
             return;
         }
         Set<String> mountedPvcs = PvcReferences.findPvcsMountedWith(workload, volume.name());
-        Set<Peer> peers = new HashSet<>();
+        Set<PlacedPod> placedPods = new HashSet<>();
         for (PersistentVolumeClaim other : api.list(
                         PersistentVolumeClaim.class, pvc.getMetadata().getNamespace())
                 .toList()) {
@@ -82,7 +82,7 @@ final class DataMoverPlacement {
                 if (affinity.getPodAntiAffinity() != null
                         || affinity.getPodAffinity() != null
                         || !spec.getTopologySpreadConstraints().isEmpty()) {
-                    findPeer(volume.namespace(), other).ifPresent(peers::add);
+                    findPlacedPod(volume.namespace(), other).ifPresent(placedPods::add);
                 }
             } else if (!name.equals(volume.name()) && isSchedulable(other)) {
                 // The scheduler considers every volume of a pod, also one that no container mounts.
@@ -94,13 +94,14 @@ final class DataMoverPlacement {
                                 .build());
             }
         }
-        Optional.ofNullable(affinity.getPodAntiAffinity()).ifPresent(terms -> addAntiAffinity(moverSpec, terms, peers));
-        Optional.ofNullable(affinity.getPodAffinity()).ifPresent(terms -> addAffinity(moverSpec, terms, peers));
+        Optional.ofNullable(affinity.getPodAntiAffinity())
+                .ifPresent(terms -> addAntiAffinity(moverSpec, terms, placedPods));
+        Optional.ofNullable(affinity.getPodAffinity()).ifPresent(terms -> addAffinity(moverSpec, terms, placedPods));
         spec.getTopologySpreadConstraints()
                 .forEach(each -> addSpreadPreference(
                         moverSpec,
                         each.getTopologyKey(),
-                        countPeersByDomain(peers, each.getLabelSelector(), each.getTopologyKey())));
+                        countPodsByTopologyDomain(placedPods, each.getLabelSelector(), each.getTopologyKey())));
     }
 
     /** Returns false for a PVC that would keep the data mover pending. */
@@ -121,9 +122,9 @@ final class DataMoverPlacement {
     }
 
     /** The scheduler avoids the pods that exist. Node affinity avoids those that will be restored. */
-    private static void addAntiAffinity(PodSpec moverSpec, PodAntiAffinity terms, Set<Peer> peers) {
+    private static void addAntiAffinity(PodSpec moverSpec, PodAntiAffinity terms, Set<PlacedPod> placedPods) {
         for (PodAffinityTerm term : terms.getRequiredDuringSchedulingIgnoredDuringExecution()) {
-            Set<String> used = countPeersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())
+            Set<String> used = countPodsByTopologyDomain(placedPods, term.getLabelSelector(), term.getTopologyKey())
                     .keySet();
             if (!used.isEmpty()) {
                 PodPlacement.addRequiredTerms(
@@ -135,17 +136,17 @@ final class DataMoverPlacement {
                 .forEach(term -> addSpreadPreference(
                         moverSpec,
                         term.getTopologyKey(),
-                        countPeersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())));
+                        countPodsByTopologyDomain(placedPods, term.getLabelSelector(), term.getTopologyKey())));
         PodPlacement.ensureAffinity(moverSpec).setPodAntiAffinity(terms);
     }
 
     /** Only prefers the pods that the workload requires, because they may not have been restored yet. */
-    private static void addAffinity(PodSpec moverSpec, PodAffinity terms, Set<Peer> peers) {
+    private static void addAffinity(PodSpec moverSpec, PodAffinity terms, Set<PlacedPod> placedPods) {
         PodAffinityBuilder preferred = new PodAffinityBuilder();
         for (PodAffinityTerm term : terms.getRequiredDuringSchedulingIgnoredDuringExecution()) {
             preferred.addToPreferredDuringSchedulingIgnoredDuringExecution(
                     new WeightedPodAffinityTerm(term, PodPlacement.MAX_WEIGHT));
-            Set<String> used = countPeersByDomain(peers, term.getLabelSelector(), term.getTopologyKey())
+            Set<String> used = countPodsByTopologyDomain(placedPods, term.getLabelSelector(), term.getTopologyKey())
                     .keySet();
             if (!used.isEmpty()) {
                 PodPlacement.addRequiredTerms(
@@ -156,14 +157,14 @@ final class DataMoverPlacement {
     }
 
     /** Prefers the domains without a peer, and then those with the fewest. */
-    private static void addSpreadPreference(PodSpec moverSpec, String key, Map<String, Long> peers) {
-        for (long count : new TreeSet<>(peers.values())) {
+    private static void addSpreadPreference(PodSpec moverSpec, String key, Map<String, Long> podCountsByDomain) {
+        for (long count : new TreeSet<>(podCountsByDomain.values())) {
             PodPlacement.addPreferredTerm(
                     moverSpec,
                     PodPlacement.nodeSelectorTerm(
                             key,
                             "NotIn",
-                            peers.entrySet().stream()
+                            podCountsByDomain.entrySet().stream()
                                     .filter(each -> each.getValue() >= count)
                                     .map(Map.Entry::getKey)
                                     .toList()));
@@ -171,22 +172,24 @@ final class DataMoverPlacement {
     }
 
     /** Counts the selected peers in each domain of a topology key. */
-    private static Map<String, Long> countPeersByDomain(Set<Peer> peers, @Nullable LabelSelector selector, String key) {
-        return peers.stream()
+    private static Map<String, Long> countPodsByTopologyDomain(
+            Set<PlacedPod> placedPods, @Nullable LabelSelector selector, String key) {
+        return placedPods.stream()
                 .filter(peer -> selector != null && LabelSelectors.matches(selector, peer.labels()))
                 .flatMap(peer -> Stream.ofNullable(peer.nodeLabels().get(key)))
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     }
 
-    private Optional<Peer> findPeer(String backedUpNamespace, PersistentVolumeClaim pvc) {
+    private Optional<PlacedPod> findPlacedPod(String backedUpNamespace, PersistentVolumeClaim pvc) {
         String name = pvc.getMetadata().getName();
         // A pod that is running may have moved since, and the scheduler knows where it is.
-        return Optional.ofNullable(pvc.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_ON_ANNOTATION))
+        return Optional.ofNullable(
+                        pvc.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_ON_NODE_ANNOTATION))
                 .filter(_ -> execPods.findPodUsingPvc(pvc.getMetadata().getNamespace(), name)
                         .isEmpty())
                 .flatMap(node -> volumeConsumers
                         .findConsumer(backedUpNamespace, name)
-                        .map(workload -> new Peer(
+                        .map(workload -> new PlacedPod(
                                 podTemplate(workload).getMetadata().getLabels(),
                                 PvcReferences.findPvcsMountedWith(workload, name),
                                 getNodeLabels(node))));

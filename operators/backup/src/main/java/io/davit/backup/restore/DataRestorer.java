@@ -73,7 +73,7 @@ final class DataRestorer {
     private final Map<String, Entry> dataEntriesByPath;
     private final RestoreFilter restoreFilter;
     private final RestoreProgress restoreProgress;
-    private final RestoreTransferTracker transfer;
+    private final RestoreTransferTracker transferTracker;
     private final Migration migration;
     private final boolean dryRun;
 
@@ -95,7 +95,7 @@ final class DataRestorer {
             Map<String, Entry> dataEntriesByPath,
             RestoreFilter restoreFilter,
             RestoreProgress restoreProgress,
-            RestoreTransferTracker transfer,
+            RestoreTransferTracker transferTracker,
             Migration migration,
             boolean dryRun) {
         this.client = client;
@@ -108,7 +108,7 @@ final class DataRestorer {
         this.dataEntriesByPath = dataEntriesByPath;
         this.restoreFilter = restoreFilter;
         this.restoreProgress = restoreProgress;
-        this.transfer = transfer;
+        this.transferTracker = transferTracker;
         this.migration = migration;
         this.dryRun = dryRun;
     }
@@ -168,19 +168,19 @@ final class DataRestorer {
                     incompletePaths.add(path);
                     runAndRecordFailure(path, () -> restoreVolume(path));
                 }
-                transfer.finish(path);
+                transferTracker.finish(path);
             }
         }
     }
 
     /** Waits for the PVCs whose snapshots another cluster took: its retention does not know that they need them. */
-    void awaitForeignSnapshots(List<DataPath> data) {
+    void awaitCrossClusterSnapshotPvcs(List<DataPath> data) {
         for (DataPath path : data) {
             String namespace = restoreFilter.targetNamespace(path.namespace());
             if (!dryRun
                     && !incompletePaths.contains(path)
                     && isSnapshot(path)
-                    && !snapshotRestorer.isRegistered(snapshotDescriptor(path), path.namespace())) {
+                    && !snapshotRestorer.wasTakenInThisCluster(snapshotDescriptor(path), path.namespace())) {
                 restoreProgress.beginStep(
                         "waiting until PVC %s/%s is provisioned from its snapshot".formatted(namespace, path.name()));
                 runAndRecordFailure(path, () -> snapshotRestorer.awaitBound(namespace, path.name()));
@@ -199,7 +199,7 @@ final class DataRestorer {
                         .collect(Collectors.toSet());
     }
 
-    void restoreCommands(List<DataPath> data, Restore restore) {
+    void runRestoreCommands(List<DataPath> data, Restore restore) {
         Set<String> done = previouslyRestoredPaths(restore);
         String created = restore.getMetadata().getCreationTimestamp();
         Instant startTime = created == null ? Instant.now() : Instant.parse(created);
@@ -209,15 +209,15 @@ final class DataRestorer {
                     restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
                 } else {
                     restoreProgress.beginStep("restoring " + path);
-                    runAndRecordFailure(path, () -> restoreCommand(path, startTime));
+                    runAndRecordFailure(path, () -> runRestoreCommand(path, startTime));
                 }
-                transfer.finish(path);
+                transferTracker.finish(path);
             }
         }
     }
 
     /** Returns data that could not be restored into a target namespace. */
-    Optional<DataPath> findFailedData(String namespace) {
+    Optional<DataPath> findFirstFailedDataPath(String namespace) {
         return Optional.ofNullable(firstFailureByNamespace.get(namespace));
     }
 
@@ -318,7 +318,8 @@ final class DataRestorer {
         if (!empty || pvc.getSpec().getDataSource() == null) {
             throw new IOException("a volume snapshot can be restored only into a new PVC: delete the PVC first");
         }
-        if (!restoreFilter.namespaces().isEmpty() && !snapshotRestorer.isRegistered(snapshot, path.namespace())) {
+        if (!restoreFilter.namespaces().isEmpty()
+                && !snapshotRestorer.wasTakenInThisCluster(snapshot, path.namespace())) {
             throw new IOException(
                     "its volume snapshot is not registered for namespace %s in this cluster: only a Restore without spec.namespaces can restore it"
                             .formatted(path.namespace()));
@@ -346,10 +347,10 @@ final class DataRestorer {
         List<String> warnings = new ArrayList<>();
         archive.warnings().forEach(warning -> warnings.add("in the backup, " + warning));
         Pod desired = HelperPodSpecs.buildVolumePod(namespace, image, path.name(), false, null);
-        execPods.deleteLeftovers(namespace);
+        execPods.deleteLeftoverPods(namespace);
         placement.applyConstraints(desired.getSpec(), path, pvc);
         HelperPod mover = pvc.getSpec().getVolumeName() == null
-                ? execPods.startFirstConsumer(desired, archive.user(), POD_WAIT_TIMEOUT)
+                ? execPods.startFirstVolumeConsumer(desired, archive.user(), POD_WAIT_TIMEOUT)
                 : execPods.start(desired, archive.user(), POD_WAIT_TIMEOUT);
         try (VolumeFiles files = new VolumeFiles(client, mover)) {
             Tar tar = files.detectTar();
@@ -380,11 +381,14 @@ final class DataRestorer {
             return fileSourcesByPath.computeIfAbsent(
                     path,
                     _ -> new FileSource.Snapshot(
-                            runReader, stored.get(), new ResticTransfer(execPods.dataMover()), transfer.newPosition()));
+                            runReader,
+                            stored.get(),
+                            new ResticTransfer(execPods.dataMover()),
+                            transferTracker.newOffsetTracker()));
         }
         Entry data = requireEntry(path.dataPath());
         return new FileSource.Archive(
-                runReader, data, TruncatedArchives.isTruncated(runReader, data), transfer.newPosition());
+                runReader, data, TruncatedArchives.isTruncated(runReader, data), transferTracker.newOffsetTracker());
     }
 
     private void markAwaitingFiles(String namespace, String pvc) {
@@ -404,7 +408,7 @@ final class DataRestorer {
                 ObjectJson.newObject()
                         .putNull(ServerPopulatedFields.AWAITS_FILES_ANNOTATION)
                         .put(ServerPopulatedFields.RESTORED_BY_ANNOTATION, restoreUid)
-                        .put(ServerPopulatedFields.RESTORED_ON_ANNOTATION, node));
+                        .put(ServerPopulatedFields.RESTORED_ON_NODE_ANNOTATION, node));
     }
 
     private void annotatePvc(String namespace, String pvc, ObjectNode annotations) {
@@ -432,7 +436,7 @@ final class DataRestorer {
         return readDescriptor(path, JsonNode.class).path("snapshot");
     }
 
-    private void restoreCommand(DataPath path, Instant startTime) throws IOException {
+    private void runRestoreCommand(DataPath path, Instant startTime) throws IOException {
         Command descriptor = readDescriptor(path, Command.class);
         String namespace = restoreFilter.targetNamespace(path.namespace());
         List<String> command = descriptor.restore();
@@ -494,7 +498,7 @@ final class DataRestorer {
             restoreProgress.warn("%s: %s has no sh, so the input may be truncated; use an image with a shell"
                     .formatted(path, container));
         }
-        try (InputStream data = transfer.countingStream(runReader.open(requireEntry(path.dataPath())));
+        try (InputStream data = transferTracker.countingStream(runReader.open(requireEntry(path.dataPath())));
                 RunningCommand running = hasShell
                         ? AcknowledgedCommand.startWithInput(client, container, command)
                         : RunningCommand.start(client, container, command, true)) {

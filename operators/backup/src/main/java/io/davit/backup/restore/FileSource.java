@@ -1,6 +1,6 @@
 package io.davit.backup.restore;
 
-import io.davit.backup.progress.TransferPosition;
+import io.davit.backup.progress.TransferOffsetTracker;
 import io.davit.locations.command.FileProblems;
 import io.davit.locations.command.Restic;
 import io.davit.locations.command.ResticTransfer;
@@ -28,7 +28,7 @@ sealed interface FileSource {
     List<String> writeTo(VolumeFiles files, Tar tar) throws IOException;
 
     /** A tar archive in the run. */
-    record Archive(RunReader run, Entry data, boolean truncated, TransferPosition position) implements FileSource {
+    record Archive(RunReader run, Entry data, boolean truncated, TransferOffsetTracker position) implements FileSource {
 
         @Override
         public void requireIntact() throws IOException {
@@ -53,7 +53,7 @@ sealed interface FileSource {
     }
 
     /** A restic snapshot. If the data mover cannot use restic, it receives the files as a tar archive. */
-    record Snapshot(RunReader run, StoredVolume storedVolume, ResticTransfer transfer, TransferPosition position)
+    record Snapshot(RunReader run, StoredVolume storedVolume, ResticTransfer transfer, TransferOffsetTracker position)
             implements FileSource {
 
         @Override
@@ -76,7 +76,7 @@ sealed interface FileSource {
                         () -> Optional.of(volume.openView()),
                         (restic, session) -> restic.restore(session, volume, position));
                 return result.isPresent()
-                        ? files.withLikelyCause(result.get().warnings())
+                        ? files.appendNonRootHint(result.get().warnings())
                         : streamAsTar(volume, files, tar);
             }
         }
@@ -92,7 +92,7 @@ sealed interface FileSource {
                             damaged.add(FileProblems.NOT_RESTORED_PROBLEM, file, String.valueOf(cause.getMessage())))) {
                 warnings.addAll(files.extract(tar, position.countingStream(content)));
             }
-            damaged.requireNone();
+            damaged.throwIfNotEmpty();
             if (tar != Tar.GNU) {
                 warnings.add(
                         "the image has no GNU tar, so extended attributes, ACLs and holes were not restored: use Davit's data mover image");

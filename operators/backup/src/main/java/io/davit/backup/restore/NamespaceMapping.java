@@ -35,7 +35,7 @@ record NamespaceMapping(Map<String, String> targets) {
             List.of("helm.toolkit.fluxcd.io/", "kustomize.toolkit.fluxcd.io/");
 
     /** Labels and annotations for which Argo CD, ApplySets, Config Sync and Fleet would prune a copy that is not in Git. */
-    private static final List<String> TRACKING_KEYS = List.of(
+    private static final List<String> GITOPS_TRACKING_KEYS = List.of(
             "argocd.argoproj.io/tracking-id",
             "argocd.argoproj.io/instance",
             "argocd.argoproj.io/installation-id",
@@ -91,8 +91,8 @@ record NamespaceMapping(Map<String, String> targets) {
             mapField(metadata.path("labels"), key);
             mapField(metadata.path("annotations"), key);
         }
-        removeTrackingKeys(metadata, "labels");
-        removeTrackingKeys(metadata, "annotations");
+        removeGitOpsTrackingKeys(metadata, "labels");
+        removeGitOpsTrackingKeys(metadata, "annotations");
         if (resource.equals("rolebindings.rbac.authorization.k8s.io")) {
             for (JsonNode each : object.path("subjects")) {
                 mapField(each, NAMESPACE_FIELD);
@@ -107,9 +107,9 @@ record NamespaceMapping(Map<String, String> targets) {
         mapField(object.path("spec").path("claimRef"), NAMESPACE_FIELD);
     }
 
-    private void removeTrackingKeys(JsonNode metadata, String field) {
+    private void removeGitOpsTrackingKeys(JsonNode metadata, String field) {
         if (metadata.path(field) instanceof ObjectNode values) {
-            values.remove(TRACKING_KEYS);
+            values.remove(GITOPS_TRACKING_KEYS);
             for (String prefix : FLUX_LABEL_PREFIXES) {
                 // A Flux object that is copied too manages the copy.
                 if (isMapped(values.path(prefix + NAMESPACE_FIELD).asText())) {
@@ -159,7 +159,7 @@ record NamespaceMapping(Map<String, String> targets) {
     }
 
     private void collectReferences(String path, JsonNode node, boolean base64, List<String> found) {
-        if (node.isTextual() && refersToOriginal(path, base64 ? decodeBase64(node.asText()) : node.asText())) {
+        if (node.isTextual() && refersToSourceNamespace(path, base64 ? decodeBase64(node.asText()) : node.asText())) {
             found.add(path);
         } else if (node.isArray()) {
             for (int i = 0; i < node.size(); i++) {
@@ -171,7 +171,7 @@ record NamespaceMapping(Map<String, String> targets) {
         }
     }
 
-    private boolean refersToOriginal(String path, String value) {
+    private boolean refersToSourceNamespace(String path, String value) {
         String field = path.substring(path.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         return sourceNamespaces()
                 .anyMatch(namespace -> value.contains("." + namespace + ".svc")

@@ -23,12 +23,12 @@ final class ObjectPreparer {
 
     private final RunReader runReader;
     private final RestoreFilter restoreFilter;
-    private final ClusterObjects clusterObjects;
+    private final ClusterObjectClient clusterObjects;
     private final NamespaceMapping namespaceMapping;
     private final Migration migration;
 
     ObjectPreparer(
-            RunReader runReader, RestoreFilter restoreFilter, Migration migration, ClusterObjects clusterObjects) {
+            RunReader runReader, RestoreFilter restoreFilter, Migration migration, ClusterObjectClient clusterObjects) {
         this.migration = migration;
         this.runReader = runReader;
         this.restoreFilter = restoreFilter;
@@ -93,7 +93,7 @@ final class ObjectPreparer {
      * Returns whether restoring a patched object would leave the live object as it is. A patch omits defaults, which
      * only the API server knows.
      */
-    boolean matchesWithDefaults(PlannedAction planned, ObjectNode existing) {
+    boolean matchesLiveAfterDefaulting(PlannedAction planned, ObjectNode existing) {
         try {
             ObjectNode body = prepare(planned, _ -> {});
             body.withObject("/metadata").set("resourceVersion", existing.at("/metadata/resourceVersion"));
@@ -162,7 +162,7 @@ final class ObjectPreparer {
         sanitize(sourcePath.resource(), other);
         other.set("apiVersion", one.get("apiVersion"));
         if (sourcePath.resource().equals(VolumeBinding.PVCS_RESOURCE)) {
-            SnapshotRestorer.preserveRaisedStorageRequest(existing, one);
+            SnapshotRestorer.keepExpandedStorageRequest(existing, one);
         }
         if (sourcePath.resource().equals(VolumeBinding.PVS_RESOURCE)) {
             one.withObject("/spec").remove("claimRef");
@@ -172,7 +172,7 @@ final class ObjectPreparer {
     }
 
     private void sanitize(String resource, ObjectNode object) {
-        ServerPopulatedFields.removeCommon(object);
+        ServerPopulatedFields.removeCommonFields(object);
         ServerPopulatedFields.removeResourceSpecific(resource, object);
         if (!restoreFilter.statusResources().contains(resource)) {
             object.remove(ServerPopulatedFields.STATUS_FIELD);

@@ -39,27 +39,27 @@ final class ObjectWriter {
             "persistentvolumes", List.of("claimRef", "persistentVolumeReclaimPolicy"),
             "jobs.batch", List.of("selector", "template"));
 
-    private final ClusterObjects clusterObjects;
+    private final ClusterObjectClient clusterObjects;
     private final ObjectPreparer objectPreparer;
     private final RestoreFilter restoreFilter;
-    private final OwnerReferenceMapper owners;
-    private final RestorePlanner plan;
+    private final OwnerReferenceMapper ownerReferenceMapper;
+    private final RestorePlanner restorePlanner;
     private final VolumeBinding volumeBinding;
     private final RestoreProgress restoreProgress;
 
     ObjectWriter(
-            ClusterObjects clusterObjects,
+            ClusterObjectClient clusterObjects,
             ObjectPreparer objectPreparer,
             RestoreFilter restoreFilter,
-            OwnerReferenceMapper owners,
-            RestorePlanner plan,
+            OwnerReferenceMapper ownerReferenceMapper,
+            RestorePlanner restorePlanner,
             VolumeBinding volumeBinding,
             RestoreProgress restoreProgress) {
         this.clusterObjects = clusterObjects;
         this.objectPreparer = objectPreparer;
         this.restoreFilter = restoreFilter;
-        this.owners = owners;
-        this.plan = plan;
+        this.ownerReferenceMapper = ownerReferenceMapper;
+        this.restorePlanner = restorePlanner;
         this.volumeBinding = volumeBinding;
         this.restoreProgress = restoreProgress;
     }
@@ -103,12 +103,12 @@ final class ObjectWriter {
      */
     Result restore(PlannedAction planned, boolean allowPortReassignment) {
         try {
-            Result result = postProcess(
+            Result result = rebindPvcOrReportNodePorts(
                     planned.action() == Action.CREATE
                             ? create(planned, allowPortReassignment)
                             : attemptRestore(planned));
             if (!result.uid().isEmpty()) {
-                owners.mapUid(planned.uid(), result.uid());
+                ownerReferenceMapper.mapUid(planned.uid(), result.uid());
             }
             return result;
         } catch (KubernetesClientException e) {
@@ -119,7 +119,7 @@ final class ObjectWriter {
     }
 
     /** Rebinds a PVC, and reports the node ports of a Service that was not written. */
-    private Result postProcess(Result result) {
+    private Result rebindPvcOrReportNodePorts(Result result) {
         PlannedAction planned = result.planned();
         if (result.uid().isEmpty()) {
             return result;
@@ -146,30 +146,30 @@ final class ObjectWriter {
     }
 
     private Result failedResult(PlannedAction planned, KubernetesClientException cause) {
-        rethrowDisruption(planned, cause);
+        rethrowIfServerUnavailable(planned, cause);
         if (planned.action() == Action.CREATE
                 && planned.targetPath().resource().equals("pods")
                 && REJECTION_CODES.contains(cause.getCode())
-                && owners.hasRestoredWorkloadOwner(planned.ownerReferences())) {
+                && ownerReferenceMapper.hasRestoredWorkloadOwner(planned.ownerReferences())) {
             // It has what admission added in its original namespace, such as a user ID. Its template does not.
             restoreProgress.warn(
                     planned.targetPath(),
                     "is left to its controller, because it was rejected: " + FailureCause.describe(cause));
             return Result.notRestored(planned, Outcome.Omitted, "its controller recreates it", false);
         }
-        boolean unknown = cause.getCode() == ClusterObjects.HTTP_NOT_FOUND
+        boolean unknown = cause.getCode() == ClusterObjectClient.HTTP_NOT_FOUND
                 && !clusterObjects.isServed(planned.targetPath().resource());
         String reason = unknown
                 ? "the cluster has no " + planned.targetPath().resource()
                         + ": install its CRD or API service, then restore again"
                 : Objects.toString(cause.getMessage());
         boolean retriable =
-                TRANSIENT_CODES.contains(cause.getCode()) || cause.getCode() == ClusterObjects.HTTP_NOT_FOUND;
+                TRANSIENT_CODES.contains(cause.getCode()) || cause.getCode() == ClusterObjectClient.HTTP_NOT_FOUND;
         return Result.notRestored(planned, Outcome.Failed, reason, retriable);
     }
 
     /** An unavailable API server is not a failure of the object. An unavailable extension is. */
-    private static void rethrowDisruption(PlannedAction planned, KubernetesClientException failure) {
+    private static void rethrowIfServerUnavailable(PlannedAction planned, KubernetesClientException failure) {
         if (Disruptions.isDisruption(failure)
                 && !ExtensionResources.isUnavailable(planned.targetPath().resource(), failure)) {
             throw failure;
@@ -179,17 +179,17 @@ final class ObjectWriter {
     private Result attemptRestore(PlannedAction planned) {
         return switch (planned.action()) {
             case CREATE -> create(planned, true);
-            case UNDECIDED -> attemptRestore(plan.planDeferred(planned));
+            case UNDECIDED -> attemptRestore(restorePlanner.planDeferred(planned));
             case UPDATE -> update(planned);
             case RECREATE -> recreate(planned);
-            case KEEP -> existingResult(planned, Outcome.Kept);
-            case SKIP -> existingResult(planned, Outcome.Skipped);
+            case KEEP -> resultWithoutWrite(planned, Outcome.Kept);
+            case SKIP -> resultWithoutWrite(planned, Outcome.Skipped);
             case REFUSE, FAIL -> Result.notRestored(planned, Outcome.Failed, planned.detail(), false);
             case OMIT -> Result.notRestored(planned, Outcome.Omitted, planned.detail(), false);
         };
     }
 
-    private static Result existingResult(PlannedAction planned, Outcome outcome) {
+    private static Result resultWithoutWrite(PlannedAction planned, Outcome outcome) {
         LiveObject existing = Objects.requireNonNull(planned.liveObject());
         return new Result(planned, outcome, planned.detail(), existing.uid(), existing.ownerReferences(), false);
     }
@@ -212,7 +212,8 @@ final class ObjectWriter {
 
     private ObjectNode buildCreateBody(PlannedAction planned) {
         ObjectNode body = desiredObject(planned);
-        ArrayNode references = owners.restorableReferences(planned.ownerReferences(), planned.targetPath());
+        ArrayNode references =
+                ownerReferenceMapper.restorableReferences(planned.ownerReferences(), planned.targetPath());
         if (!references.isEmpty()) {
             body.withObject("/metadata").set("ownerReferences", references);
         }
@@ -224,7 +225,7 @@ final class ObjectWriter {
     }
 
     /** Sends the request, and retries a Service without the addresses that are already allocated or out of range. */
-    private static ObjectNode sendWithAddressFallback(
+    private static ObjectNode sendReallocatingAddresses(
             PlannedAction planned, ObjectNode body, boolean allowPortReassignment, UnaryOperator<ObjectNode> request) {
         if (!planned.targetPath().resource().equals(SERVICES_RESOURCE)) {
             return request.apply(body);
@@ -234,7 +235,7 @@ final class ObjectWriter {
             try {
                 return request.apply(body);
             } catch (KubernetesClientException e) {
-                if (!ServiceAddresses.removeRejected(body, e)) {
+                if (!ServiceAddresses.removeRejectedAddresses(body, e)) {
                     throw e;
                 }
             }
@@ -256,14 +257,14 @@ final class ObjectWriter {
                 : "";
         for (int attempt = 1; ; attempt++) {
             try {
-                ObjectNode created = sendWithAddressFallback(
+                ObjectNode created = sendReallocatingAddresses(
                         planned,
                         body,
                         allowPortReassignment,
                         each -> clusterObjects.create(planned.targetPath(), each));
-                return writtenResult(planned, Outcome.Created, detail, created);
+                return resultAfterWrite(planned, Outcome.Created, detail, created);
             } catch (KubernetesClientException e) {
-                if (e.getCode() == ClusterObjects.HTTP_CONFLICT) {
+                if (e.getCode() == ClusterObjectClient.HTTP_CONFLICT) {
                     Optional<ObjectNode> existing = clusterObjects.get(planned.targetPath());
                     if (existing.isPresent()) {
                         return handleConcurrentCreate(planned, existing.get());
@@ -274,7 +275,7 @@ final class ObjectWriter {
                 if (attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                ClusterObjects.sleep(100L * attempt);
+                ClusterObjectClient.sleep(100L * attempt);
             }
         }
     }
@@ -296,7 +297,8 @@ final class ObjectWriter {
                 differences.isEmpty() ? Action.KEEP : Action.UPDATE,
                 String.join(", ", differences),
                 new LiveObject(
-                        ClusterObjects.uid(existing), existing.path("metadata").path("ownerReferences")),
+                        ClusterObjectClient.uid(existing),
+                        existing.path("metadata").path("ownerReferences")),
                 planned.migrationChanges());
         return attemptRestore(again);
     }
@@ -310,15 +312,16 @@ final class ObjectWriter {
             ObjectNode body = desiredObject(planned);
             preserveAssignedValues(planned.targetPath(), existing.get(), body);
             try {
-                ObjectNode updated = sendWithAddressFallback(
+                ObjectNode updated = sendReallocatingAddresses(
                         planned, body, true, each -> clusterObjects.replace(planned.targetPath(), each));
-                return writtenResult(planned, Outcome.Updated, planned.detail(), updated);
+                return resultAfterWrite(planned, Outcome.Updated, planned.detail(), updated);
             } catch (KubernetesClientException e) {
-                boolean changed = e.getCode() == ClusterObjects.HTTP_CONFLICT || TRANSIENT_CODES.contains(e.getCode());
+                boolean changed =
+                        e.getCode() == ClusterObjectClient.HTTP_CONFLICT || TRANSIENT_CODES.contains(e.getCode());
                 if (!changed || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                ClusterObjects.sleep(100L * attempt);
+                ClusterObjectClient.sleep(100L * attempt);
             }
         }
     }
@@ -343,7 +346,7 @@ final class ObjectWriter {
             spec.remove("claimRef");
         }
         if (path.resource().equals(VolumeBinding.PVCS_RESOURCE)) {
-            SnapshotRestorer.preserveRaisedStorageRequest(existing, body);
+            SnapshotRestorer.keepExpandedStorageRequest(existing, body);
             ServerPopulatedFields.copyPvcAnnotations(existing, body);
         }
         if (path.resource().equals(SERVICES_RESOURCE)) {
@@ -353,8 +356,8 @@ final class ObjectWriter {
         }
     }
 
-    private Result writtenResult(PlannedAction planned, Outcome outcome, String detail, ObjectNode response) {
-        String uid = ClusterObjects.uid(response);
+    private Result resultAfterWrite(PlannedAction planned, Outcome outcome, String detail, ObjectNode response) {
+        String uid = ClusterObjectClient.uid(response);
         JsonNode ownerReferences = response.path("metadata").path("ownerReferences");
         if (restoreFilter.statusResources().contains(planned.sourcePath().resource())) {
             restoreStatus(planned);
@@ -381,7 +384,7 @@ final class ObjectWriter {
             clusterObjects.mergePatch(planned.targetPath(), "/status", status);
         } catch (KubernetesClientException e) {
             // Without a status subresource, the status was written with the object.
-            if (e.getCode() != ClusterObjects.HTTP_NOT_FOUND) {
+            if (e.getCode() != ClusterObjectClient.HTTP_NOT_FOUND) {
                 throw e;
             }
         }
@@ -395,7 +398,8 @@ final class ObjectWriter {
             return Optional.empty();
         }
         try {
-            ArrayNode references = owners.restorableReferences(planned.ownerReferences(), planned.targetPath());
+            ArrayNode references =
+                    ownerReferenceMapper.restorableReferences(planned.ownerReferences(), planned.targetPath());
             if (OwnerReferenceMapper.merge(result.ownerReferences(), references).size()
                     > result.ownerReferences().size()) {
                 restoreOwnerReferences(result, references);
@@ -405,11 +409,11 @@ final class ObjectWriter {
             }
             return Optional.empty();
         } catch (KubernetesClientException e) {
-            if (e.getCode() == ClusterObjects.HTTP_NOT_FOUND) {
+            if (e.getCode() == ClusterObjectClient.HTTP_NOT_FOUND) {
                 // Its controller has replaced it since.
                 return Optional.empty();
             }
-            rethrowDisruption(planned, e);
+            rethrowIfServerUnavailable(planned, e);
             return Optional.of(Result.notRestored(
                     planned, Outcome.Failed, "cannot restore its owner references: " + e.getMessage(), false));
         }
@@ -417,7 +421,7 @@ final class ObjectWriter {
 
     private void restoreOwnerReferences(Result result, ArrayNode references) {
         Optional<ObjectNode> existing = clusterObjects.get(result.planned().targetPath());
-        if (existing.isPresent() && ClusterObjects.uid(existing.get()).equals(result.uid())) {
+        if (existing.isPresent() && ClusterObjectClient.uid(existing.get()).equals(result.uid())) {
             // A controller may have adopted it in the meantime.
             JsonNode ownerReferences = existing.get().path("metadata").path("ownerReferences");
             ObjectNode patch = ObjectJson.newObject();
@@ -441,7 +445,7 @@ final class ObjectWriter {
             }
         }
         if (!managers.isEmpty()) {
-            String mapped = owners.replaceUids(
+            String mapped = ownerReferenceMapper.replaceUids(
                     new String(ObjectJson.write(managers), StandardCharsets.UTF_8), planned.ownerReferences());
             ObjectNode patch = ObjectJson.newObject();
             patch.withObject("/metadata").set("managedFields", ObjectJson.parseNode(mapped));

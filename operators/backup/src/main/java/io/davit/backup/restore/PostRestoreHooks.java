@@ -2,7 +2,7 @@ package io.davit.backup.restore;
 
 import io.davit.backup.content.DataPath;
 import io.davit.backup.hook.HookRunner;
-import io.davit.backup.restore.HookPods.Step;
+import io.davit.backup.restore.HookPodSelector.Step;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Hook;
 import io.davit.crds.backup.Restore;
@@ -168,7 +168,8 @@ final class PostRestoreHooks {
     }
 
     private void run(Hook hook, Consumer<String> report) {
-        HookPods pods = new HookPods(client, hook, hook.namespaceOr(restoreNamespace), spec.waitForReady());
+        HookPodSelector pods =
+                new HookPodSelector(client, hook, hook.namespaceOr(restoreNamespace), spec.waitForReady());
         statusByHookName.put(
                 hook.name(), hookStatus(hook).in(Phase.Running, hookStatus(hook).message()));
         Instant deadline = clock.instant().plusSeconds(spec.waitTimeoutSeconds());
@@ -189,7 +190,7 @@ final class PostRestoreHooks {
                                         .formatted(reason, spec.waitTimeoutSeconds()));
                     } else {
                         report.accept("hook %s is waiting: %s".formatted(hook.name(), reason));
-                        ClusterObjects.sleep(POLL_INTERVAL_MILLIS);
+                        ClusterObjectClient.sleep(POLL_INTERVAL_MILLIS);
                     }
                 }
                 case Step.Fail(String reason) -> markFailed(hook, reason);

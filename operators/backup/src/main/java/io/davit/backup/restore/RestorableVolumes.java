@@ -51,7 +51,7 @@ record RestorableVolumes(
     }
 
     /** Omits a PV whose data is restored into a new volume: its storage may be lost, or in use by the original. */
-    PlannedAction omitReplacedPv(PlannedAction planned, ObjectPreparer objectPreparer) {
+    PlannedAction omitPvIfReplaced(PlannedAction planned, ObjectPreparer objectPreparer) {
         if (planned.action() != Action.CREATE
                 || !planned.sourcePath().resource().equals(VolumeBinding.PVS_RESOURCE)) {
             return planned;
@@ -59,7 +59,8 @@ record RestorableVolumes(
         JsonNode volume = objectPreparer.readMigrated(planned.entry());
         String pvc = volume.at("/spec/claimRef/namespace").asText() + "/"
                 + volume.at("/spec/claimRef/name").asText();
-        return snapshotSizes.containsKey(pvc) || (pvcsWithData.contains(pvc) && VolumeBinding.isProvisioned(volume))
+        return snapshotSizes.containsKey(pvc)
+                        || (pvcsWithData.contains(pvc) && VolumeBinding.isDynamicallyProvisioned(volume))
                 ? planned.withAction(Action.OMIT, "its data is restored into a new volume")
                 : planned;
     }

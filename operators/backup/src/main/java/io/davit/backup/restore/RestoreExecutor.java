@@ -31,10 +31,10 @@ final class RestoreExecutor {
     private static final List<Integer> RETRY_DELAYS_MILLIS = List.of(500, 1_000, 2_000, 4_000, 8_000);
 
     private final List<PlannedAction> plannedActions;
-    private final ClusterObjects clusterObjects;
+    private final ClusterObjectClient clusterObjects;
     private final ObjectWriter objectWriter;
     private final RestoreProgress restoreProgress;
-    private final RestoreTransferTracker transfer;
+    private final RestoreTransferTracker transferTracker;
 
     private final boolean dryRun;
 
@@ -44,17 +44,17 @@ final class RestoreExecutor {
     /**
      * Resources, and groups written as {@code *.example.com}, that become available once other objects are restored.
      */
-    private final Set<String> pendingResources = new HashSet<>();
+    private final Set<String> notYetServedResources = new HashSet<>();
 
     private final Set<String> newNamespaces = new HashSet<>();
     private final List<Result> results = new ArrayList<>();
 
     RestoreExecutor(
             List<PlannedAction> plannedActions,
-            ClusterObjects clusterObjects,
+            ClusterObjectClient clusterObjects,
             ObjectWriter objectWriter,
             RestoreProgress restoreProgress,
-            RestoreTransferTracker transfer,
+            RestoreTransferTracker transferTracker,
             boolean dryRun,
             Function<PlannedAction, Optional<String>> blockingReason) {
         this.blockingReason = blockingReason;
@@ -62,15 +62,15 @@ final class RestoreExecutor {
         this.clusterObjects = clusterObjects;
         this.objectWriter = objectWriter;
         this.restoreProgress = restoreProgress;
-        this.transfer = transfer;
+        this.transferTracker = transferTracker;
 
         this.dryRun = dryRun;
         for (PlannedAction each : plannedActions) {
             switch (each.targetPath().resource()) {
                 case "customresourcedefinitions.apiextensions.k8s.io" ->
-                    pendingResources.add(each.targetPath().name());
+                    notYetServedResources.add(each.targetPath().name());
                 case "apiservices.apiregistration.k8s.io" ->
-                    pendingResources.add(each.targetPath().name().replaceFirst("^[^.]+", "*"));
+                    notYetServedResources.add(each.targetPath().name().replaceFirst("^[^.]+", "*"));
                 default -> {
                     // defines no resources
                 }
@@ -116,7 +116,7 @@ final class RestoreExecutor {
         List<PlannedAction> postponed = new ArrayList<>();
         Queue<PlannedAction> reassigned = new ConcurrentLinkedQueue<>();
         List<Result> all = new ArrayList<>(objects.stream()
-                .gather(Gatherers.mapConcurrent(CONCURRENCY, object -> restoreOrDefer(object, reassigned)))
+                .gather(Gatherers.mapConcurrent(CONCURRENCY, object -> restoreOrQueuePortConflict(object, reassigned)))
                 .flatMap(Optional::stream)
                 .toList());
         reassigned.stream()
@@ -138,16 +138,16 @@ final class RestoreExecutor {
 
     private boolean mayBecomeServed(ObjectPath object) {
         return clusterObjects.isServed(object.resource())
-                || pendingResources.contains(object.resource())
-                || pendingResources.contains("*." + object.group());
+                || notYetServedResources.contains(object.resource())
+                || notYetServedResources.contains("*." + object.group());
     }
 
-    private Optional<Result> restoreOrDefer(PlannedAction object, Queue<PlannedAction> deferred) {
-        transfer.countObjectBytes(object);
+    private Optional<Result> restoreOrQueuePortConflict(PlannedAction object, Queue<PlannedAction> portConflicts) {
+        transferTracker.countObjectBytes(object);
         try {
             return Optional.of(Disruptions.retry(() -> restore(object, false)));
         } catch (ObjectWriter.NodePortConflictException e) {
-            deferred.add(object);
+            portConflicts.add(object);
             return Optional.empty();
         }
     }
@@ -176,7 +176,7 @@ final class RestoreExecutor {
         List<PlannedAction> left = postponed;
         for (int i = 0; i < RETRY_DELAYS_MILLIS.size() && !left.isEmpty(); i++) {
             restoreProgress.beginStep("retrying %d objects".formatted(left.size()));
-            ClusterObjects.sleep(RETRY_DELAYS_MILLIS.get(i));
+            ClusterObjectClient.sleep(RETRY_DELAYS_MILLIS.get(i));
             clusterObjects.refreshDiscovery();
             left = restore(left, i < RETRY_DELAYS_MILLIS.size() - 1);
         }
@@ -210,13 +210,13 @@ final class RestoreExecutor {
     private void createNamespace(ObjectPath namespace) {
         try {
             clusterObjects.create(namespace, RestorePlanner.newNamespace(namespace.name()));
-            restoreProgress.addUnplanned(namespace, Outcome.Created, "it is not in the backup");
+            restoreProgress.recordUnplannedOutcome(namespace, Outcome.Created, "it is not in the backup");
         } catch (KubernetesClientException e) {
             if (e.getCode() != 403 && Disruptions.isDisruption(e)) {
                 throw e;
             }
-            if (e.getCode() != ClusterObjects.HTTP_CONFLICT) {
-                restoreProgress.addUnplanned(namespace, Outcome.Failed, String.valueOf(e.getMessage()));
+            if (e.getCode() != ClusterObjectClient.HTTP_CONFLICT) {
+                restoreProgress.recordUnplannedOutcome(namespace, Outcome.Failed, String.valueOf(e.getMessage()));
             }
         }
     }

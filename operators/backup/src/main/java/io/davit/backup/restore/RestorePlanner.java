@@ -37,10 +37,10 @@ final class RestorePlanner {
     private static final Set<String> DEPENDENCY_RESOURCES = Set.of(NAMESPACES_RESOURCE, CRDS_RESOURCE);
 
     private final RestoreFilter restoreFilter;
-    private final ClusterObjects clusterObjects;
+    private final ClusterObjectClient clusterObjects;
     private final ObjectPreparer objectPreparer;
 
-    RestorePlanner(RestoreFilter restoreFilter, ClusterObjects clusterObjects, ObjectPreparer objectPreparer) {
+    RestorePlanner(RestoreFilter restoreFilter, ClusterObjectClient clusterObjects, ObjectPreparer objectPreparer) {
         this.restoreFilter = restoreFilter;
         this.clusterObjects = clusterObjects;
         this.objectPreparer = objectPreparer;
@@ -183,7 +183,9 @@ final class RestorePlanner {
                 ? ConflictPolicy.Skip
                 : restoreFilter.objectConflictPolicy(sourcePath.resource());
         List<String> differences = new ArrayList<>(objectPreparer.diffAgainstLive(sourcePath, copy, existing));
-        if (!differences.isEmpty() && migrated.patched() && objectPreparer.matchesWithDefaults(planned, existing)) {
+        if (!differences.isEmpty()
+                && migrated.patched()
+                && objectPreparer.matchesLiveAfterDefaulting(planned, existing)) {
             differences.clear();
         }
         // Not a conflict under Fail: an interrupted restore may have had to change the addresses.
@@ -198,14 +200,14 @@ final class RestorePlanner {
         LiveObject present = existing == null
                 ? null
                 : new LiveObject(
-                        ClusterObjects.uid(existing),
+                        ClusterObjectClient.uid(existing),
                         existing.path("metadata").path("ownerReferences").deepCopy());
         JsonNode owners = backedUp.path("metadata").path("ownerReferences").deepCopy();
         return new PlannedAction(
                 candidate.entry(),
                 candidate.sourcePath(),
                 restoreFilter.targetPath(candidate.sourcePath()),
-                ClusterObjects.uid(backedUp),
+                ClusterObjectClient.uid(backedUp),
                 owners,
                 Action.CREATE,
                 "",

@@ -28,7 +28,7 @@ final class RestoreProgress {
     private final Consumer<Restore.Status> statusListener;
     private final Map<Outcome, Long> countsByOutcome = new EnumMap<>(Outcome.class);
     private final Map<Outcome, List<Change>> changesByOutcome = new EnumMap<>(Outcome.class);
-    private final Map<Outcome, Long> objectCounts = new EnumMap<>(Outcome.class);
+    private final Map<Outcome, Long> objectCountsByOutcome = new EnumMap<>(Outcome.class);
     private final Set<String> warnings = new LinkedHashSet<>();
     private boolean warningsTruncated;
     private @Nullable Transfer transfer;
@@ -82,7 +82,7 @@ final class RestoreProgress {
     }
 
     /** Counts an object that is not in the backup. */
-    synchronized void addUnplanned(ObjectPath object, Outcome outcome, String detail) {
+    synchronized void recordUnplannedOutcome(ObjectPath object, Outcome outcome, String detail) {
         totalObjectCount++;
         recordOutcome(object, outcome, detail, List.of());
     }
@@ -103,7 +103,7 @@ final class RestoreProgress {
     }
 
     private void recordOutcome(ObjectPath object, Outcome outcome, String detail, List<String> fields) {
-        objectCounts.merge(outcome, 1L, Long::sum);
+        objectCountsByOutcome.merge(outcome, 1L, Long::sum);
         recordOutcome(object.toString(), outcome, detail, fields);
     }
 
@@ -180,7 +180,7 @@ final class RestoreProgress {
      */
     synchronized Restore.Status finish(boolean dryRun) {
         List<String> parts = new ArrayList<>();
-        long restored = sum(objectCounts, Outcome.Created, Outcome.Updated, Outcome.Recreated, Outcome.Kept);
+        long restored = sum(objectCountsByOutcome, Outcome.Created, Outcome.Updated, Outcome.Recreated, Outcome.Kept);
         parts.add("%s %d of %d objects"
                 .formatted(dryRun ? "would restore" : "restored", restored, totalObjectCount - count(Outcome.Omitted)));
         BiConsumer<Long, String> part = (count, description) -> {

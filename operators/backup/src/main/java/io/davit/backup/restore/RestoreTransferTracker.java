@@ -2,7 +2,7 @@ package io.davit.backup.restore;
 
 import io.davit.backup.content.DataPath;
 import io.davit.backup.progress.TransferMeter;
-import io.davit.backup.progress.TransferPosition;
+import io.davit.backup.progress.TransferOffsetTracker;
 import io.davit.crds.backup.Transfer;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.Run;
@@ -70,8 +70,8 @@ final class RestoreTransferTracker {
         }
     }
 
-    TransferPosition newPosition() {
-        return new TransferPosition(transferMeter::addBytes);
+    TransferOffsetTracker newOffsetTracker() {
+        return new TransferOffsetTracker(transferMeter::addBytes);
     }
 
     InputStream countingStream(InputStream content) {

@@ -67,7 +67,7 @@ final class ScheduleSuspendingRunReader implements RunReader {
         return ObjectPath.parse(entry.path())
                 .filter(path -> path.resource().equals("namespaces"))
                 .flatMap(path -> api.get(Namespace.class, null, path.name()))
-                .filter(existing -> ClusterObjects.uid(ObjectJson.read(entry.path(), run.read(entry)))
+                .filter(existing -> ClusterObjectClient.uid(ObjectJson.read(entry.path(), run.read(entry)))
                         .equals(existing.getMetadata().getUid()))
                 .isPresent();
     }

@@ -21,7 +21,7 @@ final class ServerPopulatedFields {
     static final String RESTORED_BY_ANNOTATION = "davit.io/restored-by";
 
     /** The node on which a PVC's files were written. */
-    static final String RESTORED_ON_ANNOTATION = "davit.io/restored-on-node";
+    static final String RESTORED_ON_NODE_ANNOTATION = "davit.io/restored-on-node";
 
     static final String STATUS_FIELD = "status";
 
@@ -35,7 +35,7 @@ final class ServerPopulatedFields {
     private static final List<String> PVC_ANNOTATIONS = List.of(
             AWAITS_FILES_ANNOTATION,
             RESTORED_BY_ANNOTATION,
-            RESTORED_ON_ANNOTATION,
+            RESTORED_ON_NODE_ANNOTATION,
             "pv.kubernetes.io/bind-completed",
             "pv.kubernetes.io/bound-by-controller",
             "volume.kubernetes.io/selected-node",
@@ -46,7 +46,7 @@ final class ServerPopulatedFields {
     private ServerPopulatedFields() {}
 
     /** Removes the fields common to all objects. Owner references are restored separately. */
-    static void removeCommon(ObjectNode object) {
+    static void removeCommonFields(ObjectNode object) {
         if (object.path(METADATA_FIELD) instanceof ObjectNode metadata) {
             metadata.remove(ObjectJson.SERVER_METADATA_FIELDS);
             metadata.remove("ownerReferences");
@@ -66,7 +66,7 @@ final class ServerPopulatedFields {
                 if (!ClusterOwnedObjects.isMirrorPod(object)) {
                     spec.remove("nodeName");
                 }
-                removeMergedLabelKeys(spec);
+                removeMatchLabelKeyRequirements(spec);
             }
             case "services" -> removeAddresses(spec);
             case "persistentvolumeclaims" -> {
@@ -106,7 +106,7 @@ final class ServerPopulatedFields {
      * @see <a
      *     href="https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#matchlabelkeys">matchLabelKeys</a>
      */
-    private static void removeMergedLabelKeys(ObjectNode spec) {
+    private static void removeMatchLabelKeyRequirements(ObjectNode spec) {
         for (String field : List.of("affinity", "topologySpreadConstraints")) {
             for (JsonNode term : spec.path(field).findParents("labelSelector")) {
                 if (term.get("labelSelector") instanceof ObjectNode selector

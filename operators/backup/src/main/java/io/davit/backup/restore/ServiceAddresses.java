@@ -23,7 +23,7 @@ final class ServiceAddresses {
      *
      * @return whether the Service has changed
      */
-    static boolean removeRejected(ObjectNode service, KubernetesClientException rejection) {
+    static boolean removeRejectedAddresses(ObjectNode service, KubernetesClientException rejection) {
         ObjectNode spec = service.withObject("/spec");
         ObjectNode before = spec.deepCopy();
         // Kubernetes reports this one as an internal error, without a field.

@@ -77,7 +77,7 @@ public final class SnapshotRestorer {
     }
 
     /** Gives a backed-up PVC the request of the live one if a restore has raised that. */
-    static void preserveRaisedStorageRequest(JsonNode live, ObjectNode pvc) {
+    static void keepExpandedStorageRequest(JsonNode live, ObjectNode pvc) {
         if (live.at("/spec/dataSource/name").asText().startsWith(SNAPSHOT_NAME_PREFIX)) {
             ensureMinStorageRequest(
                     pvc, new Quantity(live.at(STORAGE_REQUEST_POINTER).asText("0")));
@@ -85,7 +85,7 @@ public final class SnapshotRestorer {
     }
 
     /** Returns whether this cluster took the snapshot in this namespace. The record is untrusted. */
-    boolean isRegistered(JsonNode record, String namespace) {
+    boolean wasTakenInThisCluster(JsonNode record, String namespace) {
         JsonNode originalSnapshot = getOriginalContent(record);
         String handle = record.path("handle").asText();
         return !handle.isEmpty()
@@ -140,7 +140,7 @@ public final class SnapshotRestorer {
                         "its snapshot is not available in the storage system: %s is not ready: %s"
                                 .formatted(snapshot, error.isEmpty() ? "see the CSI driver's log" : error));
             }
-            ClusterObjects.sleep(500);
+            ClusterObjectClient.sleep(500);
         }
     }
 
@@ -156,7 +156,7 @@ public final class SnapshotRestorer {
                         "PVC %s/%s is still pending, and the cluster that took its snapshot may delete that: start a pod that mounts the PVC"
                                 .formatted(namespace, pvc));
             }
-            ClusterObjects.sleep(500);
+            ClusterObjectClient.sleep(500);
         }
     }
 
@@ -168,7 +168,7 @@ public final class SnapshotRestorer {
         try {
             return api.read(path.url(), JsonNode.class);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != ClusterObjects.HTTP_NOT_FOUND) {
+            if (e.getCode() != ClusterObjectClient.HTTP_NOT_FOUND) {
                 throw e;
             }
             return ObjectJson.newObject();
@@ -189,7 +189,7 @@ public final class SnapshotRestorer {
         try {
             api.send("POST", path.listUrl(), "application/json", object, JsonNode.class);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != ClusterObjects.HTTP_CONFLICT) {
+            if (e.getCode() != ClusterObjectClient.HTTP_CONFLICT) {
                 throw e;
             }
         }

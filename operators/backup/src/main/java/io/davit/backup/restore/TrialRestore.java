@@ -35,14 +35,14 @@ public final class TrialRestore {
     private static final String CRDS_RESOURCE = "customresourcedefinitions.apiextensions.k8s.io";
     private static final String OWNER_REFERENCES_FIELD = "ownerReferences";
     private static final int CONCURRENCY = 8;
-    private static final int WINDOW_SIZE = 1_000;
+    private static final int BATCH_SIZE = 1_000;
     private static final int MAX_ATTEMPTS = 3;
     private static final int MAX_CAUSE_LENGTH = 400;
 
     private final RunReader runReader;
-    private final ClusterObjects persistingClient;
-    private final ClusterObjects dryRunClient;
-    private final Map<String, Item> crdsByName = new HashMap<>();
+    private final ClusterObjectClient writeClient;
+    private final ClusterObjectClient dryRunClient;
+    private final Map<String, ObjectEntry> crdsByName = new HashMap<>();
     private String currentResource = "";
     private @Nullable ObjectPath installedCrd;
 
@@ -51,11 +51,11 @@ public final class TrialRestore {
      */
     public TrialRestore(ClusterClient api, RunReader runReader) {
         this.runReader = runReader;
-        this.persistingClient = new ClusterObjects(api, false);
-        this.dryRunClient = new ClusterObjects(api, true);
+        this.writeClient = new ClusterObjectClient(api, false);
+        this.dryRunClient = new ClusterObjectClient(api, true);
     }
 
-    private record Item(Entry entry, ObjectPath path) {
+    private record ObjectEntry(Entry entry, ObjectPath path) {
         String resource() {
             return path.resource();
         }
@@ -70,13 +70,14 @@ public final class TrialRestore {
      */
     public void restore(Set<String> skipped, Consumer<Unrestorable> failures) {
         indexCrdsAndCreateNamespaces(failures);
-        try (Stream<Item> items = items()) {
+        try (Stream<ObjectEntry> items = objectEntries()) {
             items.filter(item -> !item.resource().equals(NAMESPACES_RESOURCE) && !skipped.contains(item.resource()))
-                    .gather(Gatherers.windowFixed(WINDOW_SIZE))
+                    .gather(Gatherers.windowFixed(BATCH_SIZE))
                     .forEach(window -> window.stream()
-                            .collect(Collectors.groupingBy(Item::resource, LinkedHashMap::new, Collectors.toList()))
+                            .collect(Collectors.groupingBy(
+                                    ObjectEntry::resource, LinkedHashMap::new, Collectors.toList()))
                             .forEach((name, objects) -> {
-                                switchCrd(name);
+                                replaceInstalledCrd(name);
                                 objects.stream()
                                         .gather(Gatherers.mapConcurrent(
                                                 CONCURRENCY, item -> verifyObject(dryRunClient, item)))
@@ -87,24 +88,24 @@ public final class TrialRestore {
     }
 
     /** Returns the objects sorted by path, so that those of a resource are adjacent. */
-    private Stream<Item> items() {
+    private Stream<ObjectEntry> objectEntries() {
         return runReader
                 .entries()
-                .flatMap(entry -> ObjectPath.parse(entry.path()).map(path -> new Item(entry, path)).stream());
+                .flatMap(entry -> ObjectPath.parse(entry.path()).map(path -> new ObjectEntry(entry, path)).stream());
     }
 
     /** Finds the CRDs, and creates all namespaces that objects need. */
     private void indexCrdsAndCreateNamespaces(Consumer<Unrestorable> failures) {
         Set<String> required = new HashSet<>();
         Set<String> created = new HashSet<>();
-        try (Stream<Item> items = items()) {
+        try (Stream<ObjectEntry> items = objectEntries()) {
             items.forEach(item -> {
                 if (item.path().namespace() != null) {
                     required.add(item.path().namespace());
                 } else if (item.resource().equals(CRDS_RESOURCE)) {
                     crdsByName.put(item.path().name(), item);
                 } else if (item.resource().equals(NAMESPACES_RESOURCE)) {
-                    verifyObject(persistingClient, item)
+                    verifyObject(writeClient, item)
                             .ifPresentOrElse(
                                     failures, () -> created.add(item.path().name()));
                 }
@@ -113,14 +114,14 @@ public final class TrialRestore {
         required.removeAll(created);
         for (String name : required) {
             ObjectPath path = new ObjectPath("", "v1", NAMESPACES_RESOURCE, null, name);
-            if (persistingClient.get(path).isEmpty()) {
-                persistingClient.create(path, RestorePlanner.newNamespace(name));
+            if (writeClient.get(path).isEmpty()) {
+                writeClient.create(path, RestorePlanner.newNamespace(name));
             }
         }
     }
 
     /** Replaces the CRD of the previous resource with that of the next, because each CRD's schemas take memory. */
-    private void switchCrd(String next) {
+    private void replaceInstalledCrd(String next) {
         if (next.equals(currentResource)) {
             return;
         }
@@ -128,27 +129,27 @@ public final class TrialRestore {
         ObjectPath previous = installedCrd;
         installedCrd = null;
         if (previous != null) {
-            persistingClient
+            writeClient
                     .get(previous)
-                    .ifPresent(crd -> persistingClient.delete(previous, ClusterObjects.uid(crd), "Background"));
+                    .ifPresent(crd -> writeClient.delete(previous, ClusterObjectClient.uid(crd), "Background"));
         }
-        Item crd = crdsByName.get(next);
+        ObjectEntry crd = crdsByName.get(next);
         if (crd != null) {
             // A failure is reported when the CRD itself is verified.
-            verifyObject(persistingClient, crd);
-            persistingClient.awaitEstablished(crd.path());
+            verifyObject(writeClient, crd);
+            writeClient.awaitEstablished(crd.path());
             installedCrd = crd.path();
         }
     }
 
-    private Optional<Unrestorable> verifyObject(ClusterObjects server, Item item) {
+    private Optional<Unrestorable> verifyObject(ClusterObjectClient server, ObjectEntry item) {
         return InFlightBytesLimiter.withPermits(item.entry(), () -> createAndCompare(server, item))
                 .map(cause -> new Unrestorable(
                         item.path().toString(),
                         cause.length() > MAX_CAUSE_LENGTH ? cause.substring(0, MAX_CAUSE_LENGTH) + "…" : cause));
     }
 
-    private Optional<String> createAndCompare(ClusterObjects server, Item item) {
+    private Optional<String> createAndCompare(ClusterObjectClient server, ObjectEntry item) {
         ObjectNode desired =
                 normalize(item.resource(), ObjectJson.read(item.entry().path(), runReader.read(item.entry())));
         ObjectPath path = item.path();
@@ -167,19 +168,19 @@ public final class TrialRestore {
                 boolean transientFailure = e.getCode() < 400 || e.getCode() == 429 || e.getCode() == 504;
                 if (!transientFailure) {
                     return Optional.of(
-                            e.getCode() == ClusterObjects.HTTP_NOT_FOUND
+                            e.getCode() == ClusterObjectClient.HTTP_NOT_FOUND
                                     ? notServedReason(item)
                                     : String.valueOf(e.getMessage()));
                 }
                 if (attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                ClusterObjects.sleep(100L * attempt);
+                ClusterObjectClient.sleep(100L * attempt);
             }
         }
     }
 
-    private String notServedReason(Item item) {
+    private String notServedReason(ObjectEntry item) {
         return crdsByName.containsKey(item.resource())
                 ? "its CRD cannot be restored"
                 : "not verified: the run has no CRD %s, and the verifier has no such built-in resource in %s"
@@ -187,11 +188,11 @@ public final class TrialRestore {
     }
 
     /** Creates or replaces the object, because a new server already has some, such as the default roles. */
-    private static ObjectNode createOrReplace(ClusterObjects server, ObjectPath path, ObjectNode desired) {
+    private static ObjectNode createOrReplace(ClusterObjectClient server, ObjectPath path, ObjectNode desired) {
         try {
             return server.create(path, desired);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != ClusterObjects.HTTP_CONFLICT) {
+            if (e.getCode() != ClusterObjectClient.HTTP_CONFLICT) {
                 throw e;
             }
             ObjectNode body = desired.deepCopy();
@@ -203,7 +204,7 @@ public final class TrialRestore {
     /** Removes server-populated fields and those that depend on the source cluster's network. */
     private static ObjectNode normalize(String resource, ObjectNode object) {
         JsonNode owners = object.path("metadata").path(OWNER_REFERENCES_FIELD);
-        ServerPopulatedFields.removeCommon(object);
+        ServerPopulatedFields.removeCommonFields(object);
         ServerPopulatedFields.removeResourceSpecific(resource, object);
         object.remove(ServerPopulatedFields.STATUS_FIELD);
         if (owners.isArray()) {

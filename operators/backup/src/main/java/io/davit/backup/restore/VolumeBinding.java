@@ -39,7 +39,7 @@ final class VolumeBinding {
     private static final int HTTP_FORBIDDEN = 403;
     private static final int MAX_ATTEMPTS = 3;
 
-    private final ClusterObjects clusterObjects;
+    private final ClusterObjectClient clusterObjects;
     private final RestorableVolumes restorableVolumes;
     private final RestoreProgress restoreProgress;
     private final Set<String> restoredPvNames;
@@ -48,7 +48,7 @@ final class VolumeBinding {
     private record UnclaimedVolume(String name, String storageClass, BigDecimal bytes) {}
 
     VolumeBinding(
-            ClusterObjects clusterObjects,
+            ClusterObjectClient clusterObjects,
             RestorableVolumes restorableVolumes,
             List<PlannedAction> planned,
             RestoreProgress restoreProgress) {
@@ -91,21 +91,21 @@ final class VolumeBinding {
         }
         JsonNode volume = getOrMissing(volumePath(name));
         if (otherClass
-                && isLive(volume)
+                && existsAndIsNotTerminating(volume)
                 && !StorageClassMapping.storageClassOf(volume).equals(StorageClassMapping.storageClassOf(backup))) {
             return replaceVolume(planned, backup, pvc, "has another StorageClass", false);
         }
         boolean free = isUnclaimed(volume) && !planned.isNamespaceMapped();
         boolean released = isReleasedBy(planned.targetPath(), volume);
         boolean hasData = restorableVolumes.hasData(planned.sourcePath());
-        if (released && hasData && isProvisioned(volume)) {
+        if (released && hasData && isDynamicallyProvisioned(volume)) {
             return replaceVolume(planned, backup, pvc, "keeps its current files", false);
         }
         if (!free && !released && !isReservedFor(planned.targetPath(), volume) && !restoredPvNames.contains(name)) {
             return replaceVolume(planned, backup, pvc, unavailableReason(volume), isUnclaimed(volume));
         }
         pvc.withObject("/spec").put("volumeName", name);
-        if (hasData && (released || (free && isProvisioned(volume)))) {
+        if (hasData && (released || (free && isDynamicallyProvisioned(volume)))) {
             restoreProgress.warn(
                     planned.targetPath(),
                     "PV %s keeps its current files; conflictPolicies: {volumes: Recreate} restores those of the backup"
@@ -182,7 +182,7 @@ final class VolumeBinding {
                 return "";
             }
             JsonNode volume = getOrMissing(volumePath(name));
-            String uid = ClusterObjects.uid(pvc);
+            String uid = ClusterObjectClient.uid(pvc);
             if (isUnclaimed(volume)
                     || isReservedFor(planned.targetPath(), volume)
                     || volume.at(CLAIM_REF_POINTER).path("uid").asText().equals(uid)) {
@@ -203,7 +203,7 @@ final class VolumeBinding {
                 clusterObjects.mergePatch(volumePath(name), "", patch);
                 return "bound to the Released PV %s again".formatted(name);
             } catch (KubernetesClientException e) {
-                if (e.getCode() != ClusterObjects.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
+                if (e.getCode() != ClusterObjectClient.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
                     restoreProgress.warn(
                             planned.targetPath(),
                             "is pending until spec.claimRef.uid is removed from the Released PV %s: %s"
@@ -218,7 +218,7 @@ final class VolumeBinding {
         return pvc.getStatus() != null && "Bound".equals(pvc.getStatus().getPhase());
     }
 
-    static boolean isProvisioned(JsonNode volume) {
+    static boolean isDynamicallyProvisioned(JsonNode volume) {
         return volume.at("/metadata/annotations").has("pv.kubernetes.io/provisioned-by");
     }
 
@@ -232,7 +232,8 @@ final class VolumeBinding {
     }
 
     private static boolean isUnclaimed(JsonNode volume) {
-        return isLive(volume) && !volume.at(CLAIM_REF_POINTER).has("name");
+        return existsAndIsNotTerminating(volume)
+                && !volume.at(CLAIM_REF_POINTER).has("name");
     }
 
     private static boolean isReservedFor(ObjectPath pvc, JsonNode volume) {
@@ -245,17 +246,17 @@ final class VolumeBinding {
 
     private static boolean refersTo(ObjectPath pvc, JsonNode volume) {
         JsonNode reference = volume.at(CLAIM_REF_POINTER);
-        return isLive(volume)
+        return existsAndIsNotTerminating(volume)
                 && reference.path("name").asText().equals(pvc.name())
                 && reference.path("namespace").asText().equals(pvc.namespace());
     }
 
-    private static boolean isLive(JsonNode volume) {
+    private static boolean existsAndIsNotTerminating(JsonNode volume) {
         return !volume.isMissingNode() && !volume.path("metadata").has("deletionTimestamp");
     }
 
     private static String unavailableReason(JsonNode volume) {
-        if (!isLive(volume)) {
+        if (!existsAndIsNotTerminating(volume)) {
             return volume.isMissingNode() ? "was not found" : "is being deleted";
         }
         JsonNode reference = volume.at(CLAIM_REF_POINTER);

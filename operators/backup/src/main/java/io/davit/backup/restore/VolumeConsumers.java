@@ -39,23 +39,23 @@ final class VolumeConsumers {
     private record Workload(WorkloadSource source, JsonNode object) {}
 
     private final RunReader runReader;
-    private final ClusterObjects clusterObjects;
-    private final ObjectPreparer preparer;
-    private final RestoreFilter filter;
+    private final ClusterObjectClient clusterObjects;
+    private final ObjectPreparer objectPreparer;
+    private final RestoreFilter restoreFilter;
     private final Set<ObjectPath> overwrittenPaths;
     private final List<Workload> workloads = new ArrayList<>();
     private String loadedNamespace = "";
 
     VolumeConsumers(
             RunReader runReader,
-            ClusterObjects clusterObjects,
-            ObjectPreparer preparer,
-            RestoreFilter filter,
+            ClusterObjectClient clusterObjects,
+            ObjectPreparer objectPreparer,
+            RestoreFilter restoreFilter,
             List<PlannedAction> planned) {
         this.runReader = runReader;
         this.clusterObjects = clusterObjects;
-        this.preparer = preparer;
-        this.filter = filter;
+        this.objectPreparer = objectPreparer;
+        this.restoreFilter = restoreFilter;
         this.overwrittenPaths = planned.stream()
                 .filter(each ->
                         each.action() == PlannedAction.Action.UPDATE || each.action() == PlannedAction.Action.RECREATE)
@@ -71,7 +71,7 @@ final class VolumeConsumers {
     Optional<JsonNode> findConsumer(String namespace, String pvcName) {
         if (!loadedNamespace.equals(namespace)) {
             workloads.clear();
-            loadLiveWorkloads(filter.targetNamespace(namespace));
+            loadLiveWorkloads(restoreFilter.targetNamespace(namespace));
             loadBackedUpWorkloads(namespace);
             loadedNamespace = namespace;
         }
@@ -111,8 +111,8 @@ final class VolumeConsumers {
             return;
         }
         try {
-            ObjectNode original = preparer.readOriginal(entry);
-            ObjectNode object = preparer.migrate(path, original).object();
+            ObjectNode original = objectPreparer.readOriginal(entry);
+            ObjectNode object = objectPreparer.migrate(path, original).object();
             if (FinishedObjects.skipReason(path.resource(), original).isEmpty()) {
                 addIfUsesPvcs(
                         pod

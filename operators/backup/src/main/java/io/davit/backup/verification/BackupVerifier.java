@@ -86,7 +86,7 @@ public final class BackupVerifier {
                 volume.verify(readReusedData);
             }
         }
-        long read = readRemainingEntries(run, extensions);
+        long read = readDataAndExtensionEntries(run, extensions);
         long objects = run.run().entryCount() - read;
         if (objects == 0) {
             return new Verification(clock.instant(), true, read, "%d data streams are readable".formatted(read));
@@ -119,7 +119,7 @@ public final class BackupVerifier {
     }
 
     /** Reads application data and the objects of extension API servers. */
-    private static long readRemainingEntries(RunReader run, Set<String> extensions) {
+    private static long readDataAndExtensionEntries(RunReader run, Set<String> extensions) {
         List<Entry> others;
         try (var entries = run.entries()) {
             others = entries.filter(entry -> ObjectPath.parse(entry.path())

@@ -226,7 +226,7 @@ class VolumeBackupTest {
         PersistentVolumeClaim clone = driver.awaitConsumer(snapshot);
         ClusterClient api = ClusterClient.of(client);
 
-        UncommittedSnapshots.deleteTemporary(api, (_, _) -> false);
+        UncommittedSnapshots.deleteSnapshotsOfFinishedRuns(api, (_, _) -> false);
         assertThat(cluster.get(PersistentVolumeClaim.class, snapshot).isMarkedForDeletion())
                 .isFalse();
 
@@ -238,7 +238,7 @@ class VolumeBackupTest {
                   labels: {davit.io/backup-snapshot: 'true'}
                   annotations: {davit.io/incomplete-backup-run: other/gone/gone}
                 """);
-        UncommittedSnapshots.deleteTemporary(api, (_, _) -> true);
+        UncommittedSnapshots.deleteSnapshotsOfFinishedRuns(api, (_, _) -> true);
 
         cluster.awaitDeleted(clone);
         awaitSnapshotsAndClonesDeleted("files");

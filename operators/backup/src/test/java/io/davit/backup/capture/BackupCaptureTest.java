@@ -147,7 +147,8 @@ class BackupCaptureTest {
         List<String> progressMessages = new ArrayList<>();
 
         CaptureResult captureResult = new BackupCapture(client, api)
-                .captureStandalone(BackupFixtures.backupOf(BackupFixtures.clusterSource()), run, progressMessages::add);
+                .captureWithoutBackupRun(
+                        BackupFixtures.backupOf(BackupFixtures.clusterSource()), run, progressMessages::add);
 
         stopped.set(true);
         writers.forEach(CompletableFuture::join);
@@ -199,7 +200,7 @@ class BackupCaptureTest {
         InMemoryRun run = new InMemoryRun();
 
         CaptureResult captureResult = new BackupCapture(client, api)
-                .captureStandalone(
+                .captureWithoutBackupRun(
                         BackupFixtures.backupOf(
                                 BackupFixtures.namespaceSource("pond"), BackupFixtures.namespaceSource("pond")),
                         run,
@@ -220,7 +221,7 @@ class BackupCaptureTest {
     }
 
     @Test
-    void reportsStaleRevisionOrFailsWhenResourceCannotBeListed() {
+    void throwsWhenListingAnUnservedResource() {
         ApiResource unservedResource = new ApiResource("example.com", "v1", "wrecks", "Wreck", true, Set.of("list"));
         List<ListRequest> parts = List.of(new ListRequest(unservedResource, null, "", null, false));
         ConsistentLister consistentLister = new ConsistentLister(api, new Spool());
@@ -236,7 +237,7 @@ class BackupCaptureTest {
     @Test
     void failsForAMissingNamespace() {
         assertThatThrownBy(() -> new BackupCapture(client, api)
-                        .captureStandalone(
+                        .captureWithoutBackupRun(
                                 BackupFixtures.backupOf(BackupFixtures.namespaceSource("atlantis")),
                                 new InMemoryRun(),
                                 any -> {}))
@@ -255,7 +256,7 @@ class BackupCaptureTest {
         api.send("DELETE", "/api/v1/namespaces/titanic", "application/json", null);
 
         assertThatThrownBy(() -> new BackupCapture(client, api)
-                        .captureStandalone(
+                        .captureWithoutBackupRun(
                                 BackupFixtures.backupOf(BackupFixtures.namespaceSource("titanic")),
                                 new InMemoryRun(),
                                 any -> {}))
@@ -269,7 +270,7 @@ class BackupCaptureTest {
                 new Backup.Command("orders", null, null, null, "postgres", null, List.of("pg_dump"), null);
 
         assertThatThrownBy(() -> new BackupCapture(client, api)
-                        .captureStandalone(
+                        .captureWithoutBackupRun(
                                 BackupFixtures.backupOf(
                                         BackupFixtures.commandSource(dump), BackupFixtures.commandSource(dump)),
                                 new InMemoryRun(),

@@ -51,7 +51,7 @@ class NamespaceScopeTest {
                         .unmarshal("resources: [secrets, namespaces]\n" + fields.replace("; ", "\n"), Source.class))
                 .toArray(Source[]::new);
         run.commit(new BackupCapture(server.adminClient(), ClusterClient.of(server.adminClient()))
-                .captureStandalone(BackupFixtures.backupOf(parsed), run, _ -> {})
+                .captureWithoutBackupRun(BackupFixtures.backupOf(parsed), run, _ -> {})
                 .metadata());
         return run;
     }

@@ -67,7 +67,7 @@ class SourceSelectorTest {
     }
 
     @Test
-    void excludesRegeneratedResourcesFromClusterBackup() {
+    void appliesDefaultExclusionsToClusterBackup() {
         assertThat(listUrls(source(null, true, null, List.of("*.discovery.k8s.io"))))
                 .containsExactly(
                         "/api/v1/namespaces?limit=1",
@@ -102,13 +102,13 @@ class SourceSelectorTest {
                 List.of("shop"), false, new LabelSelector(List.of(), Map.of("app", "web")), null, null, null, null);
         Set<String> onlyNamespaceObjects = Set.of("namespaces");
 
-        assertThatThrownBy(() -> ObjectCapture.rejectEmpty(List.of(selecting), onlyNamespaceObjects))
+        assertThatThrownBy(() -> ObjectCapture.rejectEmptyBackup(List.of(selecting), onlyNamespaceObjects))
                 .hasMessageContaining("sources match no object");
-        assertThatThrownBy(
-                        () -> ObjectCapture.rejectEmpty(List.of(source(null, false, null, onlyNamespaces())), Set.of()))
+        assertThatThrownBy(() ->
+                        ObjectCapture.rejectEmptyBackup(List.of(source(null, false, null, onlyNamespaces())), Set.of()))
                 .hasMessageContaining("sources match no object");
-        ObjectCapture.rejectEmpty(List.of(selecting), Set.of("namespaces", "secrets"));
-        ObjectCapture.rejectEmpty(List.of(source(List.of("shop"), false, null, null)), onlyNamespaceObjects);
+        ObjectCapture.rejectEmptyBackup(List.of(selecting), Set.of("namespaces", "secrets"));
+        ObjectCapture.rejectEmptyBackup(List.of(source(List.of("shop"), false, null, null)), onlyNamespaceObjects);
     }
 
     private static List<String> onlyNamespaces() {

@@ -35,10 +35,10 @@ class VolumeCoverageTest {
         Run skipped = writeVerifiedRun(repository, "skipped", "other", metadata(List.of(), List.of(VOLUME_PATH)));
         Run deleted = writeVerifiedRun(repository, "deleted", "other", metadata(List.of(), List.of()));
 
-        assertThat(VolumeCoverage.withoutLastVolumeBackups(
+        assertThat(VolumeCoverage.excludeLastBackupsOfVolumes(
                         List.of(last, older), List.of(skipped, last, older), repository))
                 .containsExactly(older);
-        assertThat(VolumeCoverage.withoutLastVolumeBackups(
+        assertThat(VolumeCoverage.excludeLastBackupsOfVolumes(
                         List.of(skipped, last), List.of(deleted, skipped, last), repository))
                 .containsExactly(skipped, last);
     }

@@ -64,7 +64,7 @@ class MigrationTest {
         Migration migration = migration("imageRegistryMapping: {'%s': new.io/mirror}".formatted(prefix));
 
         assertThat(migration.mapImage(image)).isEqualTo(mapped.replace("new.io", "new.io/mirror"));
-        assertThat(migration.unmatchedWarnings().isEmpty()).isEqualTo(!mapped.equals(image));
+        assertThat(migration.unmatchedRuleWarnings().isEmpty()).isEqualTo(!mapped.equals(image));
     }
 
     @Test
@@ -73,7 +73,7 @@ class MigrationTest {
 
         assertThat(migration.mapImage("a.io/team/app")).isEqualTo("c.io/app");
         assertThat(migration.mapImage("a.io/app")).isEqualTo("b.io/app");
-        assertThat(migration.unmatchedWarnings()).containsExactly("imageRegistryMapping: b.io matches nothing");
+        assertThat(migration.unmatchedRuleWarnings()).containsExactly("imageRegistryMapping: b.io matches nothing");
     }
 
     @Test
@@ -105,7 +105,7 @@ class MigrationTest {
                         .apply(CUSTOM_RESOURCE_PATH, parseYaml(site.formatted("old.io", "slow")))
                         .object())
                 .isEqualTo(parseYaml(site.formatted("new.io", "fast")));
-        assertThat(migration.unmatchedWarnings()).containsExactly("storageClassMapping: fast matches nothing");
+        assertThat(migration.unmatchedRuleWarnings()).containsExactly("storageClassMapping: fast matches nothing");
     }
 
     @ParameterizedTest
@@ -168,7 +168,7 @@ class MigrationTest {
 
         assertThat(migration.apply(DEPLOYMENT_PATH, parseYaml(DEPLOYMENT_YAML)).patched())
                 .isEqualTo(selected);
-        assertThat(migration.unmatchedWarnings().contains("patches[0] matches nothing"))
+        assertThat(migration.unmatchedRuleWarnings().contains("patches[0] matches nothing"))
                 .isEqualTo(!selected);
     }
 
@@ -191,11 +191,11 @@ class MigrationTest {
                 .isInstanceOf(BackupException.class)
                 .hasMessageStartingWith("patches[0] does not apply")
                 .hasMessageContaining(cause);
-        assertThat(migration.unmatchedWarnings()).isEmpty();
+        assertThat(migration.unmatchedRuleWarnings()).isEmpty();
     }
 
     @Test
-    void patchesANamespaceOnlyInARestoreOfTheWholeCluster() {
+    void patchesNamespaceObjectOnlyInClusterWideRestore() {
         ObjectPath path = new ObjectPath("", "v1", "namespaces", null, "shop");
         ObjectNode namespace = parseYaml("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
         String patches = "patches: [{target: {}, patch: 'metadata: {labels: {a: b}}'}]";

@@ -99,7 +99,7 @@ class ClusterRestorerTest {
     private InMemoryRun capture(KubernetesClient client, Backup.Source... sources) {
         InMemoryRun run = new InMemoryRun();
         run.commit(new BackupCapture(client, api)
-                .captureStandalone(BackupFixtures.backupOf(sources), run, any -> {})
+                .captureWithoutBackupRun(BackupFixtures.backupOf(sources), run, any -> {})
                 .metadata());
         return run;
     }
@@ -169,7 +169,7 @@ class ClusterRestorerTest {
                 ((ObjectNode) owner).remove("uid");
             }
             JsonNode owners = object.path("metadata").path("ownerReferences");
-            ServerPopulatedFields.removeCommon(object);
+            ServerPopulatedFields.removeCommonFields(object);
             ServerPopulatedFields.removeResourceSpecific(
                     ObjectPath.parse(path).orElseThrow().resource(), object);
             object.remove(ServerPopulatedFields.STATUS_FIELD);
@@ -330,7 +330,7 @@ class ClusterRestorerTest {
     }
 
     @Test
-    void leavesNamespaceUnchangedWithLabelSelector(TestCluster cluster, KubernetesClient client) {
+    void labelFilteredRestoreDoesNotUpdateNamespace(TestCluster cluster, KubernetesClient client) {
         cluster.apply("""
                 apiVersion: v1
                 kind: Namespace

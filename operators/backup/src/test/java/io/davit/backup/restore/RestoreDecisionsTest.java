@@ -158,7 +158,7 @@ class RestoreDecisionsTest {
             ObjectNode service = randomService(random);
             ObjectNode again = randomService(random);
             for (ObjectNode each : List.of(service, again)) {
-                ServerPopulatedFields.removeCommon(each);
+                ServerPopulatedFields.removeCommonFields(each);
                 ServerPopulatedFields.removeResourceSpecific("services", each);
                 each.remove(ServerPopulatedFields.STATUS_FIELD);
             }

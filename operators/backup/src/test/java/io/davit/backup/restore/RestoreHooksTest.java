@@ -136,7 +136,7 @@ class RestoreHooksTest {
     }
 
     @Test
-    void failsAHookWithoutPodsButNotItsDryRun() {
+    void hookWithoutPodsFailsExceptInDryRun() {
         backUp(0);
         String spec = hooksYaml(loggingHook("a", "SOURCE")).replace("waitTimeoutSeconds: 120", "waitTimeoutSeconds: 1");
 
@@ -168,7 +168,7 @@ class RestoreHooksTest {
     }
 
     @Test
-    void countsTheBytesOfDataAndSkipsHooksIfDataFails() throws IOException {
+    void reportsBytesAndSkipsHooksWhenDataRestoreFails() throws IOException {
         backUp(
                 1,
                 dumpSource("orders", List.of("sh", "-c", "cat > /tmp/orders; exit 1")),

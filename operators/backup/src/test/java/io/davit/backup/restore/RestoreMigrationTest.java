@@ -183,7 +183,7 @@ class RestoreMigrationTest {
     }
 
     @Test
-    void doesNotBindAMappedPvcToItsFormerPv() {
+    void pvcWithMappedStorageClassDoesNotBindToOldPv() {
         scenario.cluster.apply("""
                 apiVersion: storage.k8s.io/v1
                 kind: StorageClass

@@ -73,7 +73,8 @@ class RestoreSafetyTest {
     private InMemoryRun backUp() {
         InMemoryRun run = new InMemoryRun();
         run.commit(new BackupCapture(client, api)
-                .captureStandalone(BackupFixtures.backupOf(BackupFixtures.namespaceSource(namespace)), run, any -> {})
+                .captureWithoutBackupRun(
+                        BackupFixtures.backupOf(BackupFixtures.namespaceSource(namespace)), run, any -> {})
                 .metadata());
         return run;
     }
@@ -183,7 +184,7 @@ class RestoreSafetyTest {
     }
 
     @Test
-    void aMappedPvcBindsToNoExistingPv() {
+    void pvcInMappedNamespaceDoesNotBindToExistingPv() {
         InMemoryRun run = backUpBoundPvc();
         String path = "/api/v1/persistentvolumes/" + namespace;
         ObjectNode volume = ObjectJson.read(path, api.readBytes(path));
@@ -205,7 +206,7 @@ class RestoreSafetyTest {
     }
 
     @Test
-    void aMappedCopyDoesNotReferenceTheOriginal() throws IOException {
+    void namespaceMappingRewritesReferencesToSourceNamespace() throws IOException {
         String manifest = """
                 ---
                 # Source: shop/templates/settings.yaml 🛒

@@ -50,7 +50,7 @@ final class RestoreScenario {
         Backup backup = BackupFixtures.backupOf(
                 Stream.concat(Stream.of(objects), Stream.of(data)).toArray(Backup.Source[]::new));
         run.commit(new BackupCapture(client, api)
-                .captureStandalone(backup, run, _ -> {})
+                .captureWithoutBackupRun(backup, run, _ -> {})
                 .metadata());
     }
 

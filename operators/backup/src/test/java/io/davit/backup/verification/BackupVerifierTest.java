@@ -86,7 +86,7 @@ class BackupVerifierTest {
                 create(api, ObjectJson.parseNode(object));
             }
             run.commit(new BackupCapture(client, api)
-                    .captureStandalone(BackupFixtures.backupOf(BackupFixtures.clusterSource()), run, any -> {})
+                    .captureWithoutBackupRun(BackupFixtures.backupOf(BackupFixtures.clusterSource()), run, any -> {})
                     .metadata());
         }
     }

@@ -54,11 +54,11 @@ final class Assets {
 
     private static Optional<byte[]> loadContent(String name) {
         return name.startsWith(LIBRARY_PREFIX)
-                ? loadLibrary(name.substring(LIBRARY_PREFIX.length()))
+                ? loadThirdPartyLibrary(name.substring(LIBRARY_PREFIX.length()))
                 : readResource(RESOURCE_ROOT + "page/" + name);
     }
 
-    private static Optional<byte[]> loadLibrary(String name) {
+    private static Optional<byte[]> loadThirdPartyLibrary(String name) {
         return new String(readResource(RESOURCE_ROOT + "libraries.lock").orElseThrow(), UTF_8)
                 .lines()
                 .map(line -> line.split(" "))

@@ -29,14 +29,15 @@ public final class Console implements Frontend, Authenticator {
      * The path to which an authenticated client POSTs for a one-time {@code code} that signs a browser in as that
      * client.
      */
-    public static final String CODE_PATH = PATH + "code";
+    public static final String SIGN_IN_CODE_PATH = PATH + "code";
 
-    public static final Duration CODE_LIFETIME = Duration.ofMinutes(2);
+    public static final Duration SIGN_IN_CODE_LIFETIME = Duration.ofMinutes(2);
 
     private final ConsoleRoutes routes;
 
     private Console(QueryHandler queryHandler, @Nullable IdentityProvider provider, ConsoleStorage storage) {
-        this.routes = new ConsoleRoutes(new EmbeddedHost(queryHandler), provider, true, CODE_LIFETIME, storage);
+        this.routes =
+                new ConsoleRoutes(new EmbeddedBackend(queryHandler), provider, true, SIGN_IN_CODE_LIFETIME, storage);
     }
 
     /** Returns the server options with the console added. */
@@ -64,7 +65,7 @@ public final class Console implements Frontend, Authenticator {
     }
 
     @Override
-    public @Nullable Mono<Void> prepare(Visit visit) {
+    public @Nullable Mono<Void> beforeApiRequest(Visit visit) {
         Optional<String> secret = routes.sessions().extractSecret(visit);
         if (secret.isEmpty()) {
             return null;
@@ -94,10 +95,10 @@ public final class Console implements Frontend, Authenticator {
                 .orElse(null);
     }
 
-    private record EmbeddedHost(QueryHandler queryHandler) implements ConsoleRoutes.Host {
+    private record EmbeddedBackend(QueryHandler queryHandler) implements ConsoleRoutes.Backend {
 
         @Override
-        public ObjectNode describeConsole() {
+        public ObjectNode consoleInfo() {
             return Json.object().put("local", false);
         }
 

@@ -25,7 +25,7 @@ final class ConsoleRoutes {
     static final String ROOT_PATH = "/console/";
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleRoutes.class);
-    private static final String CODE_HEADER = "Davit-Console-Code";
+    private static final String SIGN_IN_CODE_HEADER = "Davit-Console-Code";
     private static final String QUERY_PATH_PREFIX = "ask/";
 
     /** Console queries bypass API Priority and Fairness, so they have their own concurrency limit. */
@@ -35,14 +35,14 @@ final class ConsoleRoutes {
     private final Semaphore queryPermits = new Semaphore(MAX_CONCURRENT_QUERIES);
     private final SessionManager sessions;
     private final ExpiringSecretStore signInCodes;
-    private final Host host;
+    private final Backend backend;
     private final Optional<LoginRoutes> loginRoutes;
 
     /** The behavior that differs between the embedded and the standalone console. */
-    interface Host extends QueryHandler {
+    interface Backend extends QueryHandler {
 
         /** Returns the information that the page needs before sign-in. */
-        ObjectNode describeConsole();
+        ObjectNode consoleInfo();
 
         /** Returns the user of the request's valid session. */
         Mono<Visitor> findSessionUser(Visit visit, Visitor sessionVisitor);
@@ -51,12 +51,12 @@ final class ConsoleRoutes {
     }
 
     ConsoleRoutes(
-            Host host,
+            Backend backend,
             @Nullable IdentityProvider provider,
             boolean secure,
             Duration codeLifetime,
             ConsoleStorage storage) {
-        this.host = host;
+        this.backend = backend;
         this.sessions = new SessionManager(storage, provider, secure);
         this.loginRoutes = Optional.ofNullable(provider).map(each -> new LoginRoutes(each, sessions, storage, secure));
         this.signInCodes = new ExpiringSecretStore(storage, "codes", codeLifetime);
@@ -68,8 +68,8 @@ final class ConsoleRoutes {
 
     /** Returns a one-time code that signs a browser in as this user. Blocks. */
     String createSignInCode(Visitor visitor) {
-        String code = RandomSecrets.newCode();
-        signInCodes.add(RandomSecrets.normalizeCode(code), Session.of(visitor));
+        String code = RandomSecrets.newSignInCode();
+        signInCodes.add(RandomSecrets.normalizeSignInCode(code), Session.of(visitor));
         return code;
     }
 
@@ -120,7 +120,7 @@ final class ConsoleRoutes {
                                         failure instanceof ApiException e && e.reason() == Reason.SERVICE_UNAVAILABLE,
                                 true)
                         .flatMap(signedIn ->
-                                Responses.sendJson(visit, describeConsole().put("signedIn", signedIn)));
+                                Responses.sendJson(visit, consoleInfo().put("signedIn", signedIn)));
             case "POST session" -> signIn(visit);
             case "DELETE session" -> signOut(visit);
             case "POST login" ->
@@ -133,7 +133,7 @@ final class ConsoleRoutes {
                         .orElseThrow(Statuses::pathNotFound)
                         .completeLogin(visit)
                         .flatMap(next -> Responses.sendJson(visit, next));
-            case "POST code" -> issueCode(visit);
+            case "POST code" -> issueSignInCode(visit);
             default -> {
                 if (!method.equals("GET") && !method.equals("HEAD")) {
                     throw Statuses.methodNotAllowed();
@@ -146,25 +146,25 @@ final class ConsoleRoutes {
         };
     }
 
-    private ObjectNode describeConsole() {
-        ObjectNode description = host.describeConsole();
+    private ObjectNode consoleInfo() {
+        ObjectNode description = backend.consoleInfo();
         loginRoutes.ifPresent(each -> description.put("provider", each.providerName()));
         return description;
     }
 
     private Mono<Void> signIn(Visit visit) {
-        String code = visit.request().requestHeaders().get(CODE_HEADER);
-        return (code == null ? authenticate(visit).map(Session::of) : runBlocking(() -> redeemCode(code)))
+        String code = visit.request().requestHeaders().get(SIGN_IN_CODE_HEADER);
+        return (code == null ? authenticate(visit).map(Session::of) : runBlocking(() -> redeemSignInCode(code)))
                 .flatMap(session -> runBlocking(() -> sessions.create(visit, session)))
                 .flatMap(session -> Responses.sendJson(visit, session));
     }
 
-    private Session redeemCode(String code) {
+    private Session redeemSignInCode(String code) {
         Session session = signInCodes
-                .consume(RandomSecrets.normalizeCode(code))
+                .consume(RandomSecrets.normalizeSignInCode(code))
                 .orElseThrow(
                         () -> new ApiException(Reason.UNAUTHORIZED, "the code is invalid, already used or expired"));
-        host.onCodeRedeemed();
+        backend.onCodeRedeemed();
         return session;
     }
 
@@ -178,7 +178,7 @@ final class ConsoleRoutes {
                 location.isEmpty() ? Statuses.success(null) : Json.object().put("location", location.get())));
     }
 
-    private Mono<Void> issueCode(Visit visit) {
+    private Mono<Void> issueSignInCode(Visit visit) {
         return authenticate(visit)
                 .flatMap(visitor -> runBlocking(() -> createSignInCode(visitor)))
                 .flatMap(code -> Responses.sendJson(visit, Json.object().put("code", code)));
@@ -197,14 +197,14 @@ final class ConsoleRoutes {
     /** Returns the session's user; empty if there is no session or the token that created it is no longer valid. */
     Mono<Visitor> findSessionUser(Visit visit) {
         return sessions.extractSecret(visit)
-                .map(secret -> applySessionToken(visit, secret).flatMap(user -> host.findSessionUser(visit, user)))
+                .map(secret -> applySessionToken(visit, secret).flatMap(user -> backend.findSessionUser(visit, user)))
                 .orElseGet(Mono::empty);
     }
 
     private Mono<Void> handleQuery(Visit visit, String topic, Query query) {
         return findSessionUser(visit)
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
-                .flatMap(visitor -> runWithPermit(queryPermits, () -> host.handle(topic, query, visitor)))
+                .flatMap(visitor -> runWithPermit(queryPermits, () -> backend.handle(topic, query, visitor)))
                 .flatMap(response -> Responses.sendJson(visit, response));
     }
 

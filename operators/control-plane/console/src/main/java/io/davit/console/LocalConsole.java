@@ -37,13 +37,13 @@ public final class LocalConsole implements AutoCloseable {
     private static final Visitor KUBECONFIG_USER = new Visitor(Caller.of("kubeconfig"), "", Instant.MAX);
 
     /** Only one sign-in code exists at a time, printed on the user's terminal. It is valid until used. */
-    private static final Duration CODE_LIFETIME = Duration.ofDays(365);
+    private static final Duration SIGN_IN_CODE_LIFETIME = Duration.ofDays(365);
 
     private final Store sessionStore = MemoryStore.create();
     private final ConsoleRoutes routes;
     private final ClusterProxy clusterProxy;
     private final DisposableServer server;
-    private final Consumer<String> onNewCode;
+    private final Consumer<String> onNewSignInCode;
 
     /**
      * A cluster that is reached directly, with a client certificate or a token.
@@ -75,12 +75,13 @@ public final class LocalConsole implements AutoCloseable {
             Upstream cluster,
             int port,
             QueryHandler queryHandler,
-            Consumer<String> onNewCode,
+            Consumer<String> onNewSignInCode,
             @Nullable IdentityProvider provider) {
-        this.onNewCode = onNewCode;
+        this.onNewSignInCode = onNewSignInCode;
         String id = port == 0 ? RandomSecrets.newToken() : Integer.toString(port);
         ConsoleStorage storage = new ConsoleStorage(sessionStore, RandomSecrets.sha256Hex(id), Clock.systemUTC());
-        this.routes = new ConsoleRoutes(new LoopbackHost(queryHandler), provider, false, CODE_LIFETIME, storage);
+        this.routes =
+                new ConsoleRoutes(new LoopbackBackend(queryHandler), provider, false, SIGN_IN_CODE_LIFETIME, storage);
         this.clusterProxy = new ClusterProxy(cluster);
         this.server = HttpServer.create()
                 .host(LOOPBACK_ADDRESS)
@@ -138,16 +139,16 @@ public final class LocalConsole implements AutoCloseable {
         sessionStore.close();
     }
 
-    private final class LoopbackHost implements ConsoleRoutes.Host {
+    private final class LoopbackBackend implements ConsoleRoutes.Backend {
 
         private final QueryHandler queryHandler;
 
-        LoopbackHost(QueryHandler queryHandler) {
+        LoopbackBackend(QueryHandler queryHandler) {
             this.queryHandler = queryHandler;
         }
 
         @Override
-        public ObjectNode describeConsole() {
+        public ObjectNode consoleInfo() {
             return Json.object().put("local", true);
         }
 
@@ -158,7 +159,7 @@ public final class LocalConsole implements AutoCloseable {
 
         @Override
         public void onCodeRedeemed() {
-            onNewCode.accept(createSignInCode());
+            onNewSignInCode.accept(createSignInCode());
         }
 
         @Override

@@ -24,12 +24,12 @@ final class RandomSecrets {
     }
 
     /** Returns a random 80-bit code, grouped for readability. */
-    static String newCode() {
+    static String newSignInCode() {
         return String.join("-", randomString(4), randomString(4), randomString(4), randomString(4));
     }
 
     /** Normalizes a code as typed by a user. */
-    static String normalizeCode(String code) {
+    static String normalizeSignInCode(String code) {
         return code.toUpperCase(Locale.ROOT)
                 .replace("-", "")
                 .replace(" ", "")

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param refresh the last attempt to refresh these tokens
  */
 record Session(
-        Visitor visitor, @Nullable Tokens tokens, @Nullable Refresh refresh) {
+        Visitor visitor, @Nullable Tokens tokens, @Nullable RefreshAttempt refresh) {
 
     /**
      * An attempt to refresh the tokens.
@@ -21,7 +21,7 @@ record Session(
      * @param until no other attempt starts before this time
      * @param failure empty while the attempt is in progress
      */
-    record Refresh(Instant until, String failure) {}
+    record RefreshAttempt(Instant until, String failure) {}
 
     static Session of(Visitor visitor) {
         return new Session(visitor, null, null);
@@ -31,7 +31,7 @@ record Session(
         return new Session(visitor, refreshed, null);
     }
 
-    Session with(Refresh attempt) {
+    Session with(RefreshAttempt attempt) {
         return new Session(visitor, tokens, attempt);
     }
 }

@@ -3,7 +3,7 @@ package io.davit.console;
 import io.davit.apiserver.security.Frontend.Visitor;
 import io.davit.console.ExpiringSecretStore.StoredSession;
 import io.davit.console.IdentityProvider.Tokens;
-import io.davit.console.Session.Refresh;
+import io.davit.console.Session.RefreshAttempt;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
@@ -75,10 +75,10 @@ final class TokenRefresher {
                     || !tokens.equals(first.session().tokens())) {
                 return Optional.of(tokens);
             }
-            Refresh attempt = session.refresh();
+            RefreshAttempt attempt = session.refresh();
             if (attempt == null || now.isAfter(attempt.until())) {
                 Optional<Tokens> refreshed = store.replace(
-                                secret, read.get(), session.with(new Refresh(now.plus(ATTEMPT_TIMEOUT), "")))
+                                secret, read.get(), session.with(new RefreshAttempt(now.plus(ATTEMPT_TIMEOUT), "")))
                         .flatMap(locked -> refresh(secret, locked, tokens));
                 if (refreshed.isPresent()) {
                     return refreshed;
@@ -108,7 +108,7 @@ final class TokenRefresher {
                 store.replace(
                         secret,
                         locked,
-                        locked.session().with(new Refresh(clock.instant().plus(RETRY_BACKOFF), e.message())));
+                        locked.session().with(new RefreshAttempt(clock.instant().plus(RETRY_BACKOFF), e.message())));
             }
             throw e;
         }

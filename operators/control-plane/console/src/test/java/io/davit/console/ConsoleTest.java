@@ -114,7 +114,8 @@ class ConsoleTest {
 
     @Test
     void rejectsUnauthenticatedRequests() {
-        assertThat(send(browserClient, "POST", Console.CODE_PATH).statusCode()).isEqualTo(401);
+        assertThat(send(browserClient, "POST", Console.SIGN_IN_CODE_PATH).statusCode())
+                .isEqualTo(401);
         assertThat(send(browserClient, "POST", SESSION_PATH).statusCode()).isEqualTo(401);
         assertThat(send(browserClient, "POST", SESSION_PATH, "Authorization", "Bearer wrong")
                         .statusCode())
@@ -135,11 +136,12 @@ class ConsoleTest {
     }
 
     @Test
-    void rejectsSignInAuthenticatedBySession() {
+    void existingSessionCannotCreateAnotherSession() {
         String[] session = sessionHeaders(signInWithCode(requestCode()));
         String secret = "davit-console." + session[1].split("=")[1] + "." + session[3];
 
-        assertThat(send(browserClient, "POST", Console.CODE_PATH, session).statusCode())
+        assertThat(send(browserClient, "POST", Console.SIGN_IN_CODE_PATH, session)
+                        .statusCode())
                 .isEqualTo(401);
         assertThat(send(browserClient, "POST", SESSION_PATH, "Authorization", "Bearer " + secret)
                         .statusCode())
@@ -186,7 +188,7 @@ class ConsoleTest {
                                 "cross-site",
                                 "Sec-Fetch-Dest",
                                 "document"),
-                        send(adminClient, "POST", Console.CODE_PATH, "Sec-Fetch-Site", "same-site"),
+                        send(adminClient, "POST", Console.SIGN_IN_CODE_PATH, "Sec-Fetch-Site", "same-site"),
                         send(
                                 adminClient,
                                 "GET",
@@ -236,7 +238,8 @@ class ConsoleTest {
                     .isEqualTo(401);
             assertThat(send(browserClient, "POST", root + SESSION_PATH).statusCode())
                     .isEqualTo(401);
-            assertThat(send(browserClient, "POST", root + Console.CODE_PATH).statusCode())
+            assertThat(send(browserClient, "POST", root + Console.SIGN_IN_CODE_PATH)
+                            .statusCode())
                     .isEqualTo(401);
 
             String[] session = sessionHeaders(
@@ -245,7 +248,7 @@ class ConsoleTest {
             assertThat(send(browserClient, "GET", root + CONFIG_MAPS_PATH, session)
                             .body())
                     .contains("ConfigMapList");
-            assertThat(send(browserClient, "POST", root + Console.CODE_PATH, session)
+            assertThat(send(browserClient, "POST", root + Console.SIGN_IN_CODE_PATH, session)
                             .statusCode())
                     .isEqualTo(401);
             assertThat(issuedCodes).hasSize(1);
@@ -286,7 +289,7 @@ class ConsoleTest {
     }
 
     private static String requestCode() {
-        return Json.parse(send(adminClient, "POST", Console.CODE_PATH).body())
+        return Json.parse(send(adminClient, "POST", Console.SIGN_IN_CODE_PATH).body())
                 .path("code")
                 .asString();
     }

@@ -137,7 +137,7 @@ public final class ControlPlane implements AutoCloseable {
                 new NodeLifecycleController(EvictionRates.DEFAULT),
                 new TtlController(),
                 new PersistentVolumeController(),
-                new PodGcController(PodGcController.DEFAULT_THRESHOLD),
+                new PodGcController(PodGcController.DEFAULT_TERMINATED_POD_THRESHOLD),
                 ReplicaSetController.ofReplicaSets(),
                 ReplicaSetController.ofReplicationControllers(),
                 new StatefulSetController(),

@@ -113,12 +113,12 @@ final class MetricsApi implements HttpHandler {
                 .put("apiVersion", "v1")
                 .put("groupVersion", API_VERSION);
         ArrayNode resources = list.putArray("resources");
-        describeResource(resources.addObject(), "nodes", false, "NodeMetrics");
-        describeResource(resources.addObject(), "pods", true, "PodMetrics");
+        populateApiResource(resources.addObject(), "nodes", false, "NodeMetrics");
+        populateApiResource(resources.addObject(), "pods", true, "PodMetrics");
         return list;
     }
 
-    private static void describeResource(ObjectNode resource, String name, boolean namespaced, String kind) {
+    private static void populateApiResource(ObjectNode resource, String name, boolean namespaced, String kind) {
         resource.put("name", name)
                 .put("singularName", "")
                 .put("namespaced", namespaced)

@@ -29,7 +29,7 @@ import javax.net.ssl.SSLParameters;
  */
 public final class MetricsServer implements Controller {
 
-    private static final Key SERVER_KEY = new Key(null, "metrics");
+    private static final Key START_SERVER_KEY = new Key(null, "metrics");
     private static final Key READER_ROLE_KEY = new Key(null, "system:davit-metrics-reader");
 
     @Override
@@ -39,7 +39,7 @@ public final class MetricsServer implements Controller {
 
     @Override
     public Reconciler start(Cluster cluster) {
-        cluster.enqueue(SERVER_KEY);
+        cluster.enqueue(START_SERVER_KEY);
         cluster.enqueue(READER_ROLE_KEY);
         return key -> {
             ApiServiceRegistration registration = new ApiServiceRegistration(cluster.client());

@@ -47,7 +47,7 @@ final class SchedulingLoop {
     /** Held during a scheduling decision. Watch events that arrive meanwhile are queued. */
     private final ReentrantLock cycleLock = new ReentrantLock();
 
-    private final Queue<Runnable> pendingChanges = new ConcurrentLinkedQueue<>();
+    private final Queue<Runnable> pendingCacheUpdates = new ConcurrentLinkedQueue<>();
 
     /**
      * @param resourceClaimCache the ResourceClaim cache, which may lag behind scheduling decisions
@@ -77,7 +77,7 @@ final class SchedulingLoop {
     Decision schedulePod(Pod pod, Profile profile) {
         cycleLock.lock();
         try {
-            applyPendingChanges();
+            applyPendingCacheUpdates();
             PodInfo podInfo = PodInfo.of(pod);
             schedulerCache.unassign(podInfo.uid()); // its resources stay reserved while its volumes are provisioned
             assumedClaims.forget(podInfo.uid());
@@ -178,17 +178,17 @@ final class SchedulingLoop {
     /** Forgets an assumed pod that was not bound. */
     void forgetPod(Pod pod) {
         assumedClaims.forget(pod.getMetadata().getUid());
-        enqueueChange(() -> schedulerCache.removePod(pod.getMetadata().getUid()));
+        enqueueCacheUpdate(() -> schedulerCache.removePod(pod.getMetadata().getUid()));
     }
 
-    private void enqueueChange(Runnable change) {
-        pendingChanges.add(change);
+    private void enqueueCacheUpdate(Runnable change) {
+        pendingCacheUpdates.add(change);
         if (cycleLock.tryLock()) {
             try {
                 if (initialized) {
-                    applyPendingChanges();
+                    applyPendingCacheUpdates();
                 } else {
-                    pendingChanges.clear(); // the first decision reads everything
+                    pendingCacheUpdates.clear(); // the first decision reads everything
                 }
             } finally {
                 cycleLock.unlock();
@@ -196,13 +196,13 @@ final class SchedulingLoop {
         }
     }
 
-    private void applyPendingChanges() {
+    private void applyPendingCacheUpdates() {
         if (!initialized) {
             nodeCache.all().forEach(schedulerCache::put);
             podCache.all().forEach(schedulerCache::put);
             initialized = true;
         }
-        for (Runnable change = pendingChanges.poll(); change != null; change = pendingChanges.poll()) {
+        for (Runnable change = pendingCacheUpdates.poll(); change != null; change = pendingCacheUpdates.poll()) {
             change.run();
         }
     }
@@ -215,7 +215,7 @@ final class SchedulingLoop {
         }
         boolean isAssigned = after != null && SchedulerCache.consumesResources(after);
         boolean wasAssigned = before != null && SchedulerCache.consumesResources(before);
-        enqueueChange(() -> {
+        enqueueCacheUpdate(() -> {
             if (after == null) {
                 schedulerCache.removePod(change.object().getMetadata().getUid());
             } else {
@@ -231,20 +231,20 @@ final class SchedulingLoop {
 
     private void onNodeChange(ObjectChange<Node> change) {
         Node after = change.after();
-        enqueueChange(() -> {
+        enqueueCacheUpdate(() -> {
             if (after == null) {
                 schedulerCache.removeNode(change.object().getMetadata().getName());
             } else {
                 schedulerCache.put(after);
             }
         });
-        if (after != null && (change.before() == null || hasRelevantChange(change.before(), after))) {
+        if (after != null && (change.before() == null || schedulingPropertiesChanged(change.before(), after))) {
             queue.onCapacityChange();
         }
     }
 
     /** Returns whether the node changed in more than its heartbeat. */
-    private static boolean hasRelevantChange(Node before, Node after) {
+    private static boolean schedulingPropertiesChanged(Node before, Node after) {
         return !Objects.equals(before.getSpec(), after.getSpec())
                 || !Objects.equals(
                         before.getMetadata().getLabels(), after.getMetadata().getLabels())

@@ -28,26 +28,26 @@ final class SchedulingQueue {
     private final Cluster cluster;
     private final Duration initialBackoff;
     private final Duration maxBackoff;
-    private final Map<Key, Attempt> lastAttempts = new HashMap<>();
+    private final Map<Key, SchedulingAttempt> lastAttempts = new HashMap<>();
 
     /** Pods in a scheduling cycle. */
     private final Map<Key, Pod> inFlightPods = new HashMap<>();
 
     /** In-flight pods for which the cluster changed during the cycle, so that the decision may be stale. */
-    private final Set<Key> inFlightKeysWithEvents = new HashSet<>();
+    private final Set<Key> staleInFlightKeys = new HashSet<>();
 
     /**
      * @param count the number of attempts
      * @param nextAttempt the time of the next attempt, unless a cluster change triggers it earlier
      */
-    private record Attempt(Pod pod, int count, Instant attemptedAt, Instant nextAttempt) {
+    private record SchedulingAttempt(Pod pod, int count, Instant attemptedAt, Instant nextAttempt) {
 
         String uid() {
             return pod.getMetadata().getUid();
         }
 
-        Attempt withNextAttempt(Instant time) {
-            return new Attempt(pod, count, attemptedAt, time);
+        SchedulingAttempt withNextAttempt(Instant time) {
+            return new SchedulingAttempt(pod, count, attemptedAt, time);
         }
     }
 
@@ -58,7 +58,7 @@ final class SchedulingQueue {
     }
 
     synchronized boolean isReadyForAttempt(Pod pod) {
-        Attempt last = lastAttempts.get(Key.of(pod));
+        SchedulingAttempt last = lastAttempts.get(Key.of(pod));
         return last == null
                 || !last.uid().equals(pod.getMetadata().getUid())
                 || generation(last.pod()) != generation(pod)
@@ -66,7 +66,7 @@ final class SchedulingQueue {
     }
 
     synchronized Duration remainingBackoff(Pod pod) {
-        Attempt last = lastAttempts.get(Key.of(pod));
+        SchedulingAttempt last = lastAttempts.get(Key.of(pod));
         Duration left = last == null ? Duration.ZERO : Duration.between(cluster.now(), last.nextAttempt());
         return left.isNegative() ? Duration.ZERO : left;
     }
@@ -78,7 +78,7 @@ final class SchedulingQueue {
 
     synchronized void markDone(Pod pod) {
         inFlightPods.remove(Key.of(pod));
-        inFlightKeysWithEvents.remove(Key.of(pod));
+        staleInFlightKeys.remove(Key.of(pod));
     }
 
     /**
@@ -88,21 +88,20 @@ final class SchedulingQueue {
      */
     synchronized void recordFailure(Pod pod, boolean retriable) {
         Key key = Key.of(pod);
-        Attempt last = lastAttempts.get(key);
+        SchedulingAttempt last = lastAttempts.get(key);
         int count = last != null && last.uid().equals(pod.getMetadata().getUid()) ? last.count() + 1 : 1;
-        Attempt failed = new Attempt(pod, count, cluster.now(), cluster.now().plus(MAX_UNSCHEDULABLE_DURATION));
+        SchedulingAttempt failed =
+                new SchedulingAttempt(pod, count, cluster.now(), cluster.now().plus(MAX_UNSCHEDULABLE_DURATION));
         lastAttempts.put(
                 key,
-                retriable || inFlightKeysWithEvents.contains(key)
-                        ? failed.withNextAttempt(backoffExpiry(failed))
-                        : failed);
+                retriable || staleInFlightKeys.contains(key) ? failed.withNextAttempt(backoffExpiry(failed)) : failed);
     }
 
     /** Records that the pod only waits for its PVCs or ResourceClaims. */
     synchronized void markWaitingForClaims(Pod pod) {
         Key key = Key.of(pod);
-        lastAttempts.put(key, new Attempt(pod, 0, cluster.now(), cluster.now()));
-        if (inFlightKeysWithEvents.contains(key)) {
+        lastAttempts.put(key, new SchedulingAttempt(pod, 0, cluster.now(), cluster.now()));
+        if (staleInFlightKeys.contains(key)) {
             cluster.enqueue(key);
         }
     }
@@ -136,14 +135,14 @@ final class SchedulingQueue {
 
     /** Requeues pods that wait for devices or for this ResourceClaim to be created. */
     void onResourceClaimChange(ResourceClaim claim) {
-        activatePodsUsing(claim, pod -> PodResourceClaims.mayUse(pod, claim));
+        activatePodsUsing(claim, pod -> PodResourceClaims.mayReferenceClaim(pod, claim));
         onDeviceChange();
     }
 
     private synchronized void activatePodsUsing(HasMetadata claim, Predicate<Pod> uses) {
         String namespace = claim.getMetadata().getNamespace();
         Predicate<Pod> affected = pod -> namespace.equals(pod.getMetadata().getNamespace()) && uses.test(pod);
-        markChangedInFlight(affected);
+        markInFlightPodsStale(affected);
         lastAttempts.replaceAll((key, last) -> {
             if (!affected.test(last.pod())) {
                 return last;
@@ -154,7 +153,7 @@ final class SchedulingQueue {
     }
 
     private synchronized void requeueMatching(Predicate<Pod> filter) {
-        markChangedInFlight(filter);
+        markInFlightPodsStale(filter);
         lastAttempts.replaceAll((key, last) -> {
             Instant earliest = backoffExpiry(last);
             if (!earliest.isBefore(last.nextAttempt()) || !filter.test(last.pod())) {
@@ -165,15 +164,15 @@ final class SchedulingQueue {
         });
     }
 
-    private void markChangedInFlight(Predicate<Pod> filter) {
+    private void markInFlightPodsStale(Predicate<Pod> filter) {
         inFlightPods.forEach((key, pod) -> {
             if (filter.test(pod)) {
-                inFlightKeysWithEvents.add(key);
+                staleInFlightKeys.add(key);
             }
         });
     }
 
-    private Instant backoffExpiry(Attempt last) {
+    private Instant backoffExpiry(SchedulingAttempt last) {
         Duration delay = initialBackoff.multipliedBy(1L << Math.clamp(last.count() - 1, 0, 10));
         return last.attemptedAt().plus(delay.compareTo(maxBackoff) < 0 ? delay : maxBackoff);
     }

@@ -38,7 +38,7 @@ public final class AuditCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             description = "Output format: text, json or sarif (default: text).")
-    private Output outputFormat = Output.TEXT;
+    private OutputFormat outputFormat = OutputFormat.TEXT;
 
     @Option(
             names = "--skip",
@@ -63,7 +63,7 @@ public final class AuditCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    enum Output {
+    enum OutputFormat {
         TEXT,
         JSON,
         SARIF

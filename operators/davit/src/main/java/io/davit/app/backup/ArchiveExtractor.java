@@ -36,7 +36,7 @@ final class ArchiveExtractor {
     private final Consumer<String> onSkipped;
 
     /** The selected hard links to files that are not selected, by the name of the file. */
-    private final Map<String, List<String>> detachedLinks = new HashMap<>();
+    private final Map<String, List<String>> linksToUnselectedFiles = new HashMap<>();
 
     private long writtenCount;
     private long skippedCount;
@@ -78,8 +78,8 @@ final class ArchiveExtractor {
                 }
             }
         }
-        if (!detachedLinks.isEmpty()) {
-            extractDetachedLinks(archive);
+        if (!linksToUnselectedFiles.isEmpty()) {
+            extractLinksToUnselectedFiles(archive);
         }
         return new Result(writtenCount, skippedCount, List.copyOf(missingPaths));
     }
@@ -111,15 +111,17 @@ final class ArchiveExtractor {
     private void extractEntry(TarArchiveEntry entry, String name, InputStream content) throws IOException {
         String linked = normalizePath(entry.getLinkName());
         if (entry.isLink() && !isSelected(linked)) {
-            detachedLinks.computeIfAbsent(linked, _ -> new ArrayList<>()).add(name);
+            linksToUnselectedFiles
+                    .computeIfAbsent(linked, _ -> new ArrayList<>())
+                    .add(name);
         } else if (entry.isLink()) {
-            tryWrite(name, () -> target.createHardLink(name, linked));
+            writeOrSkip(name, () -> target.createHardLink(name, linked));
         } else if (entry.isSymbolicLink()) {
-            tryWrite(name, () -> target.createSymbolicLink(name, entry.getLinkName()));
+            writeOrSkip(name, () -> target.createSymbolicLink(name, entry.getLinkName()));
         } else if (entry.isDirectory()) {
             runOrSkip(name, () -> target.createDirectory(name, entry.getMode()));
         } else if (isRegularFile(entry)) {
-            tryWrite(name, () -> target.createFile(name, content, entry.getMode(), entry.getLastModifiedTime()));
+            writeOrSkip(name, () -> target.createFile(name, content, entry.getMode(), entry.getLastModifiedTime()));
         } else {
             skip(name, "it is a device or a FIFO");
         }
@@ -134,20 +136,21 @@ final class ArchiveExtractor {
                 || entry.isCharacterDevice());
     }
 
-    private void extractDetachedLinks(Supplier<InputStream> archive) throws IOException {
+    private void extractLinksToUnselectedFiles(Supplier<InputStream> archive) throws IOException {
         try (TarArchiveInputStream tar = openTar(archive)) {
             TarArchiveEntry entry;
-            while (!detachedLinks.isEmpty() && (entry = nextEntry(tar)) != null) {
-                List<String> names = isRegularFile(entry) ? detachedLinks.remove(normalizePath(entry.getName())) : null;
+            while (!linksToUnselectedFiles.isEmpty() && (entry = nextEntry(tar)) != null) {
+                List<String> names =
+                        isRegularFile(entry) ? linksToUnselectedFiles.remove(normalizePath(entry.getName())) : null;
                 if (names != null) {
                     extractEntry(entry, names.getFirst(), tar);
                     for (String name : names.subList(1, names.size())) {
-                        tryWrite(name, () -> target.createHardLink(name, names.getFirst()));
+                        writeOrSkip(name, () -> target.createHardLink(name, names.getFirst()));
                     }
                 }
             }
         }
-        detachedLinks.values().stream()
+        linksToUnselectedFiles.values().stream()
                 .flatMap(List::stream)
                 .forEach(name -> skip(name, TargetDirectory.INVALID_HARD_LINK_MESSAGE));
     }
@@ -165,7 +168,7 @@ final class ArchiveExtractor {
         void run() throws IOException;
     }
 
-    private void tryWrite(String name, IoAction action) throws IOException {
+    private void writeOrSkip(String name, IoAction action) throws IOException {
         if (runOrSkip(name, action)) {
             writtenCount++;
         }

@@ -28,7 +28,7 @@ import tools.jackson.databind.JsonNode;
 /** The files of a volume in a run, which are a restic snapshot or a tar archive. */
 final class BackedUpVolume implements AutoCloseable {
 
-    record ListedFile(String path, boolean directory, int mode, long uid, long gid, long size, Instant modified) {}
+    record FileInfo(String path, boolean directory, int mode, long uid, long gid, long size, Instant modified) {}
 
     private final RunReader runReader;
     private final Entry descriptorEntry;
@@ -63,7 +63,7 @@ final class BackedUpVolume implements AutoCloseable {
                                                 .map(DataPath::qualifiedName)
                                                 .collect(Collectors.joining(", ")))));
         Entry descriptor = entries.get(volume.descriptorPath());
-        Entry data = entries.getOrDefault(volume.dataPath(), entries.get(volume.treePath()));
+        Entry data = entries.getOrDefault(volume.dataPath(), entries.get(volume.resticTreeIdPath()));
         if (descriptor == null || data == null) {
             throw new CommandException(
                     "volume %s was backed up as a VolumeSnapshot, so the location does not have its files: restore it into a cluster"
@@ -84,7 +84,7 @@ final class BackedUpVolume implements AutoCloseable {
                     .collect(Collectors.toSet());
             List<String> names = paths.stream()
                     .flatMap(path -> DataPath.parseDescriptorPath(path).stream())
-                    .filter(volume -> paths.contains(volume.dataPath()) || paths.contains(volume.treePath()))
+                    .filter(volume -> paths.contains(volume.dataPath()) || paths.contains(volume.resticTreeIdPath()))
                     .map(DataPath::qualifiedName)
                     .sorted()
                     .toList();
@@ -108,11 +108,11 @@ final class BackedUpVolume implements AutoCloseable {
     }
 
     /** Visits the entries of that archive. */
-    void forEachFile(List<String> paths, Consumer<ListedFile> files) throws IOException {
+    void forEachFile(List<String> paths, Consumer<FileInfo> files) throws IOException {
         if (snapshotReader != null) {
             snapshotReader.forEachFile(
                     paths,
-                    file -> files.accept(new ListedFile(
+                    file -> files.accept(new FileInfo(
                             file.path(),
                             file.isDirectory(),
                             file.mode(),
@@ -125,7 +125,7 @@ final class BackedUpVolume implements AutoCloseable {
         }
         try (TarArchiveInputStream tar = ArchiveExtractor.openTar(() -> openTar(paths))) {
             for (TarArchiveEntry file; (file = ArchiveExtractor.nextEntry(tar)) != null; ) {
-                files.accept(new ListedFile(
+                files.accept(new FileInfo(
                         ArchiveExtractor.normalizePath(file.getName()),
                         file.isDirectory(),
                         file.getMode() & 07777,

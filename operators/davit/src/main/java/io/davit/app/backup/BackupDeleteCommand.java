@@ -81,7 +81,7 @@ final class BackupDeleteCommand implements Runnable {
     public void run() {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        RunId id = new RunId(RunOption.seriesName(backupName), runName);
+        RunId id = new RunId(RunOption.qualifiedBackupName(backupName), runName);
         try (Repository repository = repositoryOption.open()) {
             if (!confirmed) {
                 confirm(requireDeletable(repository, id));
@@ -151,7 +151,7 @@ final class BackupDeleteCommand implements Runnable {
 
     private void deleteCascading(Repository repository, Run run) {
         try (OperatorClient client = new OperatorClient(
-                kubeconfig.clientConfigForWrite(spec.commandLine().getErr()))) {
+                kubeconfig.loadConfigAndPrintCluster(spec.commandLine().getErr()))) {
             ClusterClient api = client.newClusterClient();
             Optional<String> uid = api.get(Namespace.class, null, "kube-system")
                     .map(namespace -> namespace.getMetadata().getUid());

@@ -81,7 +81,7 @@ final class BackupFilesCommand implements Callable<Integer> {
         return failures.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    private static String formatLine(BackedUpVolume.ListedFile file) {
+    private static String formatLine(BackedUpVolume.FileInfo file) {
         return "%04o %11s %13d %s %s%s"
                 .formatted(
                         file.mode(),

@@ -6,7 +6,7 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.NamespaceOption;
-import io.davit.locations.schedule.TimeSuffix;
+import io.davit.locations.schedule.TimestampSuffix;
 import io.davit.model.json.Json;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -52,13 +52,13 @@ final class BackupNowCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Logging.setVerbosity(0);
         ClientConfig clientConfig =
-                kubeconfig.clientConfigForWrite(spec.commandLine().getErr());
+                kubeconfig.loadConfigAndPrintCluster(spec.commandLine().getErr());
         String namespaceName = namespaceOption.resolve(clientConfig);
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             if (!api.get(API_PATH + namespaceName + "/backups/" + backupName).isOk()) {
                 throw new CommandException(notFoundMessage(api, namespaceName));
             }
-            String run = backupName + "-" + TimeSuffix.format(Instant.now());
+            String run = backupName + "-" + TimestampSuffix.format(Instant.now());
             String path = API_PATH + namespaceName + "/backupruns/" + run;
             RawApiClient.ApiResponse created = api.apply(path, newBackupRun(run));
             if (created.code() >= 300) {
@@ -92,7 +92,8 @@ final class BackupNowCommand implements Callable<Integer> {
                 if (!response.isOk()) {
                     throw new CommandException("cannot read the BackupRun: " + response.message());
                 }
-                OptionalInt exitCode = reporter.report(response.body().path("status"));
+                OptionalInt exitCode =
+                        reporter.reportAndGetExitCode(response.body().path("status"));
                 if (exitCode.isPresent()) {
                     return exitCode.getAsInt();
                 }

@@ -148,7 +148,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
             Run found = runOption.resolveRun(repository);
             try (RunReader reader = repository.openRun(found.id())) {
                 FilteredRunReader selected = new FilteredRunReader(reader, includedNamespaces, objects);
-                selected.requireAllMatched();
+                selected.requireEveryFilterMatches();
                 if (targetDirectory == null) {
                     return restore(found, reader, patches, out);
                 }
@@ -267,11 +267,11 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 null));
         ClientConfig target = dryRun
                 ? kubeconfig.clientConfig()
-                : kubeconfig.clientConfigForWrite(spec.commandLine().getErr());
+                : kubeconfig.loadConfigAndPrintCluster(spec.commandLine().getErr());
         try (OperatorClient cluster = new OperatorClient(target);
                 ProgressBar bar = new ProgressBar(spec.commandLine().getErr())) {
             ClusterRestorer restorer = new ClusterRestorer(cluster.kubernetesClient(), cluster.newClusterClient());
-            Restore.Status status = (dryRun ? restorer.withAllChangesListed() : restorer)
+            Restore.Status status = (dryRun ? restorer.withUnlimitedChangeList() : restorer)
                     .restore(restore, reader, step -> showProgress(bar, step.transfer()));
             bar.clear();
             for (Restore.Change change : Objects.requireNonNullElse(status.changes(), List.<Restore.Change>of())) {

@@ -53,7 +53,7 @@ record FilteredRunReader(RunReader delegate, List<String> namespaces, List<Strin
     }
 
     /** Throws an exception if a namespace or an object selects nothing. */
-    void requireAllMatched() {
+    void requireEveryFilterMatches() {
         if (namespaces.isEmpty() && objects.isEmpty()) {
             return;
         }

@@ -33,7 +33,7 @@ final class RunOption {
 
     /** Returns all runs of the Backup, newest first. */
     static List<Run> listRuns(Repository repository, String backup) {
-        String series = seriesName(backup);
+        String series = qualifiedBackupName(backup);
         List<Run> runs = repository.readableRuns(series);
         if (runs.isEmpty()) {
             throw new CommandException("no runs of %s found in this location: see davit backup list".formatted(series));
@@ -41,7 +41,7 @@ final class RunOption {
         return runs;
     }
 
-    static String seriesName(String backup) {
+    static String qualifiedBackupName(String backup) {
         return backup.contains("/") ? backup : "default/" + backup;
     }
 
@@ -54,7 +54,7 @@ final class RunOption {
     }
 
     Run resolveRun(Repository repository) {
-        String series = seriesName(backupName);
+        String series = qualifiedBackupName(backupName);
         String name = runName;
         if (name != null) {
             return repository

@@ -16,7 +16,7 @@ final class RunReporter implements AutoCloseable {
     private final PrintWriter out;
     private final PrintWriter err;
     private final ProgressBar progressBar;
-    private String lastStep = "";
+    private String lastProgressMessage = "";
 
     RunReporter(PrintWriter out, PrintWriter err) {
         this.out = out;
@@ -25,14 +25,14 @@ final class RunReporter implements AutoCloseable {
     }
 
     /** Returns the exit code once the run has ended. */
-    OptionalInt report(JsonNode status) {
+    OptionalInt reportAndGetExitCode(JsonNode status) {
         String step = status.path("progress")
                 .asString(findCondition(status, "Ready").path("message").asString(""));
-        if (!step.isEmpty() && !step.equals(lastStep)) {
+        if (!step.isEmpty() && !step.equals(lastProgressMessage)) {
             print(out, step);
-            lastStep = step;
+            lastProgressMessage = step;
         }
-        showTransfer(status.path("transfer"));
+        showTransferProgress(status.path("transfer"));
         JsonNode verified = findCondition(status, "Verified");
         String result = verified.path("status").asString("Unknown");
         boolean exported = status.has("completionTime") && !status.has("verification"); // Git exports are not verified
@@ -61,7 +61,7 @@ final class RunReporter implements AutoCloseable {
         return lines;
     }
 
-    private void showTransfer(JsonNode transfer) {
+    private void showTransferProgress(JsonNode transfer) {
         if (!transfer.isObject()) {
             progressBar.clear();
             return;

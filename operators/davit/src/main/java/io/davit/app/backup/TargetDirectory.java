@@ -70,7 +70,7 @@ final class TargetDirectory {
 
     /** Writes a file with holes in place of blocks of zeros. An incomplete file is deleted. */
     void createFile(String name, InputStream content, int mode, FileTime modified) throws IOException {
-        Path file = resolveUnusedPath(name);
+        Path file = resolveNewEntryPath(name);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try (channel) {
             long size = 0;
@@ -117,7 +117,7 @@ final class TargetDirectory {
             throw new UnsafeEntryException(
                     "it is a symbolic link to %s, and the file system is not POSIX".formatted(destination));
         }
-        Files.createSymbolicLink(resolveUnusedPath(name), root.getFileSystem().getPath(destination));
+        Files.createSymbolicLink(resolveNewEntryPath(name), root.getFileSystem().getPath(destination));
     }
 
     void createHardLink(String name, String existing) throws IOException {
@@ -125,7 +125,7 @@ final class TargetDirectory {
         if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
             throw new UnsafeEntryException(INVALID_HARD_LINK_MESSAGE);
         }
-        Files.createLink(resolveUnusedPath(name), file);
+        Files.createLink(resolveNewEntryPath(name), file);
     }
 
     boolean deleteFile(String name) throws IOException {
@@ -133,7 +133,7 @@ final class TargetDirectory {
         return Files.isRegularFile(file, NOFOLLOW_LINKS) && Files.deleteIfExists(file);
     }
 
-    private Path resolveUnusedPath(String name) throws IOException {
+    private Path resolveNewEntryPath(String name) throws IOException {
         Path path = resolve(name);
         if (Files.exists(path, NOFOLLOW_LINKS)) {
             throw new UnsafeEntryException("another entry has the same name");

@@ -6,9 +6,9 @@ import io.davit.app.jvm.JvmCommandLine;
 import io.davit.app.jvm.WarmStart;
 import io.davit.app.up.flags.EtcdClientFlags;
 import io.davit.bench.AdmissionBench;
+import io.davit.bench.BaselineServer;
 import io.davit.bench.Bench;
 import io.davit.bench.BenchOptions;
-import io.davit.bench.RawServer;
 import io.davit.bench.SecurityBench;
 import io.davit.bench.ServerProcess;
 import io.davit.bench.operator.OperatorBench;
@@ -56,13 +56,13 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int HUGE_PAGES_MIN_NODES = 100;
 
     private static final int DEFAULT_OBJECT_COUNT = 50_000;
-    private static final int SHORT_OBJECT_COUNT = 3_000;
+    private static final int SHORT_RUN_OBJECT_COUNT = 3_000;
 
     /** Three times an object's size, to leave headroom for garbage collection. */
     private static final long HEAP_BYTES_PER_OBJECT = 5_000;
 
     private static final int DEFAULT_WATCHER_COUNT = 1_000;
-    private static final int SHORT_WATCHER_COUNT = 100;
+    private static final int SHORT_RUN_WATCHER_COUNT = 100;
 
     /** The store and the baseline logs are measured in alternating turns of this length. */
     private static final Duration ROUND_DURATION = Duration.ofMillis(250);
@@ -71,15 +71,15 @@ public final class BenchCommand implements Callable<Integer> {
     private static final Duration SINGLE_ROUND_DURATION = Duration.ofSeconds(2);
 
     private static final int ROUND_COUNT = 30;
-    private static final int SHORT_ROUND_COUNT = 4;
+    private static final int SHORT_RUN_ROUND_COUNT = 4;
 
     /** The number of custom resources that operators reconcile. */
     private static final int CUSTOM_RESOURCE_COUNT = 10_000;
 
-    private static final int SHORT_CUSTOM_RESOURCE_COUNT = 1_000;
+    private static final int SHORT_RUN_CUSTOM_RESOURCE_COUNT = 1_000;
 
     /** The number of dependents that are garbage collected with their owner. */
-    private static final int DEPENDENT_COUNT = 10_000;
+    private static final int GC_DEPENDENT_COUNT = 10_000;
 
     /** The number of objects that are deleted with their namespace. */
     private static final int NAMESPACE_OBJECT_COUNT = 5_000;
@@ -87,7 +87,7 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int AUTOSCALERS = 10_000;
 
     private static final int CRD_COUNT = 490;
-    private static final int SHORT_CRD_COUNT = 20;
+    private static final int SHORT_RUN_CRD_COUNT = 20;
 
     private static final int STARTUP_SAMPLE_COUNT = 9;
 
@@ -104,14 +104,14 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--objects",
             paramLabel = "N",
             description = "Number of 1.5 KB objects to list (default: " + DEFAULT_OBJECT_COUNT + ", short: "
-                    + SHORT_OBJECT_COUNT + ").")
+                    + SHORT_RUN_OBJECT_COUNT + ").")
     private @Nullable Integer objectCount;
 
     @Option(
             names = "--watchers",
             paramLabel = "N",
             description = "Number of watch connections (default: " + DEFAULT_WATCHER_COUNT + ", short: "
-                    + SHORT_WATCHER_COUNT + ").")
+                    + SHORT_RUN_WATCHER_COUNT + ").")
     private @Nullable Integer watcherCount;
 
     @Option(
@@ -120,7 +120,7 @@ public final class BenchCommand implements Callable<Integer> {
             split = ",",
             description =
                     "Runs only these benchmarks: server, cold, security, admission, store, operators, webhooks, scheduler, autoscalers, workloads, controllers.")
-    private @Nullable List<Part> selectedBenchmarks;
+    private @Nullable List<Benchmark> selectedBenchmarks;
 
     @Option(
             names = "--etcd-servers",
@@ -136,7 +136,7 @@ public final class BenchCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     /** A benchmark with its own results table. */
-    private enum Part {
+    private enum Benchmark {
         SERVER,
         COLD,
         SECURITY,
@@ -150,16 +150,16 @@ public final class BenchCommand implements Callable<Integer> {
         CONTROLLERS;
 
         /** These take minutes even at a small scale. */
-        static final Set<Part> SLOW_PARTS = Set.of(COLD, SECURITY, ADMISSION, AUTOSCALERS, CONTROLLERS);
+        static final Set<Benchmark> SLOW_PARTS = Set.of(COLD, SECURITY, ADMISSION, AUTOSCALERS, CONTROLLERS);
     }
 
     @Override
     public Integer call() throws Exception {
         Logging.setVerbosity(0);
         PrintWriter out = spec.commandLine().getOut();
-        for (Part part : Part.values()) {
+        for (Benchmark part : Benchmark.values()) {
             if (selectedBenchmarks == null
-                    ? !(shortRun && Part.SLOW_PARTS.contains(part))
+                    ? !(shortRun && Benchmark.SLOW_PARTS.contains(part))
                     : selectedBenchmarks.contains(part)) {
                 System.err.println(part.name().toLowerCase(Locale.ROOT));
                 out.println(measure(part, System.err));
@@ -169,12 +169,12 @@ public final class BenchCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private String measure(Part part, PrintStream progress) throws Exception {
+    private String measure(Benchmark part, PrintStream progress) throws Exception {
         Duration roundDuration = shortRun ? ROUND_DURATION : SINGLE_ROUND_DURATION;
         BenchmarkScale scale = shortRun ? BenchmarkScale.SHORT : BenchmarkScale.FULL;
         return switch (part) {
             case SERVER -> runWithEtcdCleanup(() -> Bench.run(createBenchOptions(), progress));
-            case COLD -> runWithEtcdCleanup(() -> Bench.runCold(createBenchOptions(), progress));
+            case COLD -> runWithEtcdCleanup(() -> Bench.runColdStart(createBenchOptions(), progress));
             case SECURITY -> "security overhead\n" + SecurityBench.run(createBenchOptions(), progress);
             case ADMISSION -> AdmissionBench.run(createBenchOptions(), progress);
             case STORE -> "durable creates, store only\n" + benchmarkStore();
@@ -195,7 +195,7 @@ public final class BenchCommand implements Callable<Integer> {
                         + measureAgainstServer(
                                 1,
                                 (kubeconfig, server) -> ControllersBench.run(
-                                        kubeconfig, DEPENDENT_COUNT, NAMESPACE_OBJECT_COUNT, progress),
+                                        kubeconfig, GC_DEPENDENT_COUNT, NAMESPACE_OBJECT_COUNT, progress),
                                 progress);
         };
     }
@@ -217,7 +217,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private String measureOperators(PrintStream progress) throws Exception {
-        int resources = shortRun ? SHORT_CUSTOM_RESOURCE_COUNT : CUSTOM_RESOURCE_COUNT;
+        int resources = shortRun ? SHORT_RUN_CUSTOM_RESOURCE_COUNT : CUSTOM_RESOURCE_COUNT;
         return String.format(
                         Locale.ROOT,
                         "API server startup in a warm JVM: %.2f s%n%noperators%n",
@@ -227,11 +227,11 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     /** A measurement against one API server, with admin credentials. */
-    private interface Measurement {
+    private interface ServerBenchmark {
         String run(Path kubeconfig, ServerProcess server) throws Exception;
     }
 
-    private String measureAgainstServer(int nodes, Measurement measurement, PrintStream progress) throws Exception {
+    private String measureAgainstServer(int nodes, ServerBenchmark measurement, PrintStream progress) throws Exception {
         Path directory = Files.createTempDirectory("davit-bench");
         Path kubeconfig = directory.resolve("kubeconfig");
         Path errors = directory.resolve("errors");
@@ -261,7 +261,7 @@ public final class BenchCommand implements Callable<Integer> {
         try {
             StringWriter table = new StringWriter();
             StoreBench.print(
-                    StoreBench.run(directory, ROUND_DURATION, shortRun ? SHORT_ROUND_COUNT : ROUND_COUNT, 1, 16),
+                    StoreBench.run(directory, ROUND_DURATION, shortRun ? SHORT_RUN_ROUND_COUNT : ROUND_COUNT, 1, 16),
                     new PrintWriter(table));
             return table.toString();
         } catch (IOException e) {
@@ -270,17 +270,18 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private BenchOptions createBenchOptions() {
-        int filled =
-                requireAtLeast("--objects", objectCount, shortRun ? SHORT_OBJECT_COUNT : DEFAULT_OBJECT_COUNT, 1000);
+        int filled = requireAtLeast(
+                "--objects", objectCount, shortRun ? SHORT_RUN_OBJECT_COUNT : DEFAULT_OBJECT_COUNT, 1000);
         List<String> server = JvmCommandLine.forDavit();
         server.addAll(1, heapFlagsFor(filled));
         server.add("up");
         return new BenchOptions(
                 server,
-                JvmCommandLine.forMainClass(RawServer.class),
+                JvmCommandLine.forMainClass(BaselineServer.class),
                 filled,
-                requireAtLeast("--watchers", watcherCount, shortRun ? SHORT_WATCHER_COUNT : DEFAULT_WATCHER_COUNT, 1),
-                shortRun ? SHORT_CRD_COUNT : CRD_COUNT,
+                requireAtLeast(
+                        "--watchers", watcherCount, shortRun ? SHORT_RUN_WATCHER_COUNT : DEFAULT_WATCHER_COUNT, 1),
+                shortRun ? SHORT_RUN_CRD_COUNT : CRD_COUNT,
                 Duration.ofSeconds(shortRun ? 2 : 10),
                 shortRun ? 1 : 5,
                 etcdServers == null

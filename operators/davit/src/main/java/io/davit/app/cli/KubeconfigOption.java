@@ -62,7 +62,7 @@ public final class KubeconfigOption {
     }
 
     /** For commands that write: also names the cluster, which the command line may not show. */
-    public ClientConfig clientConfigForWrite(PrintWriter err) {
+    public ClientConfig loadConfigAndPrintCluster(PrintWriter err) {
         ClientConfig config = clientConfig();
         err.println("Using the cluster " + config.server() + " (context "
                 + Objects.requireNonNull(config.kubeconfigSource()).context().name() + ")");

@@ -55,11 +55,11 @@ public final class Logging extends ContextAwareBase implements Configurator {
         // The Azure SDK logs failed requests, whose URL may contain a SAS token. The caller reports them.
         loggers.getLogger("com.azure").setLevel(Level.OFF);
         loggers.getLogger("com.microsoft.aad").setLevel(Level.OFF);
-        loggers.getLogger("io.davit").setLevel(davitLevel(Integer.getInteger(VERBOSITY_PROPERTY, 0)));
+        loggers.getLogger("io.davit").setLevel(logLevelFor(Integer.getInteger(VERBOSITY_PROPERTY, 0)));
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    private static Level davitLevel(int verbosity) {
+    private static Level logLevelFor(int verbosity) {
         return switch (verbosity) {
             case 0 -> Level.WARN;
             case 1 -> Level.INFO;

@@ -19,13 +19,13 @@ public final class ProgressBar implements AutoCloseable {
 
     private static final int BAR_WIDTH = 25;
     private static final Duration REDRAW_INTERVAL = Duration.ofMillis(100);
-    private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration NON_TTY_PRINT_INTERVAL = Duration.ofSeconds(10);
 
     private final PrintWriter err;
     private final boolean terminal;
     private final InstantSource clock;
     private Instant nextDrawTime = Instant.MIN;
-    private int drawnLength;
+    private int lastLineLength;
 
     /** @param err the command's standard error */
     public ProgressBar(PrintWriter err) {
@@ -50,14 +50,14 @@ public final class ProgressBar implements AutoCloseable {
         if (now.isBefore(nextDrawTime)) {
             return;
         }
-        nextDrawTime = now.plus(terminal ? REDRAW_INTERVAL : LINE_INTERVAL);
+        nextDrawTime = now.plus(terminal ? REDRAW_INTERVAL : NON_TTY_PRINT_INTERVAL);
         String line = formatAmount(bytesDone, totalBytes);
         if (completion != null && completion.isAfter(now)) {
             line += ", " + Ages.humanDuration(Duration.between(now, completion)) + " left";
         }
         if (terminal) {
-            err.print("\r" + line + " ".repeat(Math.max(0, drawnLength - line.length())));
-            drawnLength = Math.max(drawnLength, line.length());
+            err.print("\r" + line + " ".repeat(Math.max(0, lastLineLength - line.length())));
+            lastLineLength = Math.max(lastLineLength, line.length());
         } else {
             err.println(line);
         }
@@ -77,10 +77,10 @@ public final class ProgressBar implements AutoCloseable {
 
     /** Erases the bar, so that other output can follow. The next update draws it again. */
     public synchronized void clear() {
-        if (drawnLength > 0) {
-            err.print("\r" + " ".repeat(drawnLength) + "\r");
+        if (lastLineLength > 0) {
+            err.print("\r" + " ".repeat(lastLineLength) + "\r");
             err.flush();
-            drawnLength = 0;
+            lastLineLength = 0;
             nextDrawTime = Instant.MIN;
         }
     }

@@ -87,7 +87,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         Logging.setVerbosity(0);
         try (RawApiClient api =
                 new RawApiClient(own.withDefaultsFrom(kubeconfig).clientConfig())) {
-            RawApiClient.ApiResponse response = api.post(Console.CODE_PATH);
+            RawApiClient.ApiResponse response = api.post(Console.SIGN_IN_CODE_PATH);
             if (!response.isOk()) {
                 throw new CommandException(
                         response.code() == 401

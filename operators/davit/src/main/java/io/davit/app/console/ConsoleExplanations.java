@@ -13,7 +13,7 @@ import io.davit.apiserver.request.Query;
 import io.davit.apiserver.status.Statuses;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.OperatorClient;
-import io.davit.app.explain.SchedulerFile;
+import io.davit.app.explain.SchedulerConfigReader;
 import io.davit.app.policy.PolicyScanCommand;
 import io.davit.app.policy.PolicySelection;
 import io.davit.controllers.diagnosis.Diagnosis;
@@ -140,7 +140,7 @@ public record ConsoleExplanations(
     private SchedulerConfiguration schedulerConfiguration() {
         return schedulerConfigFile == null
                 ? SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME)
-                : SchedulerFile.read(schedulerConfigFile);
+                : SchedulerConfigReader.read(schedulerConfigFile);
     }
 
     private Optional<String> explainHpa(String namespace, String name) {

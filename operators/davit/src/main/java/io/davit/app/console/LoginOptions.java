@@ -77,8 +77,8 @@ final class LoginOptions {
         OidcSettings settings = new OidcSettings(
                 issuer,
                 clientId,
-                OidcClientValues.readSecret("--oidc-client-secret-file", clientSecretFile),
-                OidcClientValues.validateScopes("--oidc-scopes", scopes),
+                OidcClientOptionParser.readSecret("--oidc-client-secret-file", clientSecretFile),
+                OidcClientOptionParser.validateScopes("--oidc-scopes", scopes),
                 logout);
         List<TrustedIssuer> issuers = List.of(discoverIssuer());
         return new ClusterVerifyingIdentityProvider(

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Manages the background {@link WarmServer} process of a directory. */
 public final class Daemon {
 
-    private static final String PROCESS_FILE = ".server.process";
+    private static final String PID_FILE = ".server.process";
     private static final String LOG_FILE = ".server.log";
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -49,14 +49,14 @@ public final class Daemon {
             }
             Thread.sleep(POLL_INTERVAL);
         }
-        Files.writeString(directory.resolve(PROCESS_FILE), process.pid() + "\n" + buildId);
+        Files.writeString(directory.resolve(PID_FILE), process.pid() + "\n" + buildId);
         return process.pid();
     }
 
     /** Detaches the scripts from the server, which exits once its running programs finish. */
     public void detach() throws IOException {
         Files.deleteIfExists(directory.resolve(WarmServer.ADDRESS_FILE));
-        Files.deleteIfExists(directory.resolve(PROCESS_FILE));
+        Files.deleteIfExists(directory.resolve(PID_FILE));
     }
 
     private boolean hasAddressFile() {
@@ -65,8 +65,7 @@ public final class Daemon {
 
     private Optional<ProcessHandle> findRunning(String buildId) throws IOException {
         try {
-            String[] recorded =
-                    Files.readString(directory.resolve(PROCESS_FILE)).split("\n", 2);
+            String[] recorded = Files.readString(directory.resolve(PID_FILE)).split("\n", 2);
             return hasAddressFile() && recorded.length == 2 && recorded[1].equals(buildId)
                     ? ProcessHandle.of(Long.parseLong(recorded[0]))
                     : Optional.empty();

@@ -38,7 +38,7 @@ public final class EnvtestCommand implements Callable<Integer> {
     private static final String C1_ONLY_FLAG = "-XX:TieredStopAtLevel=1";
 
     /** Lower JIT thresholds, because startup code runs only once per test. */
-    private static final List<String> EAGER_JIT_FLAGS = List.of(
+    private static final List<String> LOW_JIT_THRESHOLD_FLAGS = List.of(
             "-XX:Tier3InvocationThreshold=30",
             "-XX:Tier3MinInvocationThreshold=15",
             "-XX:Tier3CompileThreshold=300",
@@ -103,7 +103,7 @@ public final class EnvtestCommand implements Callable<Integer> {
             return "bash is not on the PATH, so each test starts its own JVM";
         }
         List<String> command = JvmCommandLine.forDavit();
-        command.addAll(command.indexOf("-cp"), EAGER_JIT_FLAGS);
+        command.addAll(command.indexOf("-cp"), LOW_JIT_THRESHOLD_FLAGS);
         command.addAll(List.of("envtest", target.toString(), "--serve"));
         try {
             long process = new Daemon(target).start(command, command + " " + JvmCommandLine.buildTime());
@@ -129,7 +129,7 @@ public final class EnvtestCommand implements Callable<Integer> {
     }
 
     static WarmServer createWarmServer(Path target) throws IOException {
-        WarmServer.Program etcd = (flags, _, _) -> EtcdStub.start(flags.toArray(String[]::new));
+        WarmServer.InProcessBinary etcd = (flags, _, _) -> EtcdStub.start(flags.toArray(String[]::new));
         return new WarmServer(
                 target,
                 Map.of("kube-apiserver", KubeApiServerCommand::start, "etcd", etcd),

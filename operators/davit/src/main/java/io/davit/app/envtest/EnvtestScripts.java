@@ -63,16 +63,18 @@ public record EnvtestScripts(
                 directory.resolve("kube-apiserver"),
                 helpScript("Davit in place of kube-apiserver")
                         + warmServerScript(directory, "kube-apiserver")
-                        + execLine(apiServerCommand));
+                        + shellExecCommand(apiServerCommand));
         writeScript(
                 directory.resolve("etcd"),
-                helpScript("Davit's stand-in for etcd") + warmServerScript(directory, "etcd") + execLine(etcdCommand));
+                helpScript("Davit's stand-in for etcd")
+                        + warmServerScript(directory, "etcd")
+                        + shellExecCommand(etcdCommand));
         writeScript(directory.resolve(".connect"), CONNECT_SCRIPT);
         writeScript(
                 directory.resolve("kubectl"),
                 kubectl == null
                         ? "echo 'kubectl is not installed: install it, and run davit envtest again' >&2\nexit 127\n"
-                        : execLine(List.of(kubectl.toString())));
+                        : shellExecCommand(List.of(kubectl.toString())));
         Path fabric8Link = Files.createDirectories(directory.resolve("k8s")).resolve(version + "-" + platform());
         if (Files.notExists(fabric8Link, LinkOption.NOFOLLOW_LINKS)) {
             Files.createSymbolicLink(fabric8Link, Path.of(".."));
@@ -105,10 +107,10 @@ public record EnvtestScripts(
     private static String warmServerScript(Path directory, String name) {
         String file = shellQuote(directory.resolve(WarmServer.ADDRESS_FILE).toString());
         return "[ ! -f " + file + " ] || "
-                + execLine(List.of("bash", directory.resolve(".connect").toString(), name));
+                + shellExecCommand(List.of("bash", directory.resolve(".connect").toString(), name));
     }
 
-    private static String execLine(List<String> command) {
+    private static String shellExecCommand(List<String> command) {
         return command.stream().map(EnvtestScripts::shellQuote).collect(Collectors.joining(" ", "exec ", " \"$@\"\n"));
     }
 

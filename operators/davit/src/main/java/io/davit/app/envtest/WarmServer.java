@@ -44,7 +44,7 @@ public final class WarmServer implements AutoCloseable {
     private static final int IDLE_CHECK_INTERVAL_MILLIS = 1_000;
 
     /** An in-process replacement for one of the binaries. */
-    public interface Program {
+    public interface InProcessBinary {
 
         /**
          * @param err forwarded to the script's stderr
@@ -53,20 +53,21 @@ public final class WarmServer implements AutoCloseable {
     }
 
     private final String secret = UUID.randomUUID().toString();
-    private final Map<String, Program> programs;
+    private final Map<String, InProcessBinary> binariesByName;
     private final Function<Throwable, String> errorFormatter;
     private final ServerSocket serverSocket;
     private final Path addressFile;
     private final String address;
-    private final AtomicInteger runningProgramCount = new AtomicInteger();
-    private volatile long lastExitNanos = System.nanoTime();
+    private final AtomicInteger runningBinaryCount = new AtomicInteger();
+    private volatile long idleSinceNanos = System.nanoTime();
 
     /**
      * @param errorFormatter formats an exception thrown while a program starts
      */
-    public WarmServer(Path directory, Map<String, Program> programs, Function<Throwable, String> errorFormatter)
+    public WarmServer(
+            Path directory, Map<String, InProcessBinary> binariesByName, Function<Throwable, String> errorFormatter)
             throws IOException {
-        this.programs = programs;
+        this.binariesByName = binariesByName;
         this.errorFormatter = errorFormatter;
         this.serverSocket = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
         this.addressFile = directory.resolve(ADDRESS_FILE);
@@ -84,9 +85,9 @@ public final class WarmServer implements AutoCloseable {
     public void serve(Duration idleTimeout) throws IOException {
         try {
             serverSocket.setSoTimeout(IDLE_CHECK_INTERVAL_MILLIS);
-            while (runningProgramCount.get() > 0
+            while (runningBinaryCount.get() > 0
                     || (ownsAddressFile()
-                            && Duration.ofNanos(System.nanoTime() - lastExitNanos)
+                            && Duration.ofNanos(System.nanoTime() - idleSinceNanos)
                                             .compareTo(idleTimeout)
                                     < 0)) {
                 accept();
@@ -101,7 +102,7 @@ public final class WarmServer implements AutoCloseable {
     private void accept() throws IOException {
         try {
             Socket socket = serverSocket.accept();
-            runningProgramCount.incrementAndGet();
+            runningBinaryCount.incrementAndGet();
             Thread.ofPlatform().name("envtest").daemon().start(() -> handleConnection(socket));
         } catch (SocketTimeoutException e) {
             // time to check whether it is still needed
@@ -131,7 +132,7 @@ public final class WarmServer implements AutoCloseable {
             }
             socket.setSoTimeout(0);
             PrintWriter err = new PrintWriter(socket.getOutputStream(), true, UTF_8);
-            try (AutoCloseable _ = requireProgram(name).start(flags, workingDirectory, err)) {
+            try (AutoCloseable _ = requireBinary(name).start(flags, workingDirectory, err)) {
                 in.transferTo(OutputStream.nullOutputStream());
             } catch (Exception e) {
                 err.println(name + ": " + errorFormatter.apply(e));
@@ -139,13 +140,13 @@ public final class WarmServer implements AutoCloseable {
         } catch (IOException e) {
             // the script exited before sending its request
         } finally {
-            lastExitNanos = System.nanoTime();
-            runningProgramCount.decrementAndGet();
+            idleSinceNanos = System.nanoTime();
+            runningBinaryCount.decrementAndGet();
         }
     }
 
-    private Program requireProgram(String name) throws IOException {
-        Program program = programs.get(name);
+    private InProcessBinary requireBinary(String name) throws IOException {
+        InProcessBinary program = binariesByName.get(name);
         if (program == null) {
             throw new IOException("no such program");
         }

@@ -44,7 +44,7 @@ final class EtcdListCommand implements Runnable {
             List<String> warnings = new ArrayList<>();
             for (Run run : runs) {
                 long revision = SnapshotMetadata.of(run).revision();
-                RecoveryPointResolver.Range range = points.computeIfAbsent(
+                RecoveryPointResolver.RestorableRange range = points.computeIfAbsent(
                                 run.id().series(), series -> new RecoveryPointResolver(repository, series))
                         .restorableRange(run);
                 range.damage()
@@ -59,8 +59,8 @@ final class EtcdListCommand implements Runnable {
                         run.started().truncatedTo(ChronoUnit.SECONDS).toString(),
                         Long.toString(revision),
                         Long.toString(range.revision()),
-                        formatRoundedUp(run.started()),
-                        formatRoundedUp(range.time()),
+                        formatRoundedUpToSecond(run.started()),
+                        formatRoundedUpToSecond(range.time()),
                         run.isVerified() ? "yes" : "no"));
             }
             out.print(RunTable.format(rows, runs));
@@ -71,7 +71,7 @@ final class EtcdListCommand implements Runnable {
     }
 
     /** Rounds a time up, so that passing it to {@code --to-time} includes the changes made at that time. */
-    private static String formatRoundedUp(Instant time) {
+    private static String formatRoundedUpToSecond(Instant time) {
         return time.plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

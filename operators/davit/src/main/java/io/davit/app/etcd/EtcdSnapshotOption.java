@@ -52,11 +52,11 @@ final class EtcdSnapshotOption {
     /** Returns the state to restore: up to a revision or a time, or else the latest. */
     RecoveryPoint findRecoveryPoint(Repository repository, @Nullable Long revision, @Nullable Instant time)
             throws IOException {
-        return new RecoveryPointResolver(repository, resolveSeries(repository))
+        return new RecoveryPointResolver(repository, resolveSnapshotSeries(repository))
                 .find(new RecoveryTarget(snapshotName, revision, time), Instant.now());
     }
 
-    private String resolveSeries(Repository repository) {
+    private String resolveSnapshotSeries(Repository repository) {
         List<Run> runs = listSnapshots(repository);
         Set<String> names =
                 runs.stream().map(EtcdSnapshotOption::scheduleName).collect(Collectors.toCollection(TreeSet::new));

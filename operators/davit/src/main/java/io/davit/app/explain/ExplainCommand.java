@@ -124,7 +124,7 @@ public final class ExplainCommand implements Runnable {
         Logging.setVerbosity(0);
         SchedulerConfiguration schedulers = configuration == null
                 ? SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME)
-                : SchedulerFile.read(configuration);
+                : SchedulerConfigReader.read(configuration);
         ClientConfig clientConfig = kubeconfig.clientConfig();
         String namespaceName = namespace.resolve(clientConfig);
         PrintWriter out = spec.commandLine().getOut();

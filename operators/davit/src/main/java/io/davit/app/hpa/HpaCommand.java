@@ -11,9 +11,9 @@ import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.explanation.AutoscalerDryRun;
 import io.davit.hpa.explanation.DecisionDryRun;
-import io.davit.hpa.replay.Comparison;
-import io.davit.hpa.replay.PrometheusLoad;
+import io.davit.hpa.replay.PrometheusLoadSource;
 import io.davit.hpa.replay.Replay;
+import io.davit.hpa.replay.ReplayComparison;
 import io.davit.hpa.replay.ReplayException;
 import io.davit.hpa.replay.SpecChange;
 import io.davit.operator.client.ClusterClient;
@@ -116,19 +116,19 @@ public final class HpaCommand implements Runnable {
         if (!List.of("text", "svg").contains(output)) {
             throw new ParameterException(spec.commandLine(), "-o must be text or svg, not " + output);
         }
-        PrometheusLoad history = prometheus.toPrometheusLoad(spec, Instant.now());
+        PrometheusLoadSource history = prometheus.toPrometheusLoad(spec, Instant.now());
         if (history != null && load != null) {
             throw new ParameterException(spec.commandLine(), "specify either --load or --prometheus");
         }
-        Comparison comparison = withTarget(named, (api, object) -> {
+        ReplayComparison comparison = withTarget(named, (api, object) -> {
             Replay replay = new Replay(api, HpaSettings.DEFAULT, Instant.now());
             List<SpecChange> parsed = changes == null
                     ? List.of()
                     : changes.stream().map(SpecChange::parse).toList();
             if (history != null) {
                 return object instanceof Autoscaler autoscaler
-                        ? replay.compareOnHistory(autoscaler, parsed, history)
-                        : replay.compareOnHistory((HorizontalPodAutoscaler) object, parsed, history);
+                        ? replay.compareOnPrometheusLoad(autoscaler, parsed, history)
+                        : replay.compareOnPrometheusLoad((HorizontalPodAutoscaler) object, parsed, history);
             }
             return object instanceof Autoscaler autoscaler
                     ? replay.compare(autoscaler, parsed, load)

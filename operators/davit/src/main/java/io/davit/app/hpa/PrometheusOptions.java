@@ -3,7 +3,7 @@ package io.davit.app.hpa;
 import io.davit.app.cli.DurationFlag;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.prometheus.Prometheus;
-import io.davit.hpa.replay.PrometheusLoad;
+import io.davit.hpa.replay.PrometheusLoadSource;
 import io.davit.hpa.replay.ReplayException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +59,7 @@ final class PrometheusOptions {
 
     /** Returns null without {@code --prometheus}. */
     @Nullable
-    PrometheusLoad toPrometheusLoad(CommandSpec spec, Instant now) {
+    PrometheusLoadSource toPrometheusLoad(CommandSpec spec, Instant now) {
         if (url == null) {
             if (Stream.of(from, to, tokenFile, caFile).anyMatch(Objects::nonNull)
                     || !queries.isEmpty()
@@ -77,7 +77,7 @@ final class PrometheusOptions {
         Instant end = to == null ? now : parseTime(spec, "--to", to, now);
         Instant start = from == null ? end.minus(Duration.ofDays(7)) : parseTime(spec, "--from", from, now);
         try {
-            return new PrometheusLoad(
+            return new PrometheusLoadSource(
                     new Prometheus(url, QUERY_TIMEOUT, null, tokenFile, caFile, headers), start, end, queries);
         } catch (ReplayException e) {
             throw new ParameterException(spec.commandLine(), "--from and --to: " + e.getMessage());

@@ -25,7 +25,7 @@ public final class GcOverheadMonitor {
 
     private final Consumer<String> onThrashing;
     private long highUsageStartMillis = -1;
-    private long pausedMillis;
+    private long totalGcPauseMillis;
 
     /**
      * @param onThrashing receives the error message
@@ -65,18 +65,18 @@ public final class GcOverheadMonitor {
         }
         if (highUsageStartMillis < 0) {
             highUsageStartMillis = start;
-            pausedMillis = 0;
+            totalGcPauseMillis = 0;
         }
-        pausedMillis += finish - start;
+        totalGcPauseMillis += finish - start;
         long elapsed = finish - highUsageStartMillis;
         if (elapsed < MAX_THRASHING_MILLIS) {
             return;
         }
         highUsageStartMillis = -1;
-        if (pausedMillis >= GC_TIME_THRESHOLD * elapsed) {
+        if (totalGcPauseMillis >= GC_TIME_THRESHOLD * elapsed) {
             onThrashing.accept(
                     "the heap of " + (Runtime.getRuntime().maxMemory() >> 20) + " MB is full: for " + elapsed / 1000
-                            + " s, garbage collection took " + 100 * pausedMillis / elapsed + " % of the time");
+                            + " s, garbage collection took " + 100 * totalGcPauseMillis / elapsed + " % of the time");
         }
     }
 }

@@ -8,15 +8,15 @@ import com.sun.management.HotSpotDiagnosticMXBean;
  */
 final class HeapHeadroom {
 
-    private static final String MIN_FREE_OPTION = "MinHeapFreeRatio";
-    private static final String MAX_FREE_OPTION = "MaxHeapFreeRatio";
-    private static final int TIGHT_FREE_PERCENT = 10;
+    private static final String MIN_HEAP_FREE_RATIO_OPTION = "MinHeapFreeRatio";
+    private static final String MAX_HEAP_FREE_RATIO_OPTION = "MaxHeapFreeRatio";
+    private static final int IDLE_HEAP_FREE_PERCENT = 10;
 
     /**
      * The free percentage at which the heap keeps its size. It leaves 5% for old-generation garbage before marking
      * starts at 80%.
      */
-    private static final int AMPLE_FREE_PERCENT = 25;
+    private static final int SUFFICIENT_FREE_PERCENT = 25;
 
     /** The minimum number of free bytes under load. */
     private static final int MIN_FREE_BYTES = 96 << 20;
@@ -32,17 +32,17 @@ final class HeapHeadroom {
 
     HeapHeadroom(HotSpotDiagnosticMXBean diagnosticBean) {
         this.diagnosticBean = diagnosticBean;
-        this.minFreePercent =
-                Integer.parseInt(diagnosticBean.getVMOption(MIN_FREE_OPTION).getValue());
-        this.maxFreePercent =
-                Integer.parseInt(diagnosticBean.getVMOption(MAX_FREE_OPTION).getValue());
+        this.minFreePercent = Integer.parseInt(
+                diagnosticBean.getVMOption(MIN_HEAP_FREE_RATIO_OPTION).getValue());
+        this.maxFreePercent = Integer.parseInt(
+                diagnosticBean.getVMOption(MAX_HEAP_FREE_RATIO_OPTION).getValue());
     }
 
     /**
      * Makes the next collections shrink the heap as far as possible. Under load, this would keep G1 marking constantly.
      */
     void minimize() {
-        setFreeRatios(TIGHT_FREE_PERCENT, TIGHT_FREE_PERCENT);
+        setFreeRatios(IDLE_HEAP_FREE_PERCENT, IDLE_HEAP_FREE_PERCENT);
     }
 
     /** Restores the settings for light load. */
@@ -67,10 +67,10 @@ final class HeapHeadroom {
     private int currentMinFreePercent() {
         Runtime runtime = Runtime.getRuntime();
         long size = runtime.totalMemory();
-        if (100 * runtime.freeMemory() >= AMPLE_FREE_PERCENT * size) {
+        if (100 * runtime.freeMemory() >= SUFFICIENT_FREE_PERCENT * size) {
             lastSufficientHeapBytes = size;
         }
-        return size == lastSufficientHeapBytes ? Math.min(TIGHT_FREE_PERCENT, minFreePercent) : minFreePercent;
+        return size == lastSufficientHeapBytes ? Math.min(IDLE_HEAP_FREE_PERCENT, minFreePercent) : minFreePercent;
     }
 
     /**
@@ -82,8 +82,9 @@ final class HeapHeadroom {
     }
 
     private void setFreeRatios(int minPercent, int maxPercent) {
-        diagnosticBean.setVMOption(MIN_FREE_OPTION, "0"); // the minimum free ratio must never exceed the maximum
-        diagnosticBean.setVMOption(MAX_FREE_OPTION, Integer.toString(maxPercent));
-        diagnosticBean.setVMOption(MIN_FREE_OPTION, Integer.toString(minPercent));
+        diagnosticBean.setVMOption(
+                MIN_HEAP_FREE_RATIO_OPTION, "0"); // the minimum free ratio must never exceed the maximum
+        diagnosticBean.setVMOption(MAX_HEAP_FREE_RATIO_OPTION, Integer.toString(maxPercent));
+        diagnosticBean.setVMOption(MIN_HEAP_FREE_RATIO_OPTION, Integer.toString(minPercent));
     }
 }

@@ -14,22 +14,22 @@ import java.time.Duration;
 public final class IdleGc {
 
     private static final String PERIODIC_GC_INTERVAL_OPTION = "G1PeriodicGCInterval";
-    private static final Duration DELAY_AFTER_START = Duration.ofSeconds(2);
-    private static final Duration DELAY_AFTER_WORK = Duration.ofSeconds(10);
-    private static final Duration STARTUP_PERIOD = Duration.ofSeconds(6);
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration GC_INTERVAL_AFTER_STARTUP = Duration.ofSeconds(2);
+    private static final Duration GC_INTERVAL_AFTER_LOAD = Duration.ofSeconds(10);
+    private static final Duration MONITOR_INITIAL_DELAY = Duration.ofSeconds(6);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** The number of idle checks after which the collections have had time to run. */
-    private static final int IDLE_CHECK_COUNT = 45;
+    private static final int IDLE_POLLS_BEFORE_GC_DISABLED = 45;
 
-    private static final int STARTUP_CHECK_COUNT = 6;
+    private static final int STARTUP_POLLS_BEFORE_GC_DISABLED = 6;
 
     /** Allocating more than this many bytes within that many checks counts as work. */
-    private static final long WORK_ALLOCATION_THRESHOLD_BYTES = 32 << 20;
+    private static final long ALLOCATED_BYTES_TO_ENABLE_GC = 32 << 20;
 
     /* By the bytes allocated since the last check, the process is busy, quiet, or in between. */
-    private static final long BUSY_ALLOCATION_THRESHOLD_BYTES = 24 << 20;
-    private static final long IDLE_ALLOCATION_THRESHOLD_BYTES = 2 << 20;
+    private static final long MIN_BUSY_BYTES_PER_POLL = 24 << 20;
+    private static final long MAX_IDLE_BYTES_PER_POLL = 2 << 20;
 
     private IdleGc() {}
 
@@ -39,7 +39,7 @@ public final class IdleGc {
 
     private static void run() {
         try {
-            Thread.sleep(DELAY_AFTER_START);
+            Thread.sleep(GC_INTERVAL_AFTER_STARTUP);
             HotSpotDiagnosticMXBean diagnosticBean = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             if (diagnosticBean.getVMOption(PERIODIC_GC_INTERVAL_OPTION).getOrigin() == VMOption.Origin.DEFAULT) {
                 monitor(diagnosticBean, ManagementFactory.getPlatformMXBean(ThreadMXBean.class));
@@ -55,17 +55,17 @@ public final class IdleGc {
             throws InterruptedException {
         HeapHeadroom headroom = new HeapHeadroom(diagnosticBean);
         MixedGcTrigger mixedGcTrigger = new MixedGcTrigger();
-        diagnosticBean.setVMOption(PERIODIC_GC_INTERVAL_OPTION, Long.toString(DELAY_AFTER_START.toMillis()));
-        Thread.sleep(STARTUP_PERIOD);
+        diagnosticBean.setVMOption(PERIODIC_GC_INTERVAL_OPTION, Long.toString(GC_INTERVAL_AFTER_STARTUP.toMillis()));
+        Thread.sleep(MONITOR_INITIAL_DELAY);
         long checked = threads.getTotalThreadAllocatedBytes();
         long lastCheck = checked;
         boolean collecting = true;
-        for (int left = STARTUP_CHECK_COUNT; ; left--) {
+        for (int left = STARTUP_POLLS_BEFORE_GC_DISABLED; ; left--) {
             long allocated = threads.getTotalThreadAllocatedBytes();
-            if (allocated - lastCheck > BUSY_ALLOCATION_THRESHOLD_BYTES) {
+            if (allocated - lastCheck > MIN_BUSY_BYTES_PER_POLL) {
                 headroom.adjustForLoad();
-                mixedGcTrigger.recordWork();
-            } else if (collecting && allocated - lastCheck < IDLE_ALLOCATION_THRESHOLD_BYTES) {
+                mixedGcTrigger.requestMixedGc();
+            } else if (collecting && allocated - lastCheck < MAX_IDLE_BYTES_PER_POLL) {
                 headroom.minimize();
                 long ownAllocation = threads.getCurrentThreadAllocatedBytes();
                 mixedGcTrigger.triggerIfDue();
@@ -77,15 +77,15 @@ public final class IdleGc {
                 headroom.restoreDefaults();
             }
             lastCheck = allocated;
-            boolean worked = allocated - checked > WORK_ALLOCATION_THRESHOLD_BYTES;
+            boolean worked = allocated - checked > ALLOCATED_BYTES_TO_ENABLE_GC;
             if (worked || left == 0) {
                 diagnosticBean.setVMOption(
-                        PERIODIC_GC_INTERVAL_OPTION, worked ? Long.toString(DELAY_AFTER_WORK.toMillis()) : "0");
+                        PERIODIC_GC_INTERVAL_OPTION, worked ? Long.toString(GC_INTERVAL_AFTER_LOAD.toMillis()) : "0");
                 collecting = worked;
                 checked = allocated;
-                left = IDLE_CHECK_COUNT;
+                left = IDLE_POLLS_BEFORE_GC_DISABLED;
             }
-            Thread.sleep(CHECK_INTERVAL);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 }

@@ -18,15 +18,15 @@ final class MixedGcTrigger {
 
     private static final int ALLOCATION_CHUNK_BYTES = 64 * 1024;
 
-    private long markingPausesAtLastWork;
+    private long markingPauseCountAtRequest;
     private boolean mixedGcPending;
 
     @SuppressWarnings("UnusedVariable") // keeps the compiler from removing the allocation
     private byte[] allocationSink = {};
 
     /** Records that work has produced garbage. */
-    void recordWork() {
-        markingPausesAtLastWork = collectionCount(CONCURRENT_COLLECTOR_NAME);
+    void requestMixedGc() {
+        markingPauseCountAtRequest = collectionCount(CONCURRENT_COLLECTOR_NAME);
         mixedGcPending = true;
     }
 
@@ -36,7 +36,7 @@ final class MixedGcTrigger {
      */
     void triggerIfDue() {
         if (!mixedGcPending
-                || collectionCount(CONCURRENT_COLLECTOR_NAME) < markingPausesAtLastWork + PAUSES_PER_MARKING_CYCLE) {
+                || collectionCount(CONCURRENT_COLLECTOR_NAME) < markingPauseCountAtRequest + PAUSES_PER_MARKING_CYCLE) {
             return;
         }
         mixedGcPending = false;

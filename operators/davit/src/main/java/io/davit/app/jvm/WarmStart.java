@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 /** Starts API servers in this JVM one after another, as a test suite does. */
 public final class WarmStart {
 
-    private static final int WARM_UP_STARTS = 5;
-    private static final int WARM_UP_ROUNDS = 12;
+    private static final int DISCARDED_STARTUP_SAMPLES = 5;
+    private static final int MAX_WARM_UP_ITERATIONS = 12;
     private static final Duration MAX_WARM_UP_DURATION = Duration.ofSeconds(6);
     private static final String DISCOVERY_MEDIA_TYPE =
             "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
@@ -40,7 +40,7 @@ public final class WarmStart {
     /** Returns the median time from start to first response, in seconds. */
     public static double medianStartupSeconds(int starts) throws IOException, InterruptedException {
         double[] seconds = new double[starts];
-        for (int i = -WARM_UP_STARTS; i < starts; i++) {
+        for (int i = -DISCARDED_STARTUP_SAMPLES; i < starts; i++) {
             double once = measureStartupSeconds(WarmStart::newKeyring, false);
             if (i >= 0) {
                 seconds[i] = once;
@@ -54,7 +54,7 @@ public final class WarmStart {
     public static void warmUp() throws IOException, InterruptedException {
         Keyring keyring = newKeyring();
         long end = System.nanoTime() + MAX_WARM_UP_DURATION.toNanos();
-        for (int i = 0; i < WARM_UP_ROUNDS && System.nanoTime() - end < 0; i++) {
+        for (int i = 0; i < MAX_WARM_UP_ITERATIONS && System.nanoTime() - end < 0; i++) {
             var _ = measureStartupSeconds(() -> keyring, true);
         }
     }

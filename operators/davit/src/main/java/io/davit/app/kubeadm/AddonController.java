@@ -63,7 +63,7 @@ public final class AddonController implements Controller {
     public Reconciler start(Cluster cluster) {
         Set<String> pending = ConcurrentHashMap.newKeySet();
         pending.addAll(addons);
-        Cache<Node> nodes = cluster.watch(Node.class, node -> isUnlabeledKubelet(node) ? Key.of(node) : null);
+        Cache<Node> nodes = cluster.watch(Node.class, node -> needsAddonsLabel(node) ? Key.of(node) : null);
         cluster.watchAll(
                 Node.class,
                 node -> "true".equals(labelValue(node, ADDONS_NODE_LABEL))
@@ -91,18 +91,17 @@ public final class AddonController implements Controller {
             return Result.requeueAfter(Duration.ofSeconds(5));
         }
         if (nodes.all().stream()
-                .noneMatch(
-                        node -> isUnlabeledKubelet(node) && creationTime(node).isBefore(configured.get()))) {
+                .noneMatch(node -> needsAddonsLabel(node) && creationTime(node).isBefore(configured.get()))) {
             var patch = Map.of("metadata", Map.of("labels", Map.of(ADDONS_NODE_LABEL, "true")));
             String path = "/api/v1/nodes/" + key.name() + "?fieldManager=" + FIELD_MANAGER;
             nodes.get(key)
-                    .filter(AddonController::isUnlabeledKubelet)
+                    .filter(AddonController::needsAddonsLabel)
                     .ifPresent(_ -> api.send("PATCH", path, "application/merge-patch+json", patch));
         }
         return Result.done();
     }
 
-    private static boolean isUnlabeledKubelet(Node node) {
+    private static boolean needsAddonsLabel(Node node) {
         return labelValue(node, ADDONS_NODE_LABEL) == null
                 && !node.getMetadata().getAnnotations().containsKey(LocalVolumeProvisioner.DIRECTORY_ANNOTATION)
                 && Optional.ofNullable(node.getStatus())

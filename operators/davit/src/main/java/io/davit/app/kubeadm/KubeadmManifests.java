@@ -1,7 +1,7 @@
 package io.davit.app.kubeadm;
 
 import io.davit.apiserver.discovery.ServerVersion;
-import io.davit.app.network.ClusterRanges;
+import io.davit.app.network.ClusterCidrs;
 import io.davit.app.server.BundledManifests;
 import io.davit.registry.Registry;
 import java.io.IOException;
@@ -27,10 +27,10 @@ public final class KubeadmManifests {
     /** kubeadm expects cluster DNS at this offset in the Service range. */
     private static final int CLUSTER_DNS_IP_OFFSET = 10;
 
-    private final Supplier<ClusterRanges> ranges;
+    private final Supplier<ClusterCidrs> ranges;
     private final String imageRepository;
 
-    public KubeadmManifests(Supplier<ClusterRanges> ranges, String imageRepository) {
+    public KubeadmManifests(Supplier<ClusterCidrs> ranges, String imageRepository) {
         this.ranges = ranges;
         this.imageRepository = imageRepository;
     }
@@ -49,7 +49,7 @@ public final class KubeadmManifests {
     }
 
     private String render(String name) {
-        ClusterRanges cluster = ranges.get();
+        ClusterCidrs cluster = ranges.get();
         try (InputStream in = Objects.requireNonNull(KubeadmManifests.class.getResourceAsStream(name + ".yaml"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .replace("${version}", ServerVersion.GIT_VERSION)

@@ -49,7 +49,7 @@ public record JoinToken(String bootstrapToken, String caHash) {
     /** Creates a token in the cluster, along with the RBAC rules that it and its nodes need. */
     public static JoinToken create(ClientConfig adminConfig, Instant expiry) {
         try (RawApiClient api = new RawApiClient(adminConfig)) {
-            NodeRbac.grantToAgents(api);
+            NodeRbac.grantJoinPermissions(api);
         }
         return createForKubelets(adminConfig, expiry);
     }

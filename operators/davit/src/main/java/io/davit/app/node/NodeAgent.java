@@ -30,21 +30,21 @@ public final class NodeAgent {
     private final NodeSettings settings;
     private final NodeIdentity identity;
     private final Runnable onReady;
-    private final Consumer<InetSocketAddress> onRelayAddress;
+    private final Consumer<InetSocketAddress> apiServerProxyAddressListener;
 
     /**
      * @param onReady called whenever the node becomes ready
-     * @param onRelayAddress receives the address at which pods reach an API server that listens on loopback
+     * @param apiServerProxyAddressListener receives the address at which pods reach an API server that listens on loopback
      */
     public NodeAgent(
             NodeSettings settings,
             NodeIdentity identity,
             Runnable onReady,
-            Consumer<InetSocketAddress> onRelayAddress) {
+            Consumer<InetSocketAddress> apiServerProxyAddressListener) {
         this.settings = settings;
         this.identity = identity;
         this.onReady = onReady;
-        this.onRelayAddress = onRelayAddress;
+        this.apiServerProxyAddressListener = apiServerProxyAddressListener;
     }
 
     /** Runs until the thread is interrupted, waiting whenever the API server or the runtime is unavailable. */
@@ -84,7 +84,8 @@ public final class NodeAgent {
             try {
                 return ControlPlane.start(
                         config,
-                        List.of(new ContainerNode(settings, List.of(kubeconfig.authority()), onReady, onRelayAddress)));
+                        List.of(new ContainerNode(
+                                settings, List.of(kubeconfig.authority()), onReady, apiServerProxyAddressListener)));
             } catch (RuntimeException e) {
                 if (!lastMessage.equals(e.toString()) && !Thread.currentThread().isInterrupted()) {
                     lastMessage = e.toString();

@@ -7,9 +7,9 @@ import io.davit.app.cli.DurationFlag;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.kubeadm.KubeadmManifests;
-import io.davit.app.network.ClusterRanges;
+import io.davit.app.network.ClusterCidrs;
 import io.davit.app.network.HostNetwork;
-import io.davit.app.network.StoredRanges;
+import io.davit.app.network.StoredCidrs;
 import io.davit.app.server.ClusterInfo;
 import io.davit.cri.NodeSetup;
 import io.davit.cri.settings.NodeSettings;
@@ -72,7 +72,7 @@ public final class NodeCommand implements Runnable {
         Logging.setVerbosity(0);
         Duration valid = DurationFlag.parseWithDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
         ClientConfig clientConfig =
-                kubeconfig.clientConfigForWrite(spec.commandLine().getErr());
+                kubeconfig.loadConfigAndPrintCluster(spec.commandLine().getErr());
         if (clientConfig.caCertificates().isEmpty()) {
             throw new CommandException("the kubeconfig has no CA certificate, which nodes need to verify the server");
         }
@@ -228,9 +228,9 @@ public final class NodeCommand implements Runnable {
     private static Kubeconfig joinCluster(NodeIdentity identity, ClientConfig bootstrap) throws InterruptedException {
         if (identity.load(Instant.now()).isEmpty()) {
             try (RawApiClient api = new RawApiClient(bootstrap)) {
-                ClusterRanges.fromKubeadmConfig(
+                ClusterCidrs.fromKubeadmConfig(
                                 api.get(KubeadmManifests.KUBEADM_CONFIG_PATH).body())
-                        .ifPresent(ranges -> ranges.checkOverlaps(StoredRanges.NONE, HostNetwork.discover())
+                        .ifPresent(ranges -> ranges.checkOverlaps(StoredCidrs.NONE, HostNetwork.discover())
                                 .forEach(LoggerFactory.getLogger(NodeCommand.class)::warn));
             }
         }

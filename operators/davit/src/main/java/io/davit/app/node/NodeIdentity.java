@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.davit.admin.client.ClientConfig;
 import io.davit.admin.client.RawApiClient;
 import io.davit.cri.linux.NodeException;
-import io.davit.kubelet.NodeAccounts;
+import io.davit.kubelet.NodeIdentities;
 import io.davit.pki.Credential;
 import io.davit.pki.KeyRequest;
 import io.davit.pki.Kubeconfig;
@@ -44,7 +44,7 @@ public final class NodeIdentity {
 
     public NodeIdentity(Path directory, String node) {
         this.kubeconfigFile = directory.resolve("kubeconfig");
-        this.userName = NodeAccounts.userName(node);
+        this.userName = NodeIdentities.userName(node);
     }
 
     /**
@@ -69,9 +69,9 @@ public final class NodeIdentity {
     }
 
     /** Joins the server in this process. Its CA signs directly, because a webhook or a policy could reject a CSR. */
-    public Kubeconfig joinLocally(ClientConfig cluster, Signer signer, Instant now) {
+    public Kubeconfig joinWithLocalSigner(ClientConfig cluster, Signer signer, Instant now) {
         return saveKubeconfig(cluster, findSavedCredential(cluster, now).orElseGet(() -> {
-            KeyRequest key = KeyRequest.of(userName, NodeAccounts.NODES_GROUP);
+            KeyRequest key = KeyRequest.of(userName, NodeIdentities.NODES_GROUP);
             X509Certificate issued = signer.sign(
                     SigningRequest.fromPem(key.pem().getBytes(UTF_8)), KEY_USAGES, CERTIFICATE_LIFETIME, now);
             return key.with(Pem.certificates(List.of(issued)).getBytes(UTF_8));
@@ -99,7 +99,7 @@ public final class NodeIdentity {
     }
 
     private Kubeconfig requestCertificate(ClientConfig clientConfig) throws InterruptedException {
-        KeyRequest key = KeyRequest.of(userName, NodeAccounts.NODES_GROUP);
+        KeyRequest key = KeyRequest.of(userName, NodeIdentities.NODES_GROUP);
         String name = "node-csr-" + UUID.randomUUID();
         ObjectNode request = NodeRbac.newObject("certificates.k8s.io/v1", "CertificateSigningRequest", name);
         ArrayNode usages = request.putObject("spec")

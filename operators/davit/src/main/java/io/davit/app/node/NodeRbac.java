@@ -3,7 +3,7 @@ package io.davit.app.node;
 import io.davit.admin.client.RawApiClient;
 import io.davit.app.server.BundledManifests;
 import io.davit.cri.linux.NodeException;
-import io.davit.kubelet.NodeAccounts;
+import io.davit.kubelet.NodeIdentities;
 import io.davit.model.json.Json;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,22 +23,25 @@ public final class NodeRbac {
     private NodeRbac() {}
 
     /** Allows nodes to read what kube-proxy, CoreDNS and a network plugin read, and to renew their certificates. */
-    public static void grantToNodes(Consumer<ObjectNode> apply) {
+    public static void grantNodePermissions(Consumer<ObjectNode> apply) {
         ObjectNode role = newObject(RBAC_API_GROUP + "/v1", "ClusterRole", NETWORK_ROLE);
         ArrayNode rules = role.putArray("rules");
         addWatchRule(rules, "", "namespaces", "nodes", "persistentvolumes", "pods", "services");
         addWatchRule(rules, "discovery.k8s.io", "endpointslices");
         addWatchRule(rules, "networking.k8s.io", "networkpolicies");
         apply.accept(role);
-        bindRoleToGroup(apply, NETWORK_ROLE, NETWORK_ROLE, NodeAccounts.NODES_GROUP);
+        bindRoleToGroup(apply, NETWORK_ROLE, NETWORK_ROLE, NodeIdentities.NODES_GROUP);
         bindRoleToGroup(
-                apply, "davit:node-certificate-renewal", CSR_ROLE_PREFIX + "selfnodeclient", NodeAccounts.NODES_GROUP);
+                apply,
+                "davit:node-certificate-renewal",
+                CSR_ROLE_PREFIX + "selfnodeclient",
+                NodeIdentities.NODES_GROUP);
     }
 
     /** Grants what {@code davit node join} needs: the nodes' permissions, and node certificates for join tokens. */
-    static void grantToAgents(RawApiClient api) {
+    static void grantJoinPermissions(RawApiClient api) {
         Consumer<ObjectNode> apply = object -> requireSuccess(api.apply(BundledManifests.apiPath(object), object));
-        grantToNodes(apply);
+        grantNodePermissions(apply);
         bindRoleToGroup(apply, "davit:node-bootstrap", "system:node-bootstrapper", BOOTSTRAP_GROUP);
         bindRoleToGroup(apply, "davit:node-bootstrap-approval", CSR_ROLE_PREFIX + "nodeclient", BOOTSTRAP_GROUP);
     }

@@ -19,10 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** An index of roles and bindings that resolves the rules granted to a service account. */
 final class RbacIndex {
 
-    private final Map<RoleRef, List<LocatedRule>> roles = new HashMap<>();
+    private final Map<RoleRef, List<RuleWithLocation>> roles = new HashMap<>();
     private final List<Binding> bindings = new ArrayList<>();
 
-    private record LocatedRule(Rule rule, String location) {}
+    private record RuleWithLocation(Rule rule, String location) {}
 
     /**
      * Adds a role or a binding; other objects are ignored.
@@ -36,9 +36,9 @@ final class RbacIndex {
             case "Role", "ClusterRole" -> {
                 String namespace =
                         kind.equals("Role") ? metadata.path("namespace").asString("") : "";
-                List<LocatedRule> rules = new ArrayList<>();
+                List<RuleWithLocation> rules = new ArrayList<>();
                 for (Rule rule : Rule.all(object.path("rules"))) {
-                    rules.add(new LocatedRule(rule, locator.apply(rules.size())));
+                    rules.add(new RuleWithLocation(rule, locator.apply(rules.size())));
                 }
                 roles.put(new RoleRef(namespace, metadata.path("name").asString("")), rules);
             }

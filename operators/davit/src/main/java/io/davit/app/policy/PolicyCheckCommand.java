@@ -68,11 +68,11 @@ final class PolicyCheckCommand implements Callable<Integer> {
         }
         List<CheckedManifest> checked = new ArrayList<>();
         documents.skipped().forEach(each -> checked.add(CheckedManifest.of(each)));
-        List<Manifest> activePolicies = policiesFor(manifests);
+        List<Manifest> activePolicies = policiesToEvaluate(manifests);
         try (ManifestCheck check = new ManifestCheck()) {
             checked.addAll(check.check(activePolicies, manifests));
             if (strict) {
-                checked.replaceAll(CheckedManifest::asStrict);
+                checked.replaceAll(CheckedManifest::withUncheckedAsFailures);
             }
             PrintWriter out = spec.commandLine().getOut();
             String report = format.render(checked);
@@ -86,7 +86,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
     }
 
     /** Returns the policies to evaluate. A built-in policy that is among the manifests keeps its own binding. */
-    private List<Manifest> policiesFor(List<Manifest> checked) {
+    private List<Manifest> policiesToEvaluate(List<Manifest> checked) {
         for (String policy : policyOption.policies) {
             Optional<String> missing = selection.findMissingParameter(policy);
             if (missing.isPresent() && !containsManifest(checked, "ConfigMap", policy)) {

@@ -4,7 +4,7 @@ import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyExport;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.Yaml;
 import java.io.PrintWriter;
@@ -50,7 +50,7 @@ final class PolicyExportCommand implements Runnable {
     public void run() {
         Logging.setVerbosity(0);
         List<Manifest> manifests = selection.loadManifests(policyNames, action);
-        PolicyFiles.validate(manifests, BuiltInPolicies.JAVA_POLICIES);
+        PolicyManifestValidator.validate(manifests, BuiltInPolicies.JAVA_POLICIES);
         List<ObjectNode> objects = PolicyExport.export(manifests, BuiltInPolicies.JAVA_POLICIES, Clock.systemUTC());
         // Only a warning: the parameter may already exist in the cluster.
         PrintWriter err = spec.commandLine().getErr();

@@ -54,12 +54,12 @@ final class PolicyReplayCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             description = "Output format: text or json (default: text).")
-    private Output output = Output.TEXT;
+    private OutputFormat output = OutputFormat.TEXT;
 
     @Spec
     private CommandSpec spec;
 
-    enum Output {
+    enum OutputFormat {
         TEXT,
         JSON
     }
@@ -87,7 +87,7 @@ final class PolicyReplayCommand implements Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(
-                output == Output.TEXT
+                output == OutputFormat.TEXT
                         ? PolicyCommand.joinAndEscape(lines)
                         : denialSummary
                                         .toJson()

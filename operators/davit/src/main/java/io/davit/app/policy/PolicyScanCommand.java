@@ -45,12 +45,12 @@ public final class PolicyScanCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             description = "Output format: text, or json or yaml for PolicyReports (default: text).")
-    private Output output = Output.TEXT;
+    private OutputFormat output = OutputFormat.TEXT;
 
     @Spec
     private CommandSpec spec;
 
-    enum Output {
+    enum OutputFormat {
         TEXT,
         JSON,
         YAML

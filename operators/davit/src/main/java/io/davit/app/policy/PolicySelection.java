@@ -5,7 +5,7 @@ import io.davit.admission.library.PolicyTestSuite;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyException;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
@@ -90,7 +90,7 @@ public final class PolicySelection {
             throw new CommandException(policy + " requires a parameter: --param " + name + "=…");
         }));
         PolicySet policies = new PolicySet(
-                PolicyFiles.validate(loadManifests(paths, Action.Deny), BuiltInPolicies.JAVA_POLICIES),
+                PolicyManifestValidator.validate(loadManifests(paths, Action.Deny), BuiltInPolicies.JAVA_POLICIES),
                 BuiltInPolicies.JAVA_POLICIES,
                 Clock.systemUTC());
         if (!policies.imagePolicyNames().isEmpty()) {

@@ -86,7 +86,7 @@ final class BundledLibraries {
         }
         String path = "META-INF/maven/io.davit/" + artifact + "/pom.xml";
         URL embedded = BundledLibraries.class.getResource("/libraries/" + artifact + ".jar");
-        byte[] jar = read(embedded != null ? embedded : jarOf(requireResource("/" + path)));
+        byte[] jar = read(embedded != null ? embedded : enclosingJarUrl(requireResource("/" + path)));
         byte[] pom = readJarEntry(jar, path);
         writeArtifact(repository, artifact, pom, jar);
         // The build section has only the dependencies of plugins.
@@ -144,7 +144,7 @@ final class BundledLibraries {
         return url;
     }
 
-    private static URL jarOf(URL entry) throws IOException {
+    private static URL enclosingJarUrl(URL entry) throws IOException {
         return ((JarURLConnection) entry.openConnection()).getJarFileURL();
     }
 

@@ -95,7 +95,7 @@ final class ProjectTemplate {
                     write(
                             directory,
                             path,
-                            applyConditions(Files.readString(file), variant.conditions()),
+                            evaluateIfDirectives(Files.readString(file), variant.templateConditions()),
                             replacements());
                 } else if (variant.includesFile(path)) {
                     for (ExistingCrd crd : variant.crds()) {
@@ -115,7 +115,7 @@ final class ProjectTemplate {
     }
 
     private void writeForCrd(ExistingCrd crd, Path directory, String path, String text) throws IOException {
-        Set<String> conditions = variant.conditions();
+        Set<String> conditions = variant.templateConditions();
         conditions.add(crd.namespaced() ? "namespaced" : "cluster");
         if (ExampleResource.of(crd).violations().isEmpty()) {
             conditions.add("example");
@@ -123,7 +123,7 @@ final class ProjectTemplate {
         Map<String, String> replacements = replacements();
         replacements.putAll(
                 Map.of("my.api.MyKind", crd.className(), KIND_PLACEHOLDER, crd.kind(), "mykind", lowercaseKind(crd)));
-        write(directory, path, applyConditions(text, conditions), replacements);
+        write(directory, path, evaluateIfDirectives(text, conditions), replacements);
     }
 
     private static String lowercaseKind(ExistingCrd crd) {
@@ -131,7 +131,7 @@ final class ProjectTemplate {
     }
 
     /** Keeps the lines whose enclosing conditions all hold. */
-    private static String applyConditions(String text, Set<String> conditions) {
+    private static String evaluateIfDirectives(String text, Set<String> conditions) {
         StringBuilder retained = new StringBuilder();
         Deque<Boolean> enclosing = new ArrayDeque<>();
         text.lines().forEach(line -> {

@@ -13,7 +13,7 @@ import java.util.Set;
 record ProjectVariant(boolean gradle, boolean kotlin, List<ExistingCrd> crds, boolean librariesBundled) {
 
     /** Returns the conditions that hold for {@code #if} lines. */
-    Set<String> conditions() {
+    Set<String> templateConditions() {
         Set<String> conditions = new HashSet<>(
                 Set.of(gradle ? "gradle" : "maven", kotlin ? "kotlin" : "java", crds.isEmpty() ? "sample" : "crd"));
         if (librariesBundled) {

@@ -7,7 +7,7 @@ import io.davit.app.local.LocalClientFactory;
 import io.davit.controllers.ControlPlane;
 import io.davit.controllers.ControllerAccounts;
 import io.davit.kubelet.KubeletController;
-import io.davit.kubelet.NodeAccounts;
+import io.davit.kubelet.NodeIdentities;
 import io.davit.operator.controller.Controller;
 import io.davit.pki.Pem;
 import io.davit.registry.request.Caller;
@@ -52,13 +52,13 @@ final class RunningControllers implements AutoCloseable {
         accounts.accounts().forEach(each -> tokens.add(new StaticToken(each.token(), toCaller(each))));
         controllers.stream()
                 .filter(KubeletController.class::isInstance)
-                .flatMap(nodes -> ((KubeletController) nodes).accounts().tokensByNode().entrySet().stream())
+                .flatMap(nodes -> ((KubeletController) nodes).nodeIdentities().tokensByNode().entrySet().stream())
                 .forEach(node -> tokens.add(new StaticToken(node.getValue(), nodeCaller(node.getKey()))));
         return tokens;
     }
 
     private static Caller nodeCaller(String name) {
-        return new Caller(NodeAccounts.userName(name), "", List.of(NodeAccounts.NODES_GROUP), Map.of());
+        return new Caller(NodeIdentities.userName(name), "", List.of(NodeIdentities.NODES_GROUP), Map.of());
     }
 
     private static Caller toCaller(ControllerAccounts.Account account) {

@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
 final class RunningOperators implements AutoCloseable {
 
     private static final String OPERATOR_NAME = "davit-backup";
-    private static final String KEY_PREFIX = "/registry/davit.io/";
+    private static final String CUSTOM_RESOURCE_KEY_PREFIX = "/registry/davit.io/";
 
     /** The operators' identity. Backup and restore need access to everything. */
     private static final Caller OPERATOR_USER = new Caller(OPERATOR_NAME, "", List.of("system:masters"), Map.of());
@@ -131,10 +131,11 @@ final class RunningOperators implements AutoCloseable {
     }
 
     private static void awaitFirstCustomResource(Store store) throws InterruptedException {
-        Page existing = store.list(KEY_PREFIX, null, 1, 0);
+        Page existing = store.list(CUSTOM_RESOURCE_KEY_PREFIX, null, 1, 0);
         if (existing.entries().isEmpty()) {
             CountDownLatch written = new CountDownLatch(1);
-            try (Subscription _ = store.watch(KEY_PREFIX, existing.revision(), change -> written.countDown())) {
+            try (Subscription _ =
+                    store.watch(CUSTOM_RESOURCE_KEY_PREFIX, existing.revision(), change -> written.countDown())) {
                 written.await();
             }
         }

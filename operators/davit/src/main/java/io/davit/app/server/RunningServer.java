@@ -240,7 +240,7 @@ public final class RunningServer implements AutoCloseable {
         if (member.isImportPending()) {
             LOG.warn("Importing the objects in {} into the new cluster", data);
             try (EtcdStore cluster = EtcdStore.open(member.etcdOptions())) {
-                StoreCopy.copyToEtcd(requireStarted(data).resolve("store"), cluster);
+                StoreCopier.copyToEtcd(requireStarted(data).resolve("store"), cluster);
             }
             member.finishImport();
         }

@@ -2,7 +2,7 @@ package io.davit.app.store;
 
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.cli.Logging;
-import io.davit.app.server.StoreCopy;
+import io.davit.app.server.StoreCopier;
 import io.davit.app.up.flags.EtcdClientFlags;
 import io.davit.storage.Store;
 import io.davit.storage.embedded.EmbeddedStore;
@@ -58,7 +58,7 @@ public final class StoreCommand implements Runnable {
                 EtcdStore etcd = EtcdStore.open(access.toOptions(isUrl(from) ? from : to))) {
             long copied = isUrl(from)
                     ? copyToDirectory(etcd, directory.storeDirectory())
-                    : StoreCopy.copyToEtcd(directory.storeDirectory(), etcd);
+                    : StoreCopier.copyToEtcd(directory.storeDirectory(), etcd);
             spec.commandLine().getOut().println("Copied " + copied + " objects from " + from + " to " + to);
             spec.commandLine().getOut().flush();
         }
@@ -66,7 +66,7 @@ public final class StoreCommand implements Runnable {
 
     private static long copyToDirectory(EtcdStore etcd, Path directory) {
         try (Store store = EmbeddedStore.createAfter(directory, etcd.revision())) {
-            return StoreCopy.copy(etcd, store);
+            return StoreCopier.copy(etcd, store);
         }
     }
 

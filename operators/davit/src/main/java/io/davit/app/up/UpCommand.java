@@ -7,7 +7,7 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
 import io.davit.app.cli.DurationFlag;
 import io.davit.app.cli.Logging;
-import io.davit.app.explain.SchedulerFile;
+import io.davit.app.explain.SchedulerConfigReader;
 import io.davit.app.help.GroupedUsage;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
@@ -26,7 +26,7 @@ import io.davit.app.up.flags.FlowControlFlags;
 import io.davit.app.up.flags.LoadBalancerFlag;
 import io.davit.app.up.flags.NodesFlag;
 import io.davit.app.up.flags.RuntimeFlags;
-import io.davit.app.up.flags.ScalingFlags;
+import io.davit.app.up.flags.ScaleDownFlags;
 import io.davit.app.up.flags.SharedStoreFlags;
 import io.davit.app.up.flags.TracingFlags;
 import io.davit.dns.ClusterDns;
@@ -136,7 +136,7 @@ public final class UpCommand implements Callable<Integer> {
     private RuntimeFlags runtimeFlags = new RuntimeFlags();
 
     @Mixin
-    private ScalingFlags scalingFlags = new ScalingFlags();
+    private ScaleDownFlags scalingFlags = new ScaleDownFlags();
 
     @Mixin
     private DnsFlag dnsFlag = new DnsFlag();
@@ -301,7 +301,7 @@ public final class UpCommand implements Callable<Integer> {
         List<Controller> selected = evictionFlags.applyTo(ControllerNames.selectControllers(controllerNames));
         return schedulerConfigFile == null
                 ? selected
-                : ControllerNames.withSchedulerConfiguration(selected, SchedulerFile.read(schedulerConfigFile));
+                : ControllerNames.withSchedulerConfiguration(selected, SchedulerConfigReader.read(schedulerConfigFile));
     }
 
     /**

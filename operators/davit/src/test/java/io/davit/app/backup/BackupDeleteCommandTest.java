@@ -62,7 +62,7 @@ class BackupDeleteCommandTest {
     }
 
     @Test
-    void requiresExplicitFlagsForSharedLocationsAndVolumeSnapshots() {
+    void requiresClusterAndCascadeFlagsWhenAmbiguous() {
         ObjectNode snapshots = Json.object();
         snapshots.putArray("snapshots").add("disk");
         writeVerifiedRun("west", "monday", snapshots);

@@ -42,7 +42,7 @@ class DisasterRecoveryDrillTest {
     Path temp;
 
     @Test
-    void restoredClusterRetainsForeignRunsUntilTakeover() throws IOException {
+    void restoredClusterKeepsOriginalBackupsUntilTakeover() throws IOException {
         try (Cluster production = new Cluster("production");
                 Cluster rehearsal = new Cluster("rehearsal")) {
             production.create(BACKUP_KIND, "all", "{source: default, retention: 1}");
@@ -91,7 +91,7 @@ class DisasterRecoveryDrillTest {
     }
 
     @Test
-    void clonedClusterRetainsOriginalRunsAndMayReuseRunNames() throws IOException {
+    void clonedClusterDoesNotOverwriteOriginalBackups() throws IOException {
         try (Cluster production = new Cluster("production")) {
             production.create(BACKUP_KIND, "all", "{source: default, retention: 1}");
             production.createAndAwait("BackupRun", "monday", "{backupRef: {name: all}}");

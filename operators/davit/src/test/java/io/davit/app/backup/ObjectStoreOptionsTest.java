@@ -93,7 +93,7 @@ class ObjectStoreOptionsTest {
 
     private static void uploadFixture(BlobStore target) {
         BlobStore source = new FileBlobStore(FIXTURE.resolve("repository"));
-        source.list("").forEach(file -> target.create(file.name(), source.openVolume(file.name())));
+        source.list("").forEach(file -> target.create(file.name(), source.readAllBytes(file.name())));
     }
 
     private String runBackupList(String location, URI endpoint, Map<String, String> environment)

@@ -95,7 +95,7 @@ class PartialRestoreCommandTest {
     }
 
     @Test
-    void failsIfATruncatedArchiveMayLackSelectedFiles() {
+    void failsOnTruncatedArchiveUnlessSelectionIsComplete() {
         assertThat(restore("--volume wiki/cut --path a --to TEMP/one"))
                 .as("%s", output)
                 .isZero();

@@ -277,7 +277,7 @@ class ReleasedRepositoryTest {
         BlobStore blobStore = new FileBlobStore(temp.resolve("repository"));
         String query = exchange.getRequestURI().getQuery();
         byte[] body = query == null
-                ? blobStore.openVolume(exchange.getRequestURI().getPath().replaceFirst("^(/bucket)?/west/", ""))
+                ? blobStore.readAllBytes(exchange.getRequestURI().getPath().replaceFirst("^(/bucket)?/west/", ""))
                 : blobStore.list("").stream()
                         .filter(file ->
                                 ("west/" + file.name()).startsWith(query.replaceFirst(".*prefix=([^&]*).*", "$1")))

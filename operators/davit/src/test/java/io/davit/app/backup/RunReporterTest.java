@@ -20,9 +20,9 @@ class RunReporterTest {
                 {"progress": "backing up volume uploads",
                  "transfer": {"bytesDone": 1024, "totalBytes": 4096, "estimatedCompletionTime": "2999-01-01T00:00:00Z"}}""");
 
-        assertThat(reporter.report(copying)).isEmpty();
-        assertThat(reporter.report(copying)).isEmpty();
-        assertThat(reporter.report(Json.parse("""
+        assertThat(reporter.reportAndGetExitCode(copying)).isEmpty();
+        assertThat(reporter.reportAndGetExitCode(copying)).isEmpty();
+        assertThat(reporter.reportAndGetExitCode(Json.parse("""
                 {"progress": "verified", "warningCount": 3, "warnings": ["a\\nb changed"],
                  "conditions": [{"type": "Verified", "status": "True", "message": "intact"}]}"""))).hasValue(0);
 
@@ -33,10 +33,10 @@ class RunReporterTest {
     }
 
     @Test
-    void failsForAFailedRunAndSucceedsForAGitExport() {
-        assertThat(reporter.report(Json.parse("""
+    void derivesExitCodeFromRunStatus() {
+        assertThat(reporter.reportAndGetExitCode(Json.parse("""
                 {"conditions": [{"type": "Verified", "status": "False", "message": "the bucket is full"}]}"""))).hasValue(1);
-        assertThat(reporter.report(Json.parse("""
+        assertThat(reporter.reportAndGetExitCode(Json.parse("""
                 {"completionTime": "2026-01-01T00:00:00Z"}"""))).hasValue(0);
 
         assertThat(out.toString().lines()).containsExactly("the bucket is full");

@@ -51,7 +51,7 @@ class KubeconfigOptionTest {
 
         parseOptions("--context=production")
                 .withDefaultsFrom(parseOptions("--kubeconfig=" + file))
-                .clientConfigForWrite(new PrintWriter(err));
+                .loadConfigAndPrintCluster(new PrintWriter(err));
 
         assertThat(err.toString().lines())
                 .containsExactly("Using the cluster https://127.0.0.1:1 (context production)");

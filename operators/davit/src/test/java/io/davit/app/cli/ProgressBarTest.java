@@ -46,7 +46,7 @@ class ProgressBarTest {
     }
 
     @Test
-    void omitsEstimatesThatAreUnknownOrExceeded() {
+    void showsOnlyBytesWhenTotalIsUnknownOrExceeded() {
         ProgressBar bar = new ProgressBar(new PrintWriter(err), false, () -> now);
 
         bar.update(5, null, null);

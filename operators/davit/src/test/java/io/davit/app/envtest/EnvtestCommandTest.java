@@ -42,7 +42,7 @@ class EnvtestCommandTest {
 
     @Test
     @Tag("e2e")
-    void reusesDaemonForDirectoryUntilDetached() throws Exception {
+    void reusesRunningDaemonUntilReinstalledWithoutOne() throws Exception {
         ProcessHandle daemon = installWithDaemon();
         try {
             assertThat(installWithDaemon()).isEqualTo(daemon);
@@ -77,7 +77,7 @@ class EnvtestCommandTest {
 
     @Test
     @Tag("e2e")
-    void fabric8RunsTheBinariesEvenAfterAWarmServerIsKilled() throws IOException {
+    void binariesWorkWithStaleServerAddressFile() throws IOException {
         Path directory = temp.resolve("it's here");
         assertThat(install(directory)).isEqualTo(ExitCode.OK);
         try (WarmServer _ = EnvtestCommand.createWarmServer(directory)) {

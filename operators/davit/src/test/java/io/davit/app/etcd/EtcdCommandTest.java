@@ -145,7 +145,7 @@ class EtcdCommandTest {
     }
 
     @Test
-    void restoresLegacyChangeLogButRejectsTargetTime() throws IOException {
+    void restoresLegacyChangeLogButNotToAPointInTime() throws IOException {
         installLegacyRepository();
         String data = temp.resolve("data").toString();
 

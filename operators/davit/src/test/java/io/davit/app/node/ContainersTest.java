@@ -144,7 +144,7 @@ class ContainersTest {
     }
 
     @Test
-    void attachAndLogsFollowEchoStdin() {
+    void attachedStdinAppearsInFollowedLogs() {
         machine.kubectl("wait --for=condition=Ready pod/echo" + TIMEOUT_FLAG);
         Daemon following = machine.start("logs", List.of("kubectl", "logs", "-f", "echo"));
         following.awaitLine("waiting");
@@ -437,7 +437,7 @@ class ContainersTest {
 
     @Test
     @Order(LATE_ORDER + 3)
-    void resetRemovesNodeStateAndKeepsUnrelatedRules() {
+    void nodeResetKeepsUnrelatedFirewallRulesAndRoutes() {
         String nft = USES_IPTABLES ? "./nft" : "nft";
         machine.sh(
                         nft

@@ -150,7 +150,7 @@ class NodeOutagesTest {
 
     @Test
     @Order(LATE_ORDER + 2)
-    void upAndResetKeepThePodsOfAnotherDataDirectory() {
+    void doesNotTouchPodsOfAnotherDataDirectory() {
         serverProcess.stop();
         String before = machine.sh(LIST_TASKS_COMMAND).requireSuccess();
 

@@ -52,7 +52,7 @@ class NodeRenewalTest {
                     .isEqualTo(second.user().certificate());
 
             NodeIdentity local = new NodeIdentity(temp.resolve("local"), "local");
-            Kubeconfig signed = local.joinLocally(
+            Kubeconfig signed = local.joinWithLocalSigner(
                     ClientConfig.read(runningServer.kubeconfig()),
                     runningServer.server().options().keyring().signer(),
                     now);

@@ -101,7 +101,7 @@ class PermissionComparisonTest {
     }
 
     @Test
-    void readsCommonLogVariants() throws IOException {
+    void readsCommonAuditLogFormats() throws IOException {
         String list = auditEvent("list", "", "configmaps", 200, "allow");
         Path compressed = folder.resolve("audit-1.log.gz");
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(compressed))) {

@@ -46,7 +46,7 @@ class PolicyCommandTest {
     }
 
     @Test
-    void uncheckedDocumentsAreNotReportedAsRejected() throws IOException {
+    void exitsWith2ForMissingPolicyOrParameters() throws IOException {
         write("web.yaml", POD_MANIFEST);
         write("other/notes.yaml", "a: b\n");
         assertThat(run("check", "--policy", tempDir.resolve("other").toString(), tempDir.toString()))
@@ -58,7 +58,7 @@ class PolicyCommandTest {
     }
 
     @Test
-    void exitsWith2ForAnInvalidExceptionOrAnnotation() throws IOException {
+    void exitsWith2ForInvalidPolicyExceptionOrAnnotation() throws IOException {
         write("policy.yaml", "{apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: a}, spec: {}}");
         assertThat(run("check", "-p", "none", tempDir.toString())).isEqualTo(2);
         assertThat(output.toString()).contains("policy.yaml", "spec.until");
@@ -79,7 +79,7 @@ class PolicyCommandTest {
     }
 
     @Test
-    void strictFailsForUncheckedDocumentsUnlessTheyAreExcluded() throws IOException {
+    void strictModeFailsOnUncheckedDocuments() throws IOException {
         write("web.yaml", POD_MANIFEST);
         write(".github/workflows/build.yml", "jobs: {}\n");
         assertThat(run("check", "-p", "none", tempDir.toString())).isZero();
@@ -90,7 +90,7 @@ class PolicyCommandTest {
     }
 
     @Test
-    void exportedPoliciesAreUsedWithTheirOwnBinding() throws IOException {
+    void checkUsesTheBindingOfAnExportedPolicy() throws IOException {
         assertThat(run("export", "image-registries", "--param", "registries=ghcr.io/acme"))
                 .isZero();
         write("policy.yaml", output.toString());

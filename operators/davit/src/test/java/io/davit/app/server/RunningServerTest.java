@@ -61,7 +61,7 @@ public class RunningServerTest {
     }
 
     @Test
-    void inMemoryServersCoexistAndLeaveOnlyTheirKubeconfig() throws IOException {
+    void inMemoryServersWriteOnlyTheirKubeconfigs() throws IOException {
         try (RunningServer first = RunningServer.launch(inMemoryConfig(0, "first"));
                 RunningServer second = RunningServer.launch(inMemoryConfig(0, "second"))) {
             assertThat(first.address()).isNotEqualTo(second.address());

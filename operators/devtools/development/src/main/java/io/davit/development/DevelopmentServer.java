@@ -45,7 +45,7 @@ final class DevelopmentServer {
     private final Kubeconfig kubeconfig;
     private final CompletableFuture<ControlPlane> controlPlane;
     private final @Nullable DevelopmentConsole console;
-    private boolean outlivesApplication;
+    private boolean keepRunningForLiveReload;
     private boolean connectionInfoLogged;
 
     private DevelopmentServer(Path directory, DevelopmentProperties properties) {
@@ -94,7 +94,7 @@ final class DevelopmentServer {
     static DevelopmentServer getOrStart(Path directory, DevelopmentProperties properties, boolean liveReloadEnabled) {
         synchronized (RUNNING_SERVERS) {
             DevelopmentServer running = RUNNING_SERVERS.computeIfAbsent(directory, path -> start(path, properties));
-            running.outlivesApplication = liveReloadEnabled;
+            running.keepRunningForLiveReload = liveReloadEnabled;
             return running;
         }
     }
@@ -129,7 +129,7 @@ final class DevelopmentServer {
 
     void applicationEnded() {
         synchronized (RUNNING_SERVERS) {
-            if (!outlivesApplication) {
+            if (!keepRunningForLiveReload) {
                 RUNNING_SERVERS.remove(directory);
                 if (console != null) {
                     console.close();

@@ -116,7 +116,7 @@ class PolicyEnforcementIT {
 
     @Test
     @Order(5)
-    void failsClosedWithoutReplicasUntilBreakGlass() throws Exception {
+    void failsClosedWhenWebhookIsDownUntilBypassed() throws Exception {
         node.run(SCALE_COMMAND + 0);
         eventually(() ->
                 assertThat(node.get("pods " + POD_SELECTOR_FLAGS).path("items")).isEmpty());

@@ -101,7 +101,7 @@ class UmbrellaChartIT extends BundledOperatorsContract {
     /** With this PATH, the container runtime does not find {@code sh}, as in a distroless image. */
     @Test
     @Order(45)
-    void warnsAboutCommandsInAContainerWithoutAShell() throws Exception {
+    void warnsWhenBackupCommandContainerHasNoShell() throws Exception {
         node.run("""
                 kubectl create namespace distroless
                 kubectl --namespace distroless create rolebinding davit-edit --clusterrole=edit --serviceaccount=%s

@@ -63,7 +63,7 @@ class VolumeBenchmarkIT {
     /** The property lists sizes of large files and numbers of small ones, such as {@code 2048Mi,300000}. */
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void compareWithResticAlone() throws Exception {
+    void benchmarksVolumeBackupAgainstPlainRestic() throws Exception {
         for (String size : System.getProperty("davit.volumes").split(",", -1)) {
             int number = Integer.parseInt(size.replace("Mi", ""));
             if (size.endsWith("Mi")) {

@@ -42,7 +42,7 @@ public final class ChangeLog {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLog.class);
 
     /** The number of the record that closes the log. It is higher than any revision. */
-    private static final long CLOSE_RECORD_NUMBER = Long.MAX_VALUE;
+    private static final long END_OF_LOG_RECORD_NUMBER = Long.MAX_VALUE;
 
     /** The target size of merged segments, in bytes. */
     private static final int MERGED_SEGMENT_BYTES = 8 << 20;
@@ -55,11 +55,11 @@ public final class ChangeLog {
     private static final int MAX_ATTEMPTS = 5;
 
     /** After concurrent writes, the segment that continues from a revision is among this many that start before it. */
-    private static final int LOOKBACK_SEGMENTS = 16;
+    private static final int MAX_LOOKBACK_SEGMENTS = 16;
 
     private final Journal journal;
     private final Journal mergedJournal;
-    private final Journal markerJournal;
+    private final Journal highWatermarkJournal;
 
     /**
      * @param name the name of the history in the repository
@@ -67,14 +67,14 @@ public final class ChangeLog {
     public ChangeLog(Repository repository, String name) {
         this.journal = repository.journal(name);
         this.mergedJournal = repository.journal(name + "/merged");
-        this.markerJournal = repository.journal(name + "/markers");
+        this.highWatermarkJournal = repository.journal(name + "/markers");
     }
 
     /** The location of a segment. */
     private record SegmentLocation(Journal journal, long number) {}
 
     private NavigableSet<Long> segmentNumbers() {
-        return journal.recordNumbers().headSet(CLOSE_RECORD_NUMBER, false);
+        return journal.recordNumbers().headSet(END_OF_LOG_RECORD_NUMBER, false);
     }
 
     /**
@@ -91,7 +91,7 @@ public final class ChangeLog {
                 journal.read(List.of(number)).findFirst().orElseThrow();
         if (storedSegment.isEmpty()) {
             LOG.warn("The changes after revision {} are damaged; reading them from etcd again", number);
-            writeMarker(number + 1);
+            writeHighWatermark(number + 1);
             journal.delete(List.of(number));
         }
         return Optional.of(storedSegment
@@ -101,16 +101,16 @@ public final class ChangeLog {
 
     /** Closes the log permanently, because etcd now has a different history, which starts with later snapshots. */
     public void close() {
-        journal.append(CLOSE_RECORD_NUMBER, new byte[0]);
+        journal.append(END_OF_LOG_RECORD_NUMBER, new byte[0]);
     }
 
     public boolean isClosed() {
-        return journal.recordNumbers().contains(CLOSE_RECORD_NUMBER);
+        return journal.recordNumbers().contains(END_OF_LOG_RECORD_NUMBER);
     }
 
     /** Deletes all segments, including the record that closes the log. */
     public void delete() {
-        markerJournal.delete(markerJournal.recordNumbers());
+        highWatermarkJournal.delete(highWatermarkJournal.recordNumbers());
         mergedJournal.delete(mergedJournal.recordNumbers());
         journal.delete(journal.recordNumbers());
     }
@@ -121,13 +121,13 @@ public final class ChangeLog {
     boolean addSegment(ChangeLogSegment changeLogSegment) {
         boolean added = journal.append(changeLogSegment.afterRevision(), changeLogSegment.toBytes());
         if (added) {
-            writeMarker(changeLogSegment.lastRevision());
+            writeHighWatermark(changeLogSegment.lastRevision());
         }
         return added;
     }
 
-    private void writeMarker(long revision) {
-        markerJournal.append(revision, new byte[0]);
+    private void writeHighWatermark(long revision) {
+        highWatermarkJournal.append(revision, new byte[0]);
     }
 
     /** Reads segments with prefetching, because there may be thousands on high-latency storage. */
@@ -170,7 +170,7 @@ public final class ChangeLog {
         // rather than
         // in neither.
         Long first = numbers.headSet(revision, true).descendingSet().stream()
-                .limit(LOOKBACK_SEGMENTS)
+                .limit(MAX_LOOKBACK_SEGMENTS)
                 .reduce((_, previous) -> previous)
                 .orElse(null);
         return Stream.concat(
@@ -197,7 +197,7 @@ public final class ChangeLog {
      */
     public ChangeSet changesAfter(long revision, long until) {
         // List the markers first, so that the segment of every listed marker already exists.
-        NavigableSet<Long> marked = markerJournal.recordNumbers();
+        NavigableSet<Long> marked = highWatermarkJournal.recordNumbers();
         long recorded = marked.isEmpty() ? 0 : marked.last();
         List<SegmentLocation> locations = segmentsAfter(revision);
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
@@ -221,11 +221,11 @@ public final class ChangeLog {
     }
 
     /**
-     * @param highestMarker the highest marker; 0 if there is none
+     * @param highWatermark the highest marker; 0 if there is none
      */
     private StoredChangeSet readContiguousChanges(
-            List<SegmentLocation> locations, long revision, long until, long highestMarker) {
-        List<Part> parts = new ArrayList<>();
+            List<SegmentLocation> locations, long revision, long until, long highWatermark) {
+        List<SegmentSlice> parts = new ArrayList<>();
         Map<Long, Long> leases = new TreeMap<>();
         long last = revision;
         Instant receivedAt = null;
@@ -239,7 +239,7 @@ public final class ChangeLog {
             unreadable = segment.isEmpty() ? location : null;
             if (segment.isPresent() && segment.get().lastRevision() > last) {
                 ChangeLogSegment changeLogSegment = segment.get();
-                parts.add(new Part(location, last));
+                parts.add(new SegmentSlice(location, last));
                 leases.putAll(changeLogSegment.leaseTtls());
                 last = Math.min(changeLogSegment.lastRevision(), until);
                 receivedAt = changeLogSegment.receivedAt(last);
@@ -251,14 +251,14 @@ public final class ChangeLog {
                 last,
                 leases,
                 receivedAt,
-                last == until ? null : describeLoss(locations, last, unreadable, highestMarker));
+                last == until ? null : describeMissingChanges(locations, last, unreadable, highWatermark));
     }
 
     /** Describes the lost changes; null if there is no evidence of a revision after the last one read. */
-    private static @Nullable String describeLoss(
-            List<SegmentLocation> locations, long last, @Nullable SegmentLocation unreadable, long highestMarker) {
+    private static @Nullable String describeMissingChanges(
+            List<SegmentLocation> locations, long last, @Nullable SegmentLocation unreadable, long highWatermark) {
         long highest = Math.max(
-                highestMarker, locations.isEmpty() ? 0 : locations.getLast().number());
+                highWatermark, locations.isEmpty() ? 0 : locations.getLast().number());
         if (unreadable != null && (highest > last || highest == unreadable.number())) {
             return "the changes after revision %d are damaged (%s)".formatted(last, readFailureCause(unreadable));
         }
@@ -285,19 +285,19 @@ public final class ChangeLog {
     /**
      * @param afterRevision the revision up to which earlier segments contain all changes
      */
-    private record Part(SegmentLocation location, long afterRevision) {}
+    private record SegmentSlice(SegmentLocation location, long afterRevision) {}
 
     /** Reads its segments again when the changes are requested, because holding them all would take too much memory. */
     private final class StoredChangeSet implements ChangeSet {
 
-        private final List<Part> parts;
+        private final List<SegmentSlice> parts;
         private final long lastRevision;
         private final Map<Long, Long> leases;
         private final @Nullable Instant receivedAt;
         private final @Nullable String corruptionDetail;
 
         StoredChangeSet(
-                List<Part> parts,
+                List<SegmentSlice> parts,
                 long lastRevision,
                 Map<Long, Long> leases,
                 @Nullable Instant receivedAt,
@@ -328,7 +328,7 @@ public final class ChangeLog {
         public void forEach(Visitor reader) throws IOException {
             int next = 0;
             for (Optional<ChangeLogSegment> storedSegment :
-                    read(parts.stream().map(Part::location).toList())) {
+                    read(parts.stream().map(SegmentSlice::location).toList())) {
                 long after = parts.get(next++).afterRevision();
                 for (KeyChange change : storedSegment
                         .orElseThrow(ChangeLog::corruptionException)
@@ -354,7 +354,7 @@ public final class ChangeLog {
      * Merges all segments except the last, from which the log continues. Must not run concurrently with another merge.
      */
     public void mergeSegments() {
-        deleteBefore(Long.MAX_VALUE, markerJournal, markerJournal.recordNumbers());
+        deleteBefore(Long.MAX_VALUE, highWatermarkJournal, highWatermarkJournal.recordNumbers());
         NavigableSet<Long> numbers = segmentNumbers();
         if (numbers.size() < 3) {
             return;

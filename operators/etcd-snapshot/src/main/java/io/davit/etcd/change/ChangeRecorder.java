@@ -59,7 +59,7 @@ public final class ChangeRecorder implements AutoCloseable {
     private int pendingBytes;
 
     /** Whether more changes of the revision {@code observedRevision} may follow in the next fragment. */
-    private boolean fragmented;
+    private boolean awaitingFragment;
 
     /**
      * The revision of etcd when the watch started; 0 until its first response. Changes up to this revision were made at
@@ -137,7 +137,7 @@ public final class ChangeRecorder implements AutoCloseable {
     }
 
     private void receive() throws InterruptedException {
-        long left = pendingChanges.isEmpty() || fragmented
+        long left = pendingChanges.isEmpty() || awaitingFragment
                 ? flushInterval
                 : flushInterval - (System.nanoTime() - pendingSinceNanos);
         Optional<WatchResponse> response = left > 0 ? watch.next(Duration.ofNanos(left)) : Optional.empty();
@@ -145,7 +145,7 @@ public final class ChangeRecorder implements AutoCloseable {
             lastResponseNanos = System.nanoTime();
             long revision = response.get().getHeader().getRevision();
             startRevision = startRevision == 0 ? revision : startRevision;
-            rejectRollback(revision);
+            failIfRolledBack(revision);
         } else if (System.nanoTime() - lastResponseNanos > IDLE_TIMEOUT.toNanos()) {
             throw new EtcdException(Reason.Unavailable, "etcd at %s stopped responding".formatted(member.endpoint()));
         } else {
@@ -164,7 +164,7 @@ public final class ChangeRecorder implements AutoCloseable {
         }
         events.forEach(this::onEvent);
         if (!events.isEmpty()) {
-            fragmented = EtcdWatch.isFragment(response.orElseThrow());
+            awaitingFragment = EtcdWatch.isFragment(response.orElseThrow());
         }
     }
 
@@ -172,7 +172,7 @@ public final class ChangeRecorder implements AutoCloseable {
      * Fails if etcd's revision has gone backward. An etcd that was restored from an old snapshot would send nothing
      * until it reached this revision again, with different changes.
      */
-    private void rejectRollback(long revision) {
+    private void failIfRolledBack(long revision) {
         if (revision >= writtenRevision) {
             lastInSyncNanos = System.nanoTime();
         } else if (System.nanoTime() - lastInSyncNanos > MAX_LAG.toNanos()) {
@@ -193,10 +193,10 @@ public final class ChangeRecorder implements AutoCloseable {
                             .formatted(member.endpoint(), revision, observedRevision));
         }
         if (revision != observedRevision && pendingBytes > TARGET_SEGMENT_BYTES) {
-            fragmented = false;
+            awaitingFragment = false;
             flush();
         }
-        fragmented = true;
+        awaitingFragment = true;
         subRevision = revision == observedRevision ? subRevision + 1 : 0;
         observedRevision = revision;
         if (pendingChanges.isEmpty()) {
@@ -226,7 +226,7 @@ public final class ChangeRecorder implements AutoCloseable {
 
     /** Writes the revisions that have been received completely. */
     private void flush() {
-        long last = fragmented ? observedRevision - 1 : observedRevision;
+        long last = awaitingFragment ? observedRevision - 1 : observedRevision;
         if (last <= writtenRevision) {
             return;
         }

@@ -126,8 +126,8 @@ public final class DataDirectoryWriter {
                     }
                 });
             }
-            case "meta" -> writeAll(copy, mergedBucket(bucket, metaBucket(revision, index)));
-            case "lease" -> writeAll(copy, mergedBucket(bucket, leaseBucket()));
+            case "meta" -> writeAll(copy, bucketWithOverrides(bucket, metaBucket(revision, index)));
+            case "lease" -> writeAll(copy, bucketWithOverrides(bucket, leaseBucket()));
             case "members" -> writeAll(copy, membersBucket());
             case "members_removed", "alarm" -> {} // These belong to the lost cluster.
             default -> snapshot.forEachEntry(bucket, copy::put);
@@ -139,7 +139,7 @@ public final class DataDirectoryWriter {
         return new TreeMap<>(Arrays::compareUnsigned);
     }
 
-    private Map<byte[], byte[]> mergedBucket(String bucket, Map<byte[], byte[]> others) throws IOException {
+    private Map<byte[], byte[]> bucketWithOverrides(String bucket, Map<byte[], byte[]> others) throws IOException {
         Map<byte[], byte[]> all = newSortedMap();
         snapshot.forEachEntry(bucket, all::put);
         all.putAll(others);

@@ -14,29 +14,29 @@ import java.util.function.Consumer;
 public final class MaintenanceTask {
 
     /** Reclaiming less than a tenth of a database does not justify pausing its member, and the space is soon reused. */
-    private static final int MIN_RECLAIM_DIVISOR = 10;
+    private static final int MIN_RECLAIMABLE_SIZE_DIVISOR = 10;
 
     private final List<MemberClient> members;
     private final long defragmentThresholdBytes;
     private final boolean clearNoSpaceAlarm;
-    private final boolean wasFull;
+    private final boolean databaseWasFull;
     private final Consumer<String> progressListener;
 
     /**
      * @param defragmentThresholdBytes the minimum number of bytes that a defragmentation must reclaim
      * @param clearNoSpaceAlarm whether the key history may be compacted to clear a {@code NOSPACE} alarm
-     * @param wasFull whether the previous {@link Result} reported a full database
+     * @param databaseWasFull whether the previous {@link Result} reported a full database
      */
     public MaintenanceTask(
             List<MemberClient> members,
             long defragmentThresholdBytes,
             boolean clearNoSpaceAlarm,
-            boolean wasFull,
+            boolean databaseWasFull,
             Consumer<String> progressListener) {
         this.members = members;
         this.defragmentThresholdBytes = defragmentThresholdBytes;
         this.clearNoSpaceAlarm = clearNoSpaceAlarm;
-        this.wasFull = wasFull;
+        this.databaseWasFull = databaseWasFull;
         this.progressListener = progressListener;
     }
 
@@ -58,7 +58,7 @@ public final class MaintenanceTask {
      */
     public Result run() {
         List<Alarm> alarms = members.getFirst().listAlarms();
-        rejectCorruption(alarms);
+        failOnCorruptAlarm(alarms);
         List<ObservedMember> observed = observeMembers();
         List<Alarm> noSpace = alarms.stream()
                 .filter(alarm -> alarm.type() == Alarm.Type.NOSPACE)
@@ -76,11 +76,11 @@ public final class MaintenanceTask {
         long before = maxDatabaseSize(observed);
         progressListener.accept("compacting, because of a NOSPACE alarm");
         compact(observed);
-        int defragmented = defragment(observed, wasFull ? before / MIN_RECLAIM_DIVISOR : 0);
+        int defragmented = defragment(observed, databaseWasFull ? before / MIN_RECLAIMABLE_SIZE_DIVISOR : 0);
         // Disarm even if the database is still full, because the quota may have been raised.
         noSpace.forEach(members.getFirst()::disarmAlarm);
         List<ObservedMember> now = observeMembers();
-        return new Result(now, defragmented, before - maxDatabaseSize(now) < before / MIN_RECLAIM_DIVISOR);
+        return new Result(now, defragmented, before - maxDatabaseSize(now) < before / MIN_RECLAIMABLE_SIZE_DIVISOR);
     }
 
     private static long maxDatabaseSize(List<ObservedMember> observed) {
@@ -90,7 +90,7 @@ public final class MaintenanceTask {
                 .orElseThrow();
     }
 
-    private static void rejectCorruption(List<Alarm> alarms) {
+    private static void failOnCorruptAlarm(List<Alarm> alarms) {
         List<String> corrupt = alarms.stream()
                 .filter(alarm -> alarm.type() == Alarm.Type.CORRUPT)
                 .map(alarm -> Long.toHexString(alarm.memberId()))

@@ -37,12 +37,12 @@ public final class EtcdWatch implements AutoCloseable {
     private final ClientCall<WatchRequest, WatchResponse> call;
 
     /** At most one response is in flight, which applies backpressure when the reader is slow. */
-    private final BlockingQueue<Signal> queue = new LinkedBlockingQueue<>();
+    private final BlockingQueue<StreamEvent> queue = new LinkedBlockingQueue<>();
 
-    private sealed interface Signal {
-        record Received(WatchResponse response) implements Signal {}
+    private sealed interface StreamEvent {
+        record Received(WatchResponse response) implements StreamEvent {}
 
-        record End(Status status) implements Signal {}
+        record End(Status status) implements StreamEvent {}
     }
 
     EtcdWatch(MemberClient member, Channel channel, long revision) {
@@ -53,12 +53,12 @@ public final class EtcdWatch implements AutoCloseable {
                 new ClientCall.Listener<>() {
                     @Override
                     public void onMessage(WatchResponse message) {
-                        queue.add(new Signal.Received(message));
+                        queue.add(new StreamEvent.Received(message));
                     }
 
                     @Override
                     public void onClose(Status status, Metadata trailers) {
-                        queue.add(new Signal.End(status));
+                        queue.add(new StreamEvent.End(status));
                     }
                 },
                 new Metadata());
@@ -67,7 +67,7 @@ public final class EtcdWatch implements AutoCloseable {
                 .setKey(ALL_KEYS)
                 .setRangeEnd(ALL_KEYS)
                 .setStartRevision(revision)
-                .setUnknownFields(MemberClient.unknownBoolField(REQUEST_FRAGMENT_FIELD));
+                .setUnknownFields(MemberClient.encodeUnknownFieldAsTrue(REQUEST_FRAGMENT_FIELD));
         call.sendMessage(
                 WatchRequest.newBuilder().setCreateRequest(createRequest).build());
     }
@@ -99,8 +99,8 @@ public final class EtcdWatch implements AutoCloseable {
     public Optional<WatchResponse> next(Duration timeout) throws InterruptedException {
         return switch (queue.poll(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             case null -> Optional.empty();
-            case Signal.End end -> throw member.toEtcdException(end.status());
-            case Signal.Received response -> {
+            case StreamEvent.End end -> throw member.toEtcdException(end.status());
+            case StreamEvent.Received response -> {
                 call.request(1);
                 yield Optional.of(validate(response.response()));
             }

@@ -56,17 +56,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberClient implements AutoCloseable {
 
-    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     /** The timeout of calls that read or write the entire database. */
-    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(15);
+    private static final Duration BULK_REQUEST_TIMEOUT = Duration.ofMinutes(15);
 
-    private static final Duration KEEP_ALIVE = Duration.ofSeconds(20);
+    private static final Duration KEEP_ALIVE_TIME = Duration.ofSeconds(20);
 
-    private static final ByteString ANY_KEY = ByteString.copyFrom(new byte[1]);
+    private static final ByteString PLACEHOLDER_KEY = ByteString.copyFrom(new byte[1]);
 
     /** {@code MemberListRequest.linearizable}, which jetcd's message lacks. */
-    private static final int LINEARIZABLE_FIELD = 1;
+    private static final int LINEARIZABLE_FIELD_NUMBER = 1;
 
     private final String endpoint;
     private final io.davit.storage.etcd.connection.Member connection;
@@ -77,7 +77,7 @@ public final class MemberClient implements AutoCloseable {
     private MemberClient(String endpoint, URI url, ChannelCredentials credentials, @Nullable EtcdUser user) {
         this.endpoint = endpoint;
         this.connection = new io.davit.storage.etcd.connection.Member(
-                url, GrpcChannels.openRemote(url, credentials, KEEP_ALIVE, KEEP_ALIVE));
+                url, GrpcChannels.openRemote(url, credentials, KEEP_ALIVE_TIME, KEEP_ALIVE_TIME));
         this.user = user;
     }
 
@@ -116,16 +116,16 @@ public final class MemberClient implements AutoCloseable {
      *
      * @throws EtcdException with the reason {@code Unavailable} if it is partitioned from the other members
      */
-    public void catchUp() {
+    public void awaitLinearizableRead() {
         // A linearizable read of any key does that, even if the key does not exist.
-        RangeRequest request = RangeRequest.newBuilder().setKey(ANY_KEY).build();
-        call(connection.requiringLeader(), KVGrpc.getRangeMethod(), request, SHORT_TIMEOUT);
+        RangeRequest request = RangeRequest.newBuilder().setKey(PLACEHOLDER_KEY).build();
+        call(connection.requiringLeader(), KVGrpc.getRangeMethod(), request, REQUEST_TIMEOUT);
     }
 
     /** Returns the member's local status, even if it is partitioned from the others. */
     public MemberStatus status() {
         StatusResponse status =
-                call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), SHORT_TIMEOUT);
+                call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), REQUEST_TIMEOUT);
         return new MemberStatus(
                 status.getHeader().getClusterId(),
                 status.getHeader().getMemberId(),
@@ -157,7 +157,7 @@ public final class MemberClient implements AutoCloseable {
 
     private KeyValueHash requestHash(long revision) {
         HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
-        HashKVResponse hash = call(MaintenanceGrpc.getHashKVMethod(), request, LONG_TIMEOUT);
+        HashKVResponse hash = call(MaintenanceGrpc.getHashKVMethod(), request, BULK_REQUEST_TIMEOUT);
         return new KeyValueHash(
                 revision == 0 ? hash.getHeader().getRevision() : revision, hash.getCompactRevision(), hash.getHash());
     }
@@ -182,22 +182,22 @@ public final class MemberClient implements AutoCloseable {
     }
 
     Iterator<SnapshotResponse> streamSnapshot() {
-        catchUp();
+        awaitLinearizableRead();
         authenticate();
         return connection.stream(
                 MaintenanceGrpc.getSnapshotMethod(),
                 SnapshotRequest.getDefaultInstance(),
-                callOptions().withDeadlineAfter(LONG_TIMEOUT.toMinutes() * 8, TimeUnit.MINUTES),
+                callOptions().withDeadlineAfter(BULK_REQUEST_TIMEOUT.toMinutes() * 8, TimeUnit.MINUTES),
                 e -> toEtcdException(e.getStatus()));
     }
 
     /** Reclaims the space left by deleted keys. The member serves no other request in the meantime. */
     public void defragment() {
-        call(MaintenanceGrpc.getDefragmentMethod(), DefragmentRequest.getDefaultInstance(), LONG_TIMEOUT);
+        call(MaintenanceGrpc.getDefragmentMethod(), DefragmentRequest.getDefaultInstance(), BULK_REQUEST_TIMEOUT);
     }
 
     public List<Alarm> listAlarms() {
-        return call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance(), SHORT_TIMEOUT)
+        return call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance(), REQUEST_TIMEOUT)
                 .getAlarmsList()
                 .stream()
                 .map(alarm -> new Alarm(alarm.getMemberID(), alarmType(alarm.getAlarmValue())))
@@ -214,19 +214,20 @@ public final class MemberClient implements AutoCloseable {
                 .setMemberID(alarm.memberId())
                 .setAlarmValue(alarm.type().ordinal())
                 .build();
-        call(MaintenanceGrpc.getAlarmMethod(), request, SHORT_TIMEOUT);
+        call(MaintenanceGrpc.getAlarmMethod(), request, REQUEST_TIMEOUT);
     }
 
     /** Compacts the history before a revision, and returns once the space has been freed. */
     public void compact(long revision) {
         var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
-        call(KVGrpc.getCompactMethod(), request.build(), LONG_TIMEOUT);
+        call(KVGrpc.getCompactMethod(), request.build(), BULK_REQUEST_TIMEOUT);
     }
 
     /** Lists all members of the cluster, including lost ones. */
     public List<MemberInfo> listMembers() {
-        var request = MemberListRequest.newBuilder().setUnknownFields(unknownBoolField(LINEARIZABLE_FIELD));
-        return call(ClusterGrpc.getMemberListMethod(), request.build(), SHORT_TIMEOUT).getMembersList().stream()
+        var request =
+                MemberListRequest.newBuilder().setUnknownFields(encodeUnknownFieldAsTrue(LINEARIZABLE_FIELD_NUMBER));
+        return call(ClusterGrpc.getMemberListMethod(), request.build(), REQUEST_TIMEOUT).getMembersList().stream()
                 .map(member -> new MemberInfo(
                         member.getID(),
                         member.getName(),
@@ -239,7 +240,7 @@ public final class MemberClient implements AutoCloseable {
     /** Removes a member from the cluster permanently. */
     public void removeMember(MemberInfo member) {
         var request = MemberRemoveRequest.newBuilder().setID(member.id());
-        call(ClusterGrpc.getMemberRemoveMethod(), request.build(), SHORT_TIMEOUT);
+        call(ClusterGrpc.getMemberRemoveMethod(), request.build(), REQUEST_TIMEOUT);
     }
 
     /**
@@ -250,7 +251,7 @@ public final class MemberClient implements AutoCloseable {
     public boolean addLearner(List<String> peerUrls) {
         var request = MemberAddRequest.newBuilder().addAllPeerURLs(peerUrls).setIsLearner(true);
         try {
-            call(ClusterGrpc.getMemberAddMethod(), request.build(), SHORT_TIMEOUT);
+            call(ClusterGrpc.getMemberAddMethod(), request.build(), REQUEST_TIMEOUT);
             return true;
         } catch (EtcdException e) {
             if (String.valueOf(e.getMessage()).contains("too many learner members")) {
@@ -268,7 +269,7 @@ public final class MemberClient implements AutoCloseable {
     public boolean promoteLearner(MemberInfo learner) {
         try {
             var request = MemberPromoteRequest.newBuilder().setID(learner.id());
-            call(ClusterGrpc.getMemberPromoteMethod(), request.build(), SHORT_TIMEOUT);
+            call(ClusterGrpc.getMemberPromoteMethod(), request.build(), REQUEST_TIMEOUT);
             return true;
         } catch (EtcdException e) {
             if (e.getCause() instanceof StatusRuntimeException rejection
@@ -282,7 +283,7 @@ public final class MemberClient implements AutoCloseable {
     /** Returns a lease's granted TTL in seconds; 0 if the lease no longer exists. */
     public long grantedTtlSeconds(long lease) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(lease);
-        return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request.build(), SHORT_TIMEOUT)
+        return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request.build(), REQUEST_TIMEOUT)
                 .getGrantedTTL();
     }
 
@@ -294,7 +295,7 @@ public final class MemberClient implements AutoCloseable {
     }
 
     /** Encodes {@code true} for a field that jetcd's message does not declare. */
-    static UnknownFieldSet unknownBoolField(int field) {
+    static UnknownFieldSet encodeUnknownFieldAsTrue(int field) {
         return UnknownFieldSet.newBuilder()
                 .addField(field, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
                 .build();
@@ -312,9 +313,13 @@ public final class MemberClient implements AutoCloseable {
         var request = AuthenticateRequest.newBuilder().setName(user.name()).setPassword(user.password());
         try {
             Channel channel = connection.requiringLeader();
-            tokenCredentials.setToken(
-                    send(channel, AuthGrpc.getAuthenticateMethod(), request.build(), CallOptions.DEFAULT, SHORT_TIMEOUT)
-                            .getToken());
+            tokenCredentials.setToken(send(
+                            channel,
+                            AuthGrpc.getAuthenticateMethod(),
+                            request.build(),
+                            CallOptions.DEFAULT,
+                            REQUEST_TIMEOUT)
+                    .getToken());
         } catch (EtcdException e) {
             if (!String.valueOf(e.getMessage()).contains("authentication is not enabled")) {
                 throw e;
@@ -358,7 +363,9 @@ public final class MemberClient implements AutoCloseable {
             case UNAUTHENTICATED, PERMISSION_DENIED -> Reason.Denied;
             case OUT_OF_RANGE -> Reason.Compacted;
             default ->
-                TokenCredentials.isRejected(status) ? Reason.Denied : malformed ? Reason.InvalidAnswer : Reason.Refused;
+                TokenCredentials.isAuthFailure(status)
+                        ? Reason.Denied
+                        : malformed ? Reason.InvalidAnswer : Reason.Refused;
         };
         if (reason == Reason.Denied) {
             message += user == null

@@ -32,7 +32,7 @@ final class TokenCredentials extends CallCredentials {
      * Returns whether etcd rejected a request's credentials. This matches on the message, because the status codes
      * differ by release and method.
      */
-    static boolean isRejected(Status status) {
+    static boolean isAuthFailure(Status status) {
         return Stream.of(
                         "invalid auth token",
                         "user name is empty",

@@ -83,7 +83,7 @@ public final class EtcdSnapshotRepository {
      * to an earlier revision.
      */
     private Optional<String> resolveHistoryId(RunId id, MemberClient member, long cluster) {
-        Optional<Run> before = repository.localRuns(id.series()).stream()
+        Optional<Run> before = repository.ownClusterRuns(id.series()).stream()
                 .findFirst()
                 .filter(run -> SnapshotMetadata.of(run).clusterId() == cluster);
         if (before.isEmpty()) {
@@ -93,7 +93,7 @@ public final class EtcdSnapshotRepository {
         long retained = Math.max(
                 SnapshotMetadata.of(before.get()).revision(),
                 changeLog.lastRevision().orElse(0L));
-        member.catchUp();
+        member.awaitLinearizableRead();
         if (member.status().revision() < retained) {
             changeLog.close();
         }

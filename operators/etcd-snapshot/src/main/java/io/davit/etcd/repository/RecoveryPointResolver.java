@@ -46,11 +46,11 @@ public final class RecoveryPointResolver {
      * @param time the time of that revision, or of the snapshot if that is later or the only one known
      * @param damage why later revisions cannot be restored
      */
-    public record Range(long revision, Instant time, Optional<String> damage) {}
+    public record RestorableRange(long revision, Instant time, Optional<String> damage) {}
 
-    public Range restorableRange(Run run) {
+    public RestorableRange restorableRange(Run run) {
         ChangeSet changes = readChanges(run, Long.MAX_VALUE);
-        return new Range(
+        return new RestorableRange(
                 changes.lastRevision(),
                 changes.lastReceivedAt().filter(run.started()::isBefore).orElse(run.started()),
                 changes.corruptionMessage().filter(_ -> !haveChangesExpired(run, changes)));
@@ -63,7 +63,7 @@ public final class RecoveryPointResolver {
      */
     public RecoveryPoint find(RecoveryTarget target, Instant now) throws IOException {
         if (target.snapshot() != null) {
-            return findAmongRuns(target, now);
+            return findInSnapshots(target, now);
         }
         Optional<String> localCluster = repository.clusterId(runs);
         ClusterSelection choice = ClusterSelection.select(runs, localCluster);
@@ -80,10 +80,10 @@ public final class RecoveryPointResolver {
                                     describeUnusableSnapshot(lost.get()),
                                     lost.get().cluster().orElseThrow()));
         }
-        return new RecoveryPointResolver(this, choice).findAmongRuns(target, now);
+        return new RecoveryPointResolver(this, choice).findInSnapshots(target, now);
     }
 
-    private RecoveryPoint findAmongRuns(RecoveryTarget target, Instant now) throws IOException {
+    private RecoveryPoint findInSnapshots(RecoveryTarget target, Instant now) throws IOException {
         Long revision = target.revision();
         Instant time = revision == null ? target.time() : null;
         if (time != null && time.isAfter(now)) {
@@ -95,9 +95,9 @@ public final class RecoveryPointResolver {
             return new RecoveryPoint(run, resolveRevision(run, revision));
         }
         ChangeSet changes = readChanges(run, Long.MAX_VALUE);
-        long reached = time == null ? resolveLatest(run, changes) : resolveTime(run, changes, time);
+        long reached = time == null ? resolveLatestRevision(run, changes) : resolveRevisionAtTime(run, changes, time);
         if (target.snapshot() == null) {
-            rejectLostSnapshot(run, reached, target);
+            failIfLaterSnapshotLost(run, reached, target);
         }
         return new RecoveryPoint(run, reached);
     }
@@ -117,12 +117,12 @@ public final class RecoveryPointResolver {
                                     revision,
                                     run.id(),
                                     SnapshotMetadata.of(run).revision(),
-                                    resolveLatest(run, changes)));
+                                    resolveLatestRevision(run, changes)));
         }
         return revision;
     }
 
-    private long resolveLatest(Run run, ChangeSet changes) {
+    private long resolveLatestRevision(Run run, ChangeSet changes) {
         if (changes.corruptionMessage().isPresent() && !haveChangesExpired(run, changes)) {
             throw RecoveryPoint.corruptionException(changes.corruptionMessage().get(), run, changes.lastRevision());
         }
@@ -145,14 +145,15 @@ public final class RecoveryPointResolver {
                         >= 2;
     }
 
-    private long resolveTime(Run run, ChangeSet changes, Instant time) throws IOException {
-        CutoffFinder cutoff = new CutoffFinder(SnapshotMetadata.of(run).revision(), time);
+    private long resolveRevisionAtTime(Run run, ChangeSet changes, Instant time) throws IOException {
+        RevisionAtTimeFinder cutoff =
+                new RevisionAtTimeFinder(SnapshotMetadata.of(run).revision(), time);
         changes.forEach(cutoff);
         if (cutoff.pastCutoff && cutoff.exact) {
             return cutoff.revision;
         }
         boolean unknown = cutoff.revision < changes.lastRevision()
-                || resolveLatest(run, changes)
+                || resolveLatestRevision(run, changes)
                         < lastSnapshotRevision(SnapshotMetadata.of(run).historyId());
         // The time that davit etcd list shows for a snapshot is rounded up to the second.
         if (unknown && time.isAfter(cutoff.lastKnownTime(run).plusSeconds(1))) {
@@ -182,7 +183,7 @@ public final class RecoveryPointResolver {
     }
 
     /** Fails if a later snapshot is unusable, unless the changes reach past it. */
-    private void rejectLostSnapshot(Run run, long reached, RecoveryTarget target) {
+    private void failIfLaterSnapshotLost(Run run, long reached, RecoveryTarget target) {
         String history = SnapshotMetadata.of(run).historyId();
         Optional<String> damage = allSnapshots()
                 .filter(each -> each.started().isAfter(run.started()) && target.includes(each.started()))
@@ -235,7 +236,7 @@ public final class RecoveryPointResolver {
     }
 
     /** Finds the last revision that is known to have been written by a given time. */
-    private static final class CutoffFinder implements ChangeSet.Visitor {
+    private static final class RevisionAtTimeFinder implements ChangeSet.Visitor {
 
         private final Instant time;
         private long revision;
@@ -247,7 +248,7 @@ public final class RecoveryPointResolver {
         /** Whether the change that follows the revision is known to have been made after the cutoff time. */
         private boolean exact;
 
-        CutoffFinder(long revision, Instant time) {
+        RevisionAtTimeFinder(long revision, Instant time) {
             this.revision = revision;
             this.time = time;
         }

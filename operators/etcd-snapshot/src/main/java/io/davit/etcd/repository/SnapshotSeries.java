@@ -6,7 +6,7 @@ public final class SnapshotSeries {
     private static final String ETCD_PATH_SEGMENT = "/etcd/";
 
     /** The prefix for unscheduled snapshots. No schedule has a slash in its name. */
-    private static final String UNSCHEDULED_PREFIX = "snapshot/";
+    private static final String MANUAL_SNAPSHOT_PREFIX = "snapshot/";
 
     private SnapshotSeries() {}
 
@@ -15,8 +15,8 @@ public final class SnapshotSeries {
     }
 
     /** Returns the series of a manually created EtcdSnapshot, which no schedule manages. */
-    public static String ofUnscheduled(String namespace, String name) {
-        return namespace + ETCD_PATH_SEGMENT + UNSCHEDULED_PREFIX + name;
+    public static String ofManualSnapshot(String namespace, String name) {
+        return namespace + ETCD_PATH_SEGMENT + MANUAL_SNAPSHOT_PREFIX + name;
     }
 
     /** Returns the display name: {@code NAMESPACE/NAME}, or {@code NAMESPACE/snapshot/NAME} without a schedule. */

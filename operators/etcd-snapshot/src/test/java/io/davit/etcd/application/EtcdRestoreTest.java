@@ -122,7 +122,7 @@ class EtcdRestoreTest {
     }
 
     @Test
-    void doesNotRerunRecreatedFailedRestoreWithSameSpec(TestCluster cluster) {
+    void doesNotRetryAFailedRestoreWhenRecreated(TestCluster cluster) {
         String members = ", overwrite: true, members: [{name: a, peerURLs: ['http://a:2380'], claimName: a}]";
         List<String> messages = new ArrayList<>();
         for (String source :

@@ -123,7 +123,7 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
-    void keepsFinishedSnapshotsAndFailsCrashLoopingTasksOnRestart(
+    void doesNotRerunFinishedOrCrashedTasksOnRestart(
             TestCluster cluster, KubernetesClient client, @Autowired Operators operators) {
         EtcdSnapshot finished = cluster.awaitReady(cluster.apply(snapshotYaml("finished", etcd.url())));
         cluster.awaitIdle();
@@ -207,7 +207,7 @@ class EtcdSnapshotOperatorTest {
     }
 
     @Test
-    void recordsIntoTheNewDirectoryOfAChangedLocation(TestCluster cluster) {
+    void followsBackupLocationToANewDirectory(TestCluster cluster) {
         String location = """
                 apiVersion: davit.io/v1
                 kind: BackupLocation

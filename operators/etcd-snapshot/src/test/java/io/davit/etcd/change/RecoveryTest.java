@@ -140,7 +140,7 @@ class RecoveryTest {
 
     @ParameterizedTest(name = "with changes: {0}")
     @ValueSource(booleans = {true, false})
-    void restoresExactlyOrReportsAnyCorruptOrMissingFile(boolean withChanges) throws Exception {
+    void neverRestoresWrongDataFromDamagedFiles(boolean withChanges) throws Exception {
         putRandomKey();
         Run first = takeSnapshot("first");
         if (withChanges) {

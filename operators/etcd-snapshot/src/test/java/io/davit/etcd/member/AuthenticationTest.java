@@ -116,9 +116,9 @@ class AuthenticationTest {
                     .hasNext();
             etcd.runEtcdctl("auth", "enable");
 
-            root.catchUp();
+            root.awaitLinearizableRead();
             for (MemberClient member : List.of(nobody, guest, wrong)) {
-                assertThatThrownBy(member::catchUp)
+                assertThatThrownBy(member::awaitLinearizableRead)
                         .hasMessageContaining("root role")
                         .hasMessageNotContaining("guessed")
                         .isInstanceOfSatisfying(

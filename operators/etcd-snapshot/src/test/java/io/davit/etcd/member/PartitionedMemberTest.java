@@ -24,13 +24,13 @@ class PartitionedMemberTest {
 
     @Test
     @Timeout(60)
-    void doesNotTrustAPartitionedMember() throws Exception {
+    void detectsThatAMemberIsPartitioned() throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder);
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 MemberClient member = MemberClient.forEndpoint(etcd.url(), null);
                 EtcdWatch watch = member.watch(1)) {
             etcd.runEtcdctl("put", "ship", "sound");
-            member.catchUp();
+            member.awaitLinearizableRead();
 
             // With a second member that never answers, the first one is no majority.
             etcd.runEtcdctl(
@@ -43,7 +43,7 @@ class PartitionedMemberTest {
                     .hasMessageContaining("no leader");
 
             assertThat(member.status().leaderId()).isZero();
-            assertThatThrownBy(member::catchUp).hasMessageContaining("no leader");
+            assertThatThrownBy(member::awaitLinearizableRead).hasMessageContaining("no leader");
             assertThatThrownBy(() -> member.saveSnapshot(folder.resolve("snapshot.db"), bytes -> {}))
                     .isInstanceOfSatisfying(
                             EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Unavailable));

@@ -203,7 +203,7 @@ class EtcdSnapshotRepositoryTest {
     }
 
     @Test
-    void neverSkipsAGapInTheChangeLog() throws Exception {
+    void stopsReadingChangeLogAtCompactedRevisions() throws Exception {
         Run first = takeSnapshot("first");
         ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
         long start = SnapshotMetadata.of(first).revision();

@@ -1,7 +1,7 @@
 package io.davit.hpa.application;
 
 import io.davit.hpa.HpaController;
-import io.davit.hpa.prometheus.DirectMetrics;
+import io.davit.hpa.prometheus.DirectMetricsSource;
 import io.davit.hpa.trigger.TriggerSource;
 import io.davit.operator.cache.Key;
 import io.davit.operator.client.ClusterClient;
@@ -56,7 +56,7 @@ public class HpaApplication {
                 .orElseGet(() -> Objects.requireNonNullElse(config.getNamespace(), "default"));
         return new HpaController(
                 properties.settings(),
-                new DirectMetrics(
+                new DirectMetricsSource(
                         properties.prometheus().prometheusClient(), properties.scrapeTimeout(), clock::instant),
                 new Key(namespace, lease));
     }

@@ -44,7 +44,7 @@ public record AutoscalerDecision(
             AutoscalerState state,
             HpaSettings settings,
             Instant now) {
-        return new AutoscalerRules(spec, workload, state, settings, now).decide(metrics);
+        return new AutoscalerDecider(spec, workload, state, settings, now).decide(metrics);
     }
 
     /** Decides for a paused Autoscaler. Its cooldown and fallback timers restart when it is resumed. */

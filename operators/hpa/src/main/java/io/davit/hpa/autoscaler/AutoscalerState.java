@@ -2,7 +2,7 @@ package io.davit.hpa.autoscaler;
 
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.decision.ScalingHistory;
-import io.davit.hpa.recording.Recording;
+import io.davit.hpa.recording.HpaRecording;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +25,13 @@ public record AutoscalerState(
         return status == null
                 ? NONE
                 : new AutoscalerState(
-                        Recording.parseHistory(status.history(), now),
+                        HpaRecording.parseHistory(status.history(), now),
                         status.inactiveSince(),
                         status.failingSince(),
                         status.currentReplicas());
     }
 
-    public static Recording parseRecording(Autoscaler.@Nullable Status status, Instant now) {
-        return Recording.parse(status == null ? null : status.history(), now);
+    public static HpaRecording parseRecording(Autoscaler.@Nullable Status status, Instant now) {
+        return HpaRecording.parse(status == null ? null : status.history(), now);
     }
 }

@@ -4,8 +4,8 @@ import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.MetricResult;
-import io.davit.hpa.recording.Load;
-import io.davit.hpa.recording.Recording;
+import io.davit.hpa.recording.HpaRecording;
+import io.davit.hpa.recording.LoadSeries;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,15 +32,15 @@ public final class AutoscalerStatuses {
 
         AutoscalerState state = hasScaled ? decision.stateAfterScaling(spec, now) : decision.state();
         DesiredReplicas measured = decision.hpaDecision();
-        Map<String, Load> loads =
+        Map<String, LoadSeries> loads =
                 new HashMap<>(AutoscalerState.parseRecording(before, now).load());
         loads.keySet()
                 .retainAll(AutoscalerSpecs.asHpa(spec).getMetrics().stream()
-                        .map(Load::metricId)
+                        .map(LoadSeries::metricId)
                         .toList());
         List<MetricStatus> metrics = List.of();
         if (measured != null) {
-            loads.putAll(new Recording(state.history(), loads)
+            loads.putAll(new HpaRecording(state.history(), loads)
                     .withDecision(measured, now)
                     .load());
             metrics = measured.metricResults().stream()
@@ -57,7 +57,7 @@ public final class AutoscalerStatuses {
                 state.failingSince(),
                 metrics.isEmpty() ? null : metrics,
                 values.isEmpty() ? null : values,
-                new Recording(state.history(), loads).serialize());
+                new HpaRecording(state.history(), loads).serialize());
     }
 
     /** Returns the status without a decision. It keeps only the history, so the timers restart. */
@@ -83,6 +83,6 @@ public final class AutoscalerStatuses {
     public static int latestRecommendation(Autoscaler.Spec spec, Autoscaler.Status status) {
         return Math.min(
                 spec.maxReplicas(),
-                Recording.parseHistory(status.history(), Instant.EPOCH).latestRecommendation());
+                HpaRecording.parseHistory(status.history(), Instant.EPOCH).latestRecommendation());
     }
 }

@@ -6,7 +6,7 @@ import io.davit.crds.autoscaling.Trigger;
 import io.davit.hpa.decision.Sample;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.kafka.BrokerAddress;
-import io.davit.hpa.recording.Load;
+import io.davit.hpa.recording.LoadSeries;
 import io.davit.operator.client.ApiResource;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
@@ -51,8 +51,8 @@ public final class AutoscalerValidation {
                 spec.schedules(),
                 (path, schedule) -> validateParsable(path + ": ", () -> ScheduleWindow.of(schedule)));
         if (spec.behavior() != null) {
-            validateRules("spec.behavior.scaleUp", spec.behavior().getScaleUp());
-            validateRules("spec.behavior.scaleDown", spec.behavior().getScaleDown());
+            validateScalingRules("spec.behavior.scaleUp", spec.behavior().getScaleUp());
+            validateScalingRules("spec.behavior.scaleDown", spec.behavior().getScaleDown());
         }
         require(!spec.cooldownPeriod().isNegative(), "spec.cooldownPeriod: must not be negative");
         Duration interval = AutoscalerSpecs.pollingInterval(spec);
@@ -63,11 +63,11 @@ public final class AutoscalerValidation {
             require(!spec.fallback().after().isNegative(), "spec.fallback.after: must not be negative");
         }
         if (errors.isEmpty()) {
-            validateInputs(spec);
+            validateMetricInputs(spec);
         }
     }
 
-    private void validateInputs(Autoscaler.Spec spec) {
+    private void validateMetricInputs(Autoscaler.Spec spec) {
         List<AutoscalerSpecs.MetricInput> inputs = AutoscalerSpecs.metricInputs(spec);
         boolean hasSchedules = !AutoscalerSpecs.orEmpty(spec.schedules()).isEmpty();
         require(hasSchedules || !inputs.isEmpty(), "spec: specify metrics, triggers or schedules");
@@ -77,7 +77,7 @@ public final class AutoscalerValidation {
                         || !inputs.stream().allMatch(AutoscalerSpecs.MetricInput::isPerPod),
                 "spec.minReplicas: 0 requires a trigger, a schedule, or an Object or External metric, because the metrics of pods cannot scale from zero");
         List<String> ids =
-                inputs.stream().map(input -> Load.metricId(input.spec())).toList();
+                inputs.stream().map(input -> LoadSeries.metricId(input.spec())).toList();
         AutoscalerSpecs.triggers(spec).stream()
                 .map(Trigger::name)
                 .distinct()
@@ -102,7 +102,7 @@ public final class AutoscalerValidation {
                 metric.external() != null && hasName(metric.external().getMetric());
         };
         MetricSpec spec = AutoscalerSpecs.toMetricSpec(metric);
-        if (!isComplete || Load.metricTarget(spec) == null) {
+        if (!isComplete || LoadSeries.metricTarget(spec) == null) {
             errors.add("%s: a metric of type %s needs the field of that type, with its names and a target"
                     .formatted(path, metric.type()));
             return;
@@ -127,7 +127,7 @@ public final class AutoscalerValidation {
     }
 
     private void validateTarget(String path, MetricSpec metric, @Nullable Quantity threshold) {
-        MetricTarget target = Load.metricTarget(metric);
+        MetricTarget target = LoadSeries.metricTarget(metric);
         if (!hasBoundedExponent(target.getValue())
                 || !hasBoundedExponent(target.getAverageValue())
                 || !hasBoundedExponent(threshold)) {
@@ -182,7 +182,7 @@ public final class AutoscalerValidation {
                 path + ".secretRef.name: must be the name of a Secret");
     }
 
-    private void validateRules(String path, @Nullable HPAScalingRules rules) {
+    private void validateScalingRules(String path, @Nullable HPAScalingRules rules) {
         if (rules == null) {
             return;
         }

@@ -21,7 +21,7 @@ import java.util.Locale;
 record ScheduleWindow(CronSchedule start, CronSchedule end, ZoneId zone) {
 
     /** Long enough for a window that opens on a leap day. */
-    private static final Duration LOOKBACK = Duration.ofDays(4 * 366);
+    private static final Duration MAX_CRON_LOOKBACK = Duration.ofDays(4 * 366);
 
     /**
      * @throws IllegalArgumentException if the schedule is invalid
@@ -75,7 +75,7 @@ record ScheduleWindow(CronSchedule start, CronSchedule end, ZoneId zone) {
     }
 
     private boolean isOpenAt(Instant wallClock) {
-        return start.latest(wallClock.minus(LOOKBACK), wallClock)
+        return start.latest(wallClock.minus(MAX_CRON_LOOKBACK), wallClock)
                 .filter(opened -> end.latest(opened.minusSeconds(1), wallClock).isEmpty())
                 .isPresent();
     }

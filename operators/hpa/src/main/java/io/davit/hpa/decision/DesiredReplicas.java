@@ -83,7 +83,7 @@ public record DesiredReplicas(
         Duration retention = ScalingBehavior.recommendationRetention(spec.getBehavior(), settings);
         ScalingHistory seeded =
                 history.recommendations().isEmpty() ? history.withRecommendation(current, now, retention) : history;
-        boolean scalesFromZero = current == 0 && scaledToZero && hasMetricsWithoutPods(spec);
+        boolean scalesFromZero = current == 0 && scaledToZero && hasObjectOrExternalMetrics(spec);
         if (current == 0 && !scalesFromZero && !(scaledToZero && min != 0)) {
             return withoutMetrics(current, current, "", new Outcome.Disabled(), seeded);
         }
@@ -104,7 +104,7 @@ public record DesiredReplicas(
                     seeded);
         }
         if (workload.selectorProblem() != null) {
-            return withoutMetrics(current, current, "", toUnknownOutcome(workload.selectorProblem()), seeded);
+            return withoutMetrics(current, current, "", invalidSelectorOutcome(workload.selectorProblem()), seeded);
         }
         Tolerances tolerances = Tolerances.of(spec.getBehavior(), settings);
         MetricEvaluator metricEvaluator = new MetricEvaluator(workload, metrics, tolerances, settings, mode, now);
@@ -112,7 +112,7 @@ public record DesiredReplicas(
                 spec.getMetrics().stream().map(metricEvaluator::evaluate).toList());
         if (highest.isUnusable(current)) {
             return new DesiredReplicas(
-                    current, current, "", highest.toUnknownOutcome(), highest.metricResults(), List.of(), seeded);
+                    current, current, "", highest.invalidSelectorOutcome(), highest.metricResults(), List.of(), seeded);
         }
         ScalingBehavior scalingBehavior = new ScalingBehavior(spec.getBehavior(), settings, seeded, now);
         LimitedReplicas stable = scalingBehavior.stabilize(current, highest.replicas());
@@ -130,7 +130,7 @@ public record DesiredReplicas(
                 seeded.withRecommendation(highest.replicas(), now, retention));
     }
 
-    private static boolean hasMetricsWithoutPods(HorizontalPodAutoscalerSpec spec) {
+    private static boolean hasObjectOrExternalMetrics(HorizontalPodAutoscalerSpec spec) {
         return spec.getMetrics().stream()
                 .anyMatch(metric -> "Object".equals(metric.getType()) || "External".equals(metric.getType()));
     }
@@ -140,7 +140,7 @@ public record DesiredReplicas(
         return new DesiredReplicas(current, replicas, reason, outcome, List.of(), List.of(), history);
     }
 
-    private static Outcome toUnknownOutcome(Workload.SelectorProblem problem) {
+    private static Outcome invalidSelectorOutcome(Workload.SelectorProblem problem) {
         return new Outcome.Unknown(
                 Condition.scalingActive(false, problem.reason(), problem.conditionMessage()),
                 List.of(
@@ -233,7 +233,7 @@ public record DesiredReplicas(
             return problems.size() >= metricResults.size() || (!problems.isEmpty() && replicas < current);
         }
 
-        Outcome toUnknownOutcome() {
+        Outcome invalidSelectorOutcome() {
             MetricEvaluationException first = problems.isEmpty()
                     ? new MetricEvaluationException(
                             "InvalidMetricSourceType", "the spec has no metrics", "invalid metric source")

@@ -9,16 +9,16 @@ package io.davit.hpa.decision;
  * @param explanation the limit's inputs, for explanations
  */
 public record LimitedReplicas(
-        Rule rule, int unlimitedReplicas, int replicas, String reason, String message, String explanation) {
+        LimitType rule, int unlimitedReplicas, int replicas, String reason, String message, String explanation) {
 
     /** The limits, in the order they are applied. */
-    public enum Rule {
+    public enum LimitType {
         STABILIZATION("AbleToScale"),
         LIMITS("ScalingLimited");
 
         private final String conditionType;
 
-        Rule(String conditionType) {
+        LimitType(String conditionType) {
             this.conditionType = conditionType;
         }
 
@@ -27,17 +27,17 @@ public record LimitedReplicas(
         }
     }
 
-    public boolean wasApplied() {
+    public boolean isLimited() {
         return replicas != unlimitedReplicas;
     }
 
     Condition condition() {
-        return new Condition(rule.conditionType(), rule == Rule.STABILIZATION || wasApplied(), reason, message);
+        return new Condition(rule.conditionType(), rule == LimitType.STABILIZATION || isLimited(), reason, message);
     }
 
-    static LimitedReplicas stable(int replicas, String explanation) {
+    static LimitedReplicas readyForNewScale(int replicas, String explanation) {
         return new LimitedReplicas(
-                Rule.STABILIZATION,
+                LimitType.STABILIZATION,
                 replicas,
                 replicas,
                 "ReadyForNewScale",
@@ -47,7 +47,7 @@ public record LimitedReplicas(
 
     static LimitedReplicas scaleDownStabilized(int before, int replicas, String explanation) {
         return new LimitedReplicas(
-                Rule.STABILIZATION,
+                LimitType.STABILIZATION,
                 before,
                 replicas,
                 "ScaleDownStabilized",
@@ -57,7 +57,7 @@ public record LimitedReplicas(
 
     static LimitedReplicas scaleUpStabilized(int before, int replicas, String explanation) {
         return new LimitedReplicas(
-                Rule.STABILIZATION,
+                LimitType.STABILIZATION,
                 before,
                 replicas,
                 "ScaleUpStabilized",
@@ -111,6 +111,6 @@ public record LimitedReplicas(
     }
 
     private static LimitedReplicas limit(int before, int replicas, String reason, String message, String explanation) {
-        return new LimitedReplicas(Rule.LIMITS, before, replicas, reason, message, explanation);
+        return new LimitedReplicas(LimitType.LIMITS, before, replicas, reason, message, explanation);
     }
 }

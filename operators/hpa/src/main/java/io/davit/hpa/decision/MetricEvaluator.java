@@ -138,16 +138,17 @@ final class MetricEvaluator {
 
     private Proposal proposeForPods(PodGroups groups, Map<String, Sample> samples, ReplicaCalculator.UsageTarget usage)
             throws Metrics.MissingException {
-        return limitIfIncomplete(
+        return rejectScaleDownIfIncomplete(
                 mode == ScalingMode.SAFE
-                        ? calculator.proposeForWarmPods(workload.specReplicas(), groups, samples, usage)
+                        ? calculator.proposeForWarmedUpPods(workload.specReplicas(), groups, samples, usage)
                         : calculator.proposeForPods(workload.specReplicas(), groups, samples, usage),
                 samples.values());
     }
 
     /** Incomplete data is a lower bound of the load: it justifies a scale-up, but never a scale-down. */
-    private Proposal limitIfIncomplete(Proposal proposal, Collection<Sample> samples) throws Metrics.MissingException {
-        Optional<String> gap = Sample.firstGap(samples);
+    private Proposal rejectScaleDownIfIncomplete(Proposal proposal, Collection<Sample> samples)
+            throws Metrics.MissingException {
+        Optional<String> gap = Sample.firstIncompleteReason(samples);
         if (gap.isPresent() && proposal.replicas() < workload.specReplicas()) {
             throw new Metrics.MissingException("not scaling down on incomplete data: " + gap.get());
         }
@@ -219,7 +220,7 @@ final class MetricEvaluator {
             Sample sample = getOrFail(
                     () -> metrics.objectMetric(workload.namespace(), source.getDescribedObject(), source.getMetric()),
                     "unable to get metric " + source.getMetric().getName());
-            Proposal proposal = limitIfIncomplete(
+            Proposal proposal = rejectScaleDownIfIncomplete(
                     proposeForValue(target, sample, "invalid object metric source: " + NO_TARGET_MESSAGE),
                     List.of(sample));
             MetricStatus status = new MetricStatusBuilder()
@@ -252,8 +253,11 @@ final class MetricEvaluator {
             Sample total = samples.size() == 1
                     ? samples.getFirst()
                     : new Sample(
-                            used, now, Duration.ZERO, Sample.firstGap(samples).orElse(null));
-            Proposal proposal = limitIfIncomplete(
+                            used,
+                            now,
+                            Duration.ZERO,
+                            Sample.firstIncompleteReason(samples).orElse(null));
+            Proposal proposal = rejectScaleDownIfIncomplete(
                     proposeForValue(target, total, "invalid external metric source: " + NO_TARGET_MESSAGE), samples);
             MetricStatus status = new MetricStatusBuilder()
                     .withType("External")

@@ -124,7 +124,7 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
                 .findFirst();
     }
 
-    int countedPodCount() {
+    int readyPodCount() {
         return podNames(Group.READY).size();
     }
 
@@ -137,13 +137,13 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
     }
 
     /** Returns whether all pods count, apart from the ignored ones. */
-    boolean areAllCounted() {
+    boolean areAllReadyOrIgnored() {
         return classifications.values().stream()
                 .allMatch(each -> each.group() == Group.READY || each.group() == Group.IGNORED);
     }
 
     /** Returns the samples of the pods that count. Metrics may include pods that are not listed yet. */
-    Map<String, Long> countedSamples(Map<String, Sample> samples) {
+    Map<String, Long> readyPodValues(Map<String, Sample> samples) {
         Map<String, Long> counted = new LinkedHashMap<>();
         samples.forEach((pod, sample) -> {
             if (classifications.getOrDefault(pod, PodClassification.COUNTED) == PodClassification.COUNTED) {

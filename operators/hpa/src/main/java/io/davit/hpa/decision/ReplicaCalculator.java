@@ -111,7 +111,7 @@ final class ReplicaCalculator {
     /** Calculates the proposal for a per-pod metric. */
     Proposal proposeForPods(int current, PodGroups groups, Map<String, Sample> samples, UsageTarget usage)
             throws Metrics.MissingException {
-        Map<String, Long> metrics = groups.countedSamples(samples);
+        Map<String, Long> metrics = groups.readyPodValues(samples);
         if (metrics.isEmpty()) {
             throw new Metrics.MissingException("did not receive metrics for targeted pods (pods might be unready)");
         }
@@ -120,7 +120,7 @@ final class ReplicaCalculator {
         boolean growsWhileStarting = !groups.unreadyPods().isEmpty() && ratio > 1.0;
         if (!growsWhileStarting && groups.podsWithoutMetrics().isEmpty()) {
             boolean withinTolerance = tolerances.isWithin(ratio);
-            int ready = groups.countedPodCount();
+            int ready = groups.readyPodCount();
             return toProposal(
                     withinTolerance ? current : ceil(ratio * ready),
                     measured,
@@ -194,16 +194,16 @@ final class ReplicaCalculator {
      * be per pod or shared among the ready pods. A change must be justified under both assumptions, so a rollout alone
      * never causes one.
      */
-    Proposal proposeForWarmPods(int current, PodGroups groups, Map<String, Sample> samples, UsageTarget usage)
+    Proposal proposeForWarmedUpPods(int current, PodGroups groups, Map<String, Sample> samples, UsageTarget usage)
             throws Metrics.MissingException {
-        Map<String, Long> metrics = groups.countedSamples(samples);
+        Map<String, Long> metrics = groups.readyPodValues(samples);
         if (metrics.isEmpty()) {
             return proposeWhileWarmingUp(current, groups, samples, usage);
         }
         Measurement measured = usage.measure(metrics);
         int missing = groups.podsWithoutMetrics().size();
         int replicas = Math.max(1, current);
-        boolean isSteady = groups.areAllCounted() && groups.readyCount() == current;
+        boolean isSteady = groups.areAllReadyOrIgnored() && groups.readyCount() == current;
         long level = measured.value();
         long averageLevel = level * metrics.size() / (metrics.size() + missing);
         long min = isSteady ? level : Math.min(averageLevel, averageLevel * groups.readyCount() / replicas);

@@ -38,7 +38,7 @@ public record Sample(
         this(milli, at, window, null);
     }
 
-    public Sample withGap(@Nullable String missing) {
+    public Sample withIncompleteReason(@Nullable String missing) {
         return new Sample(milliValue, timestamp, window, missing, exactValue, maxReplicas);
     }
 
@@ -47,7 +47,7 @@ public record Sample(
     }
 
     /** Returns the first gap among the samples. */
-    public static Optional<String> firstGap(Collection<Sample> samples) {
+    public static Optional<String> firstIncompleteReason(Collection<Sample> samples) {
         return samples.stream().flatMap(each -> Stream.ofNullable(each.gap())).findFirst();
     }
 

@@ -66,7 +66,8 @@ public final class ScalingBehavior {
                             .max(BY_REPLICAS)
                             .orElse(recommendation);
             return highest.replicas() == desired
-                    ? LimitedReplicas.stable(desired, "no higher recommendation in the last " + defaultValue + " s")
+                    ? LimitedReplicas.readyForNewScale(
+                            desired, "no higher recommendation in the last " + defaultValue + " s")
                     : LimitedReplicas.scaleDownStabilized(
                             desired, highest.replicas(), describeRecommendation("highest", defaultValue, highest));
         }
@@ -82,7 +83,8 @@ public final class ScalingBehavior {
                         .orElse(recommendation);
         int stable = Math.min(Math.max(current, lowest.replicas()), highest.replicas());
         return stable == desired
-                ? LimitedReplicas.stable(desired, "no conflicting recommendation within the stabilization windows")
+                ? LimitedReplicas.readyForNewScale(
+                        desired, "no conflicting recommendation within the stabilization windows")
                 : desired >= current
                         ? LimitedReplicas.scaleUpStabilized(
                                 desired, stable, describeRecommendation("lowest", up, lowest))
@@ -135,7 +137,7 @@ public final class ScalingBehavior {
                             : LimitedReplicas.tooManyReplicas(desired, max);
         }
         if (desired > current) {
-            Bound bound = scaleUpBound(current, behavior.getScaleUp());
+            ReplicaBound bound = scaleUpBound(current, behavior.getScaleUp());
             int limit = Math.max(current, bound.replicas());
             return desired <= Math.min(max, limit)
                     ? LimitedReplicas.withinRange(desired, bound.reason())
@@ -144,7 +146,7 @@ public final class ScalingBehavior {
                             : LimitedReplicas.tooManyReplicas(desired, max);
         }
         if (desired < current) {
-            Bound bound = scaleDownBound(current, behavior.getScaleDown());
+            ReplicaBound bound = scaleDownBound(current, behavior.getScaleDown());
             int limit = Math.min(current, bound.replicas());
             return desired >= Math.max(min, limit)
                     ? LimitedReplicas.withinRange(desired, bound.reason())
@@ -156,25 +158,26 @@ public final class ScalingBehavior {
     }
 
     /** The replica count that a policy, or a set of policies, allows. */
-    private record Bound(int replicas, String reason) {}
+    private record ReplicaBound(int replicas, String reason) {}
 
-    private Bound scaleUpBound(int current, @Nullable HPAScalingRules rules) {
-        List<Bound> bounds = policiesOrDefault(rules, List.of(DEFAULT_PODS_POLICY, DEFAULT_PERCENT_POLICY)).stream()
-                .map(policy -> {
-                    int start = periodStartReplicas(current, policy);
-                    return policyBound(
-                            policy,
-                            start,
-                            "Pods".equals(policy.getType())
-                                    ? start + policy.getValue()
-                                    : (int) Math.ceil(start * (1 + policy.getValue() / 100.0)));
-                })
-                .toList();
-        return selectBound(current, rules, bounds, Comparator.comparingInt(Bound::replicas));
+    private ReplicaBound scaleUpBound(int current, @Nullable HPAScalingRules rules) {
+        List<ReplicaBound> bounds =
+                policiesOrDefault(rules, List.of(DEFAULT_PODS_POLICY, DEFAULT_PERCENT_POLICY)).stream()
+                        .map(policy -> {
+                            int start = periodStartReplicas(current, policy);
+                            return policyBound(
+                                    policy,
+                                    start,
+                                    "Pods".equals(policy.getType())
+                                            ? start + policy.getValue()
+                                            : (int) Math.ceil(start * (1 + policy.getValue() / 100.0)));
+                        })
+                        .toList();
+        return selectBound(current, rules, bounds, Comparator.comparingInt(ReplicaBound::replicas));
     }
 
-    private Bound scaleDownBound(int current, @Nullable HPAScalingRules rules) {
-        List<Bound> bounds = policiesOrDefault(rules, List.of(DEFAULT_PERCENT_POLICY)).stream()
+    private ReplicaBound scaleDownBound(int current, @Nullable HPAScalingRules rules) {
+        List<ReplicaBound> bounds = policiesOrDefault(rules, List.of(DEFAULT_PERCENT_POLICY)).stream()
                 .map(policy -> {
                     int start = periodStartReplicas(current, policy);
                     return policyBound(
@@ -186,15 +189,21 @@ public final class ScalingBehavior {
                 })
                 .toList();
         return selectBound(
-                current, rules, bounds, Comparator.comparingInt(Bound::replicas).reversed());
+                current,
+                rules,
+                bounds,
+                Comparator.comparingInt(ReplicaBound::replicas).reversed());
     }
 
     /**
      * @param byChange orders the largest change last
      */
-    private static Bound selectBound(
-            int current, @Nullable HPAScalingRules rules, List<Bound> bounds, Comparator<Bound> byChange) {
-        Bound none = new Bound(current, "the spec's selectPolicy is Disabled");
+    private static ReplicaBound selectBound(
+            int current,
+            @Nullable HPAScalingRules rules,
+            List<ReplicaBound> bounds,
+            Comparator<ReplicaBound> byChange) {
+        ReplicaBound none = new ReplicaBound(current, "the spec's selectPolicy is Disabled");
         return switch (rules == null || rules.getSelectPolicy() == null ? "Max" : rules.getSelectPolicy()) {
             case "Disabled" -> none;
             case "Min" -> bounds.stream().min(byChange).orElse(none);
@@ -202,8 +211,8 @@ public final class ScalingBehavior {
         };
     }
 
-    private static Bound policyBound(HPAScalingPolicy policy, int start, int replicas) {
-        return new Bound(
+    private static ReplicaBound policyBound(HPAScalingPolicy policy, int start, int replicas) {
+        return new ReplicaBound(
                 replicas,
                 "%d %s in %d s, from %d: %d"
                         .formatted(

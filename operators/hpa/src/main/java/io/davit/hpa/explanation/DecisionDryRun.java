@@ -10,8 +10,8 @@ import io.davit.hpa.decision.ScalingHistory;
 import io.davit.hpa.decision.Tolerances;
 import io.davit.hpa.metrics.MetricsApiClient;
 import io.davit.hpa.metrics.RestMapper;
-import io.davit.hpa.recording.Load;
-import io.davit.hpa.recording.Recording;
+import io.davit.hpa.recording.HpaRecording;
+import io.davit.hpa.recording.LoadSeries;
 import io.davit.hpa.scale.ScaleTarget;
 import io.davit.operator.cache.Key;
 import io.davit.operator.client.ApiResource;
@@ -95,10 +95,10 @@ public final class DecisionDryRun {
                         autoscaler.getSpec().getMinReplicas(),
                         autoscaler.getSpec().getMaxReplicas(),
                         Explanation.render(decision, tolerances),
-                        Recording.isEnabled(autoscaler) || !canRecord
+                        HpaRecording.isEnabled(autoscaler) || !canRecord
                                 ? ""
                                 : "%nOnly the history in the status is available. Set the annotation %s=true to record the full history.%n"
-                                        .formatted(Recording.RECORD_ANNOTATION));
+                                        .formatted(HpaRecording.RECORD_ANNOTATION));
     }
 
     private DesiredReplicas decide(HorizontalPodAutoscaler autoscaler, ScaleTarget target) {
@@ -108,12 +108,12 @@ public final class DecisionDryRun {
                 new MetricsApiClient(api, restMapper, () -> now),
                 loadHistory(autoscaler),
                 settings,
-                Recording.scalingModeOf(autoscaler),
+                HpaRecording.scalingModeOf(autoscaler),
                 HpaConditions.isScaledToZero(autoscaler),
                 now);
     }
 
-    /** Returns the per-pod request for each utilization target, by {@linkplain Load#metricId metric}. */
+    /** Returns the per-pod request for each utilization target, by {@linkplain LoadSeries#metricId metric}. */
     public Map<String, Long> podRequests(HorizontalPodAutoscaler autoscaler) {
         return podRequests(
                 autoscaler.getSpec(), decide(autoscaler, ScaleTarget.read(api, restMapper, autoscaler)), now);
@@ -123,9 +123,9 @@ public final class DecisionDryRun {
             HorizontalPodAutoscalerSpec spec, @Nullable DesiredReplicas decision, Instant now) {
         Map<String, Long> requests = new HashMap<>();
         for (MetricSpec metric : spec.getMetrics()) {
-            requests.put(Load.metricId(metric), DEFAULT_MILLI_REQUEST);
+            requests.put(LoadSeries.metricId(metric), DEFAULT_MILLI_REQUEST);
         }
-        (decision == null ? Recording.NONE : Recording.NONE.withDecision(decision, now))
+        (decision == null ? HpaRecording.NONE : HpaRecording.NONE.withDecision(decision, now))
                 .load()
                 .forEach((metric, load) -> {
                     if (load.milliRequest() > 0) {
@@ -141,8 +141,8 @@ public final class DecisionDryRun {
     }
 
     private ScalingHistory loadHistory(HorizontalPodAutoscaler autoscaler) {
-        return Recording.isEnabled(autoscaler)
-                ? Recording.of(autoscaler, now).history()
+        return HpaRecording.isEnabled(autoscaler)
+                ? HpaRecording.of(autoscaler, now).history()
                 : ScalingHistory.ofStatus(autoscaler.getStatus(), now);
     }
 

@@ -9,8 +9,8 @@ import io.davit.hpa.decision.PodClassification;
 import io.davit.hpa.decision.Proposal;
 import io.davit.hpa.decision.Sample;
 import io.davit.hpa.decision.Tolerances;
-import io.davit.hpa.recording.Load;
-import io.davit.hpa.requests.RequestAdvice;
+import io.davit.hpa.recording.LoadSeries;
+import io.davit.hpa.requests.ResourceRecommendation;
 import io.davit.model.text.TextTable;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
@@ -57,7 +57,7 @@ final class Explanation {
                 explainStep(
                         "The target was scaled to zero by something other than the autoscaler: autoscaling is disabled until it has a replica.");
             case Outcome.OutOfBounds bounds -> explainStep(decision.reason() + ": metrics are not evaluated.");
-            case Outcome.Unknown unknown -> explainUnknown(decision, unknown);
+            case Outcome.Unknown unknown -> explainUnavailableMetrics(decision, unknown);
             case Outcome.Measured measured -> {
                 if (decision.metricResults().size() > 1) {
                     explainStep("The highest recommendation wins: " + formatReplicas(decision.highestProposal())
@@ -85,7 +85,7 @@ final class Explanation {
         output.append("   ").append(line).append(System.lineSeparator());
     }
 
-    private void explainUnknown(DesiredReplicas decision, Outcome.Unknown unknown) {
+    private void explainUnavailableMetrics(DesiredReplicas decision, Outcome.Unknown unknown) {
         boolean hasAnyMetric = decision.metricResults().stream().anyMatch(MetricResult.Proposed.class::isInstance);
         explainStep(
                 hasAnyMetric
@@ -135,14 +135,14 @@ final class Explanation {
             appendLine("The total of %s divided by the target per pod, %s, rounded up: %d."
                     .formatted(
                             MetricFormat.formatValue(metric, total.milliValue()),
-                            formatTarget(metric, Load.metricTarget(proposed.spec())),
+                            formatTarget(metric, LoadSeries.metricTarget(proposed.spec())),
                             proposal.replicas()));
             return;
         }
         appendLine("Current %s, target %s: the ratio is %s."
                 .formatted(
                         formatMeasurement(metric, proposal),
-                        formatTarget(metric, Load.metricTarget(proposed.spec())),
+                        formatTarget(metric, LoadSeries.metricTarget(proposed.spec())),
                         formatRatio(proposal.ratio())));
         Double conservativeRatio = proposal.conservativeRatio();
         if (conservativeRatio != null) {
@@ -215,15 +215,15 @@ final class Explanation {
         });
         textTable.toString().lines().forEach(this::appendLine);
         if (isUtilizationTarget) {
-            recommendRequest(metric, proposed.samples().values());
+            recommendResourceRequest(metric, proposed.samples().values());
         }
     }
 
     /** Recommends a request, because wrong requests make utilization misleading. */
-    private void recommendRequest(String metric, Collection<Sample> used) {
-        Optional<RequestAdvice> advice = switch (metric) {
-            case "cpu" -> RequestAdvice.forCpu(used, 1);
-            case "memory" -> RequestAdvice.forMemory(used, 1);
+    private void recommendResourceRequest(String metric, Collection<Sample> used) {
+        Optional<ResourceRecommendation> advice = switch (metric) {
+            case "cpu" -> ResourceRecommendation.forCpu(used, 1);
+            case "memory" -> ResourceRecommendation.forMemory(used, 1);
             default -> Optional.empty();
         };
         advice.ifPresent(
@@ -247,7 +247,7 @@ final class Explanation {
             case LIMITS -> "Limits";
         };
         explainStep(
-                limited.wasApplied()
+                limited.isLimited()
                         ? "%s: %d becomes %d.".formatted(description, limited.unlimitedReplicas(), limited.replicas())
                         : "%s: %d is unchanged.".formatted(description, limited.replicas()));
         appendLine(

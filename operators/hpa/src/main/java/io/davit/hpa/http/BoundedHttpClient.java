@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 public final class BoundedHttpClient implements AutoCloseable {
 
     /** The client for pods and for servers that the administrator has configured. */
-    public static final BoundedHttpClient TRUSTED = new BoundedHttpClient(unused -> true, Integer.MAX_VALUE);
+    public static final BoundedHttpClient UNRESTRICTED = new BoundedHttpClient(unused -> true, Integer.MAX_VALUE);
 
     private static final int MAX_RESPONSE_BYTES = 2 << 20;
     private static final int LARGE_RESPONSE_THRESHOLD = 32 << 10;
@@ -168,7 +168,7 @@ public final class BoundedHttpClient implements AutoCloseable {
         body.writeBytes(content.readNBytes(LARGE_RESPONSE_THRESHOLD));
         if (body.size() == LARGE_RESPONSE_THRESHOLD) {
             try {
-                readLarge(content, body);
+                readLargeBody(content, body);
             } catch (IOException e) {
                 request.cancel(); // closing the response would read the rest
                 throw e;
@@ -178,7 +178,7 @@ public final class BoundedHttpClient implements AutoCloseable {
     }
 
     /** Only a few large responses are read at a time, so that they cannot exhaust the heap. */
-    private void readLarge(InputStream content, ByteArrayOutputStream body) throws IOException {
+    private void readLargeBody(InputStream content, ByteArrayOutputStream body) throws IOException {
         try {
             largeResponsePermits.acquire();
         } catch (InterruptedException e) {

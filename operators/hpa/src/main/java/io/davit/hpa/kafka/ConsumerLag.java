@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The records that a consumer group has yet to commit.
  *
- * @param gap the reason why some partitions are missing from the records; null if none is
+ * @param incompleteReason the reason why some partitions are missing from the records; null if none is
  */
 public record ConsumerLag(
-        long recordCount, int partitionCount, @Nullable String gap) {
+        long recordCount, int partitionCount, @Nullable String incompleteReason) {
 
     private static final int MAX_CONCURRENT_BROKERS = 16;
 
@@ -100,6 +100,8 @@ public record ConsumerLag(
 
     private ConsumerLag plus(ConsumerLag other) {
         return new ConsumerLag(
-                recordCount + other.recordCount, partitionCount + other.partitionCount, gap == null ? other.gap : gap);
+                recordCount + other.recordCount,
+                partitionCount + other.partitionCount,
+                incompleteReason == null ? other.incompleteReason : incompleteReason);
     }
 }

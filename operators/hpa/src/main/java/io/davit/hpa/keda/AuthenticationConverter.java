@@ -14,13 +14,13 @@ final class AuthenticationConverter {
 
     private static final String AUTHENTICATION_REF_FIELD = "authenticationRef";
 
-    private record SecretKey(String secret, String key) {}
+    private record SecretKeyRef(String secret, String key) {}
 
     private final ConversionContext context;
     private final KedaFieldReader trigger;
     private final String secretNamespace;
-    private final Map<String, SecretKey> unmappedKeys = new TreeMap<>();
-    private final Map<String, SecretKey> mappedKeys = new TreeMap<>();
+    private final Map<String, SecretKeyRef> unmappedSecretKeys = new TreeMap<>();
+    private final Map<String, SecretKeyRef> mappedSecretKeys = new TreeMap<>();
 
     AuthenticationConverter(ConversionContext context, KedaFieldReader trigger) {
         this.context = context;
@@ -42,9 +42,9 @@ final class AuthenticationConverter {
 
     private void readAuthenticationSpec(KedaFieldReader spec) {
         for (KedaFieldReader entry : spec.readList("secretTargetRef")) {
-            unmappedKeys.put(
+            unmappedSecretKeys.put(
                     entry.readRequiredString("parameter"),
-                    new SecretKey(entry.readRequiredString("name"), entry.readRequiredString("key")));
+                    new SecretKeyRef(entry.readRequiredString("name"), entry.readRequiredString("key")));
         }
         if (!spec.consume("podIdentity").path("provider").asText("none").equals("none")) {
             spec.addError("podIdentity", "has no equivalent: use a proxy that authenticates with the cloud provider");
@@ -54,7 +54,7 @@ final class AuthenticationConverter {
 
     /** Returns a parameter that KEDA keeps in a Secret, but that is not a credential. */
     String readParameter(String parameter, String fallback) {
-        SecretKey source = unmappedKeys.remove(parameter);
+        SecretKeyRef source = unmappedSecretKeys.remove(parameter);
         if (source == null) {
             return fallback;
         }
@@ -81,7 +81,7 @@ final class AuthenticationConverter {
     }
 
     void mapRequiredParameter(String parameter, String targetKey) {
-        if (!unmappedKeys.containsKey(parameter)) {
+        if (!unmappedSecretKeys.containsKey(parameter)) {
             trigger.addError(
                     AUTHENTICATION_REF_FIELD, "needs the parameter %s in a secretTargetRef".formatted(parameter));
         }
@@ -89,9 +89,9 @@ final class AuthenticationConverter {
     }
 
     void mapOptionalParameter(String parameter, String targetKey) {
-        SecretKey source = unmappedKeys.remove(parameter);
+        SecretKeyRef source = unmappedSecretKeys.remove(parameter);
         if (source != null) {
-            mappedKeys.put(targetKey, source);
+            mappedSecretKeys.put(targetKey, source);
         }
     }
 
@@ -107,38 +107,40 @@ final class AuthenticationConverter {
 
     /** References the existing Secret if it is the only one and in the same namespace, and otherwise a new one. */
     void addSecretRefTo(ObjectNode converted, int number) {
-        if (unmappedKeys.containsKey("keyPassword")) {
+        if (unmappedSecretKeys.containsKey("keyPassword")) {
             trigger.addError(AUTHENTICATION_REF_FIELD, "keyPassword has no equivalent: store the key unencrypted");
         }
-        unmappedKeys
+        unmappedSecretKeys
                 .keySet()
                 .forEach(parameter ->
                         trigger.warn(AUTHENTICATION_REF_FIELD, "the parameter %s is not used".formatted(parameter)));
-        List<String> secrets =
-                mappedKeys.values().stream().map(SecretKey::secret).distinct().toList();
+        List<String> secrets = mappedSecretKeys.values().stream()
+                .map(SecretKeyRef::secret)
+                .distinct()
+                .toList();
         if (secrets.isEmpty()) {
             return;
         }
         String name = secrets.getFirst();
         if (secrets.size() == 1 && secretNamespace.equals(context.namespace)) {
-            mappedKeys.forEach((targetKey, source) ->
+            mappedSecretKeys.forEach((targetKey, source) ->
                     converted.withObjectProperty("secretKeys").put(targetKey, source.key()));
         } else {
             name = context.scaledObject.at("/metadata/name").asText() + "-trigger-" + number;
-            context.commands.add(copyCommand(name));
+            context.kubectlCommands.add(createSecretCommand(name));
             trigger.warn(
                     AUTHENTICATION_REF_FIELD,
                     "the credentials must be copied to Secret %s, and again whenever they are rotated".formatted(name));
         }
         converted.putObject("secretRef").put("name", name);
-        context.commands.add("%s label --overwrite secret %s hpa.davit.io/credentials=true"
+        context.kubectlCommands.add("%s label --overwrite secret %s hpa.davit.io/credentials=true"
                 .formatted(kubectlCommand(context.namespace), requireShellSafe(name)));
     }
 
-    private String copyCommand(String name) {
+    private String createSecretCommand(String name) {
         StringBuilder command = new StringBuilder(
                 kubectlCommand(context.namespace) + " create secret generic " + requireShellSafe(name));
-        mappedKeys.forEach((targetKey, source) -> command.append(
+        mappedSecretKeys.forEach((targetKey, source) -> command.append(
                 " --from-file=%s=<(%s get secret %s -o go-template='{{index .data \"%s\" | base64decode}}')"
                         .formatted(
                                 requireShellSafe(targetKey),

@@ -19,20 +19,20 @@ final class ConversionContext {
     final String kedaNamespace;
     final Set<String> errors = new LinkedHashSet<>();
     final Set<String> warnings = new LinkedHashSet<>();
-    final Set<String> commands = new LinkedHashSet<>();
-    final Set<String> endpoints = new LinkedHashSet<>();
+    final Set<String> kubectlCommands = new LinkedHashSet<>();
+    final Set<String> triggerEndpoints = new LinkedHashSet<>();
 
-    private final KedaObjects objects;
+    private final KedaObjects kedaObjects;
 
-    ConversionContext(Map<?, ?> scaledObject, KedaObjects objects, String kedaNamespace) {
+    ConversionContext(Map<?, ?> scaledObject, KedaObjects kedaObjects, String kedaNamespace) {
         this.scaledObject = OBJECT_MAPPER.valueToTree(scaledObject);
         this.namespace = this.scaledObject.at("/metadata/namespace").asText("");
-        this.objects = objects;
+        this.kedaObjects = kedaObjects;
         this.kedaNamespace = kedaNamespace;
     }
 
     Optional<JsonNode> find(String kind, String inNamespace, String name) {
-        return objects.find(kind, inNamespace, name).map(OBJECT_MAPPER::valueToTree);
+        return kedaObjects.find(kind, inNamespace, name).map(OBJECT_MAPPER::valueToTree);
     }
 
     Conversion toResult(ObjectNode autoscaler) {
@@ -41,8 +41,8 @@ final class ConversionContext {
                         OBJECT_MAPPER.convertValue(autoscaler, Map.class),
                         List.of(),
                         List.copyOf(warnings),
-                        List.copyOf(commands),
-                        List.copyOf(endpoints))
+                        List.copyOf(kubectlCommands),
+                        List.copyOf(triggerEndpoints))
                 : new Conversion(null, List.copyOf(errors), List.of(), List.of(), List.of());
     }
 }

@@ -130,7 +130,7 @@ final class KedaFieldReader {
     }
 
     /** Drops a field, with a warning unless it is unset, false or zero. */
-    void drop(String name, String effect) {
+    void ignoreWithWarning(String name, String effect) {
         if (!readString(name, "0").matches("(?i)0|false")) {
             warn(name, "is dropped: " + effect);
         }

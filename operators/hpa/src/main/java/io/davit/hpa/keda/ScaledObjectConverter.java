@@ -35,8 +35,8 @@ final class ScaledObjectConverter {
             source.addError("triggers", "must list at least one trigger");
         }
         source.readList("triggers").forEach(trigger -> new TriggerConverter(context, trigger, spec).convert());
-        convertBounds();
-        convertTiming();
+        convertReplicaBounds();
+        convertCooldownAndPolling();
         if (source.has("fallback")) {
             convertFallback(source.readObject("fallback"));
         }
@@ -70,7 +70,7 @@ final class ScaledObjectConverter {
         target.consume("envSourceContainerName"); // the parameters that use it are rejected
     }
 
-    private void convertBounds() {
+    private void convertReplicaBounds() {
         int min = source.readNonNegativeInt("minReplicaCount", 0);
         int max = source.readNonNegativeInt("maxReplicaCount", 100);
         if (max < Math.max(1, min)) {
@@ -86,9 +86,9 @@ final class ScaledObjectConverter {
         spec.put("minReplicas", canActivate ? min : Math.max(1, min)).put("maxReplicas", max);
     }
 
-    private void convertTiming() {
+    private void convertCooldownAndPolling() {
         spec.put("cooldownPeriod", source.readNonNegativeInt("cooldownPeriod", 300) + "s");
-        source.drop("initialCooldownPeriod", "the first cooldown is as long as the others");
+        source.ignoreWithWarning("initialCooldownPeriod", "the first cooldown is as long as the others");
         if (source.has("pollingInterval")) {
             int seconds = Math.clamp(source.readNonNegativeInt("pollingInterval", 0), 1, 3600);
             spec.put("pollingInterval", seconds + "s");

@@ -99,8 +99,9 @@ final class TriggerConverter {
         AuthenticationConverter authentication = new AuthenticationConverter(context, source);
         converter.accept(trigger, authentication);
         authentication.addSecretRefTo(trigger, spec.path("triggers").size());
-        metadata.drop("unsafeSsl", "the certificate is always verified, so add its CA to the Secret as ca.crt");
-        metadata.drop("timeout", "the operator's davit.hpa.trigger-timeout applies");
+        metadata.ignoreWithWarning(
+                "unsafeSsl", "the certificate is always verified, so add its CA to the Secret as ca.crt");
+        metadata.ignoreWithWarning("timeout", "the operator's davit.hpa.trigger-timeout applies");
     }
 
     private void convertTarget(ObjectNode trigger, String field, String fallback, String activation) {
@@ -125,7 +126,7 @@ final class TriggerConverter {
                 .append('=')
                 .append(URLEncoder.encode(value, StandardCharsets.UTF_8)));
         try {
-            context.endpoints.add(
+            context.triggerEndpoints.add(
                     new Endpoint(Endpoint.parseUrl(url.toString()), Map.of(), Endpoint.Tls.DEFAULT).toString());
         } catch (IllegalArgumentException e) {
             metadata.addError(field, String.valueOf(e.getMessage()));
@@ -211,7 +212,7 @@ final class TriggerConverter {
         metadata.readRequiredString("bootstrapServers");
         for (String server : metadata.readCommaSeparated("bootstrapServers")) {
             try {
-                context.endpoints.add("kafka://" + BrokerAddress.parse(server));
+                context.triggerEndpoints.add("kafka://" + BrokerAddress.parse(server));
             } catch (IllegalArgumentException e) {
                 metadata.addError("bootstrapServers", String.valueOf(e.getMessage()));
             }
@@ -226,10 +227,11 @@ final class TriggerConverter {
         }
         convertTarget(trigger, "lagThreshold", "10", "activationLagThreshold");
         metadata.consume("version"); // the same requests work with every version
-        metadata.drop("scaleToZeroOnInvalidOffset", "a partition without a committed offset has lag");
-        metadata.drop("excludePersistentLag", "the lag of a stuck partition counts");
-        metadata.drop("limitToPartitionsWithLag", "the count of all partitions limits the replicas");
-        metadata.drop("ensureEvenDistributionOfPartitions", "the replica count need not divide the partition count");
+        metadata.ignoreWithWarning("scaleToZeroOnInvalidOffset", "a partition without a committed offset has lag");
+        metadata.ignoreWithWarning("excludePersistentLag", "the lag of a stuck partition counts");
+        metadata.ignoreWithWarning("limitToPartitionsWithLag", "the count of all partitions limits the replicas");
+        metadata.ignoreWithWarning(
+                "ensureEvenDistributionOfPartitions", "the replica count need not divide the partition count");
         convertKafkaSecurity(kafka, authentication);
     }
 

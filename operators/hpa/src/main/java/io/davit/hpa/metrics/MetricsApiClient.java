@@ -102,11 +102,12 @@ public final class MetricsApiClient implements Metrics {
     }
 
     /** Sums the containers' usage; null if any container lacks a value. */
-    private static @Nullable Long sumUsage(JsonNode containers, String resource, @Nullable String desired) {
+    private static @Nullable Long sumUsage(JsonNode containers, String resource, @Nullable String containerName) {
         long sum = 0;
         boolean any = false;
         for (JsonNode container : containers) {
-            if (desired == null || desired.equals(container.path("name").asText())) {
+            if (containerName == null
+                    || containerName.equals(container.path("name").asText())) {
                 JsonNode usage = container.path("usage").path(resource);
                 if (usage.isMissingNode()) {
                     return null;

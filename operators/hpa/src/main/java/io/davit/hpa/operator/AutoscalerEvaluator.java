@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Gathers the inputs of an Autoscaler's decision, and carries it out. */
 record AutoscalerEvaluator(
-        ClusterView cluster, AutoscalerDeletion deletion, TriggerReader triggerReader, HpaSettings settings) {
+        ClusterView cluster, AutoscalerFinalizer deletion, TriggerReader triggerReader, HpaSettings settings) {
 
     /** The annotation that pauses any resource of a Davit operator. Unlike {@code spec.paused}, it makes it unready. */
     private static final String PAUSED_ANNOTATION = "davit.io/paused";
@@ -38,13 +38,13 @@ record AutoscalerEvaluator(
      */
     Evaluation evaluate(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
         try {
-            return checkAndScale(autoscaler, before, now);
+            return validateAndScale(autoscaler, before, now);
         } catch (RuntimeException e) {
             return unableToScale(before, "FailedEvaluation", Messages.describe(e));
         }
     }
 
-    private Evaluation checkAndScale(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
+    private Evaluation validateAndScale(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
         Optional<String> readError = ClusterClient.readError(autoscaler);
         if (readError.isPresent()) {
             return unableToScale(before, Evaluation.UNREADABLE_REASON, readError.get());
@@ -58,7 +58,7 @@ record AutoscalerEvaluator(
             return unableToScale(
                     before, "Paused", "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION);
         }
-        if (cluster.isForbidden(autoscaler)) {
+        if (cluster.isNamespaceForbidden(autoscaler)) {
             return unableToScale(
                     before, "Forbidden", "the operator may not watch the HPAs and Autoscalers of this namespace");
         }
@@ -134,7 +134,7 @@ record AutoscalerEvaluator(
             return condition(ABLE_TO_SCALE_CONDITION, true, "ReadyForNewScale", "the target's scale can be read");
         }
         try {
-            target.scaleUnlessChanged(cluster.api(), decision.replicas());
+            target.scaleWithConflictRetry(cluster.api(), decision.replicas());
         } catch (KubernetesClientException e) {
             return condition(
                     ABLE_TO_SCALE_CONDITION, false, "FailedUpdateScale", change + "; error: " + e.getMessage());

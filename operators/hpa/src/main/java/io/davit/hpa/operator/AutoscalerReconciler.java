@@ -33,7 +33,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
     private final Cluster cluster;
     private final ClusterView clusterView;
     private final AutoscalerEvaluator evaluator;
-    private final AutoscalerDeletion deletion;
+    private final AutoscalerFinalizer finalizer;
     private final Map<Key, TrackedAutoscaler> trackedAutoscalers = new ConcurrentHashMap<>();
     private final ExecutorService executor = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("autoscaler").factory());
@@ -56,8 +56,8 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
     AutoscalerReconciler(Cluster cluster, TriggerReader triggers, HpaSettings settings) {
         this.cluster = cluster;
         this.clusterView = new ClusterView(cluster);
-        this.deletion = new AutoscalerDeletion(clusterView);
-        this.evaluator = new AutoscalerEvaluator(clusterView, deletion, triggers, settings);
+        this.finalizer = new AutoscalerFinalizer(clusterView);
+        this.evaluator = new AutoscalerEvaluator(clusterView, finalizer, triggers, settings);
     }
 
     private synchronized Instant nextStaggeredStart() {
@@ -78,7 +78,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         if (existing != null && (autoscaler == null || !ClusterView.hasSameUid(existing.autoscaler, autoscaler))) {
             trackedAutoscalers.remove(key);
             existing.meters.close();
-            deletion.warnIfLeftAtZero(existing.autoscaler);
+            finalizer.warnIfLeftAtZero(existing.autoscaler);
         }
         if (autoscaler == null) {
             return Result.done();
@@ -87,7 +87,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         boolean isEdited = isEdited(state.autoscaler, autoscaler);
         state.autoscaler = autoscaler;
         if (autoscaler.isMarkedForDeletion()) {
-            deletion.finalizeDeletion(autoscaler);
+            finalizer.finalizeDeletion(autoscaler);
             return Result.done();
         }
         Instant now = cluster.now();

@@ -76,7 +76,7 @@ final class ClusterView {
     }
 
     /** Returns whether the caches lack objects of the Autoscaler's namespace. */
-    boolean isForbidden(Autoscaler autoscaler) {
+    boolean isNamespaceForbidden(Autoscaler autoscaler) {
         String namespace = autoscaler.getMetadata().getNamespace();
         return autoscalers.isForbidden(namespace) || hpas.isForbidden(namespace);
     }

@@ -13,10 +13,10 @@ import java.util.Optional;
 final class StatusBuffer {
 
     /** For a changed message or a lower recommendation. */
-    private static final Duration SHORT_WRITE_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration MINOR_CHANGE_WRITE_INTERVAL = Duration.ofMinutes(1);
 
     /** For values and the recorded load. */
-    private static final Duration LONG_WRITE_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration METRIC_VALUE_WRITE_INTERVAL = Duration.ofMinutes(5);
 
     private final ClusterView cluster;
     private Autoscaler.Status latestStatus = AutoscalerStatuses.NONE;
@@ -69,7 +69,7 @@ final class StatusBuffer {
     }
 
     private boolean isWriteDue(Autoscaler autoscaler, Evaluation evaluation, Instant now) {
-        if (hasElapsed(LONG_WRITE_INTERVAL, autoscaler, now)
+        if (hasNewPeriodStarted(METRIC_VALUE_WRITE_INTERVAL, autoscaler, now)
                 || !summarizeConditions(evaluation.conditions()).equals(summarizeConditions(storedConditions))) {
             return true;
         }
@@ -78,14 +78,14 @@ final class StatusBuffer {
         }
         Autoscaler.Spec spec = autoscaler.getSpec();
         return AutoscalerStatuses.needsImmediateWrite(spec, storedStatus, latestStatus)
-                || (hasElapsed(SHORT_WRITE_INTERVAL, autoscaler, now)
+                || (hasNewPeriodStarted(MINOR_CHANGE_WRITE_INTERVAL, autoscaler, now)
                         && (!evaluation.conditions().equals(storedConditions)
                                 || AutoscalerStatuses.latestRecommendation(spec, latestStatus)
                                         != AutoscalerStatuses.latestRecommendation(spec, storedStatus)));
     }
 
     /** The periods of each Autoscaler begin at a different time, which spreads the writes. */
-    private boolean hasElapsed(Duration period, Autoscaler autoscaler, Instant now) {
+    private boolean hasNewPeriodStarted(Duration period, Autoscaler autoscaler, Instant now) {
         long offset = Integer.toUnsignedLong(autoscaler.getMetadata().getUid().hashCode());
         return (now.getEpochSecond() + offset) / period.toSeconds()
                 != (storedAt.getEpochSecond() + offset) / period.toSeconds();

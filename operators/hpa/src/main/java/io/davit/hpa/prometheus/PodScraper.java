@@ -70,7 +70,7 @@ final class PodScraper {
             } else if (isScrapable(pod)) {
                 responses.put(
                         pod,
-                        BoundedHttpClient.TRUSTED.sendAsync(
+                        BoundedHttpClient.UNRESTRICTED.sendAsync(
                                 new Endpoint(
                                         metricsUrl(endpoint, pod),
                                         Map.of("Accept", "text/plain"),
@@ -100,7 +100,7 @@ final class PodScraper {
         }
         String missing = gap;
         if (missing != null) {
-            samples.replaceAll((unused, sample) -> sample.withGap(missing));
+            samples.replaceAll((unused, sample) -> sample.withIncompleteReason(missing));
         }
         return samples;
     }
@@ -122,7 +122,7 @@ final class PodScraper {
     private static URI metricsUrl(String endpoint, Pod pod) throws MissingException {
         Matcher parts = ENDPOINT_PATTERN.matcher(endpoint);
         if (!parts.matches()) {
-            throw new MissingException("the annotation " + DirectMetrics.SCRAPE_ANNOTATION
+            throw new MissingException("the annotation " + DirectMetricsSource.SCRAPE_ANNOTATION
                     + " must be a port and a path, such as 8080/actuator/prometheus, not " + endpoint);
         }
         String address = pod.getStatus().getPodIP();
@@ -131,8 +131,8 @@ final class PodScraper {
             return URI.create("http://%s:%s%s"
                     .formatted(address.contains(":") ? "[" + address + "]" : address, parts.group(1), path));
         } catch (IllegalArgumentException e) {
-            throw new MissingException(
-                    "the annotation " + DirectMetrics.SCRAPE_ANNOTATION + " has an invalid path: " + e.getMessage());
+            throw new MissingException("the annotation " + DirectMetricsSource.SCRAPE_ANNOTATION
+                    + " has an invalid path: " + e.getMessage());
         }
     }
 

@@ -46,7 +46,7 @@ public record Prometheus(
         }
         Endpoint.Tls tls = new Endpoint.Tls(caFile == null ? null : readFile("CA", caFile), null, null);
         Endpoint server = new Endpoint(URI.create(url.replace(NAMESPACE_PLACEHOLDER, namespace)), all, tls);
-        return new PrometheusApi(BoundedHttpClient.TRUSTED, server, timeout, maxAge);
+        return new PrometheusApi(BoundedHttpClient.UNRESTRICTED, server, timeout, maxAge);
     }
 
     private static String readFile(String description, Path file) throws MissingException {

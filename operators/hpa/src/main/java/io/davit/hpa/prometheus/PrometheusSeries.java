@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /** A Prometheus sample with its labels. */
 record PrometheusSeries(Map<String, String> labels, double value, Instant timestamp) {
 
-    private static final Duration WINDOW = Duration.ofMinutes(1);
+    private static final Duration SAMPLE_WINDOW = Duration.ofMinutes(1);
 
     /** Returns whether the value is finite. */
     boolean isFinite() {
@@ -21,6 +21,6 @@ record PrometheusSeries(Map<String, String> labels, double value, Instant timest
     }
 
     Sample toSample() {
-        return new Sample(Sample.toMilli(value), timestamp, WINDOW);
+        return new Sample(Sample.toMilli(value), timestamp, SAMPLE_WINDOW);
     }
 }

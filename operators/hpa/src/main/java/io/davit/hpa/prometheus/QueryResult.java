@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 public final class QueryResult {
 
     private final List<PrometheusSeries> series;
-    private final @Nullable String gap;
+    private final @Nullable String incompleteReason;
 
     /**
-     * @param gap the reason why series may be missing; null if the response is complete
+     * @param incompleteReason the reason why series may be missing; null if the response is complete
      */
-    QueryResult(List<PrometheusSeries> series, @Nullable String gap) {
+    QueryResult(List<PrometheusSeries> series, @Nullable String incompleteReason) {
         this.series = series;
-        this.gap = gap;
+        this.incompleteReason = incompleteReason;
     }
 
     List<PrometheusSeries> series() {
@@ -26,8 +26,8 @@ public final class QueryResult {
     }
 
     @Nullable
-    String gap() {
-        return gap;
+    String incompleteReason() {
+        return incompleteReason;
     }
 
     /**
@@ -49,7 +49,7 @@ public final class QueryResult {
             throw new MissingException("Prometheus returned a non-finite value: "
                     + selected.getFirst().value());
         }
-        return new QueryResult(selected, gap);
+        return new QueryResult(selected, incompleteReason);
     }
 
     /** Returns the finite values. They have a {@linkplain Sample#gap gap} if another series is not finite. */
@@ -58,10 +58,10 @@ public final class QueryResult {
                 .filter(each -> !each.isFinite())
                 .map(PrometheusSeries::describeNonFinite)
                 .findFirst()
-                .orElse(gap);
+                .orElse(incompleteReason);
         return series.stream()
                 .filter(PrometheusSeries::isFinite)
-                .map(each -> each.toSample().withGap(missing))
+                .map(each -> each.toSample().withIncompleteReason(missing))
                 .toList();
     }
 

@@ -8,9 +8,9 @@ import io.davit.hpa.autoscaler.AutoscalerValidation;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.explanation.AutoscalerDryRun;
 import io.davit.hpa.explanation.DecisionDryRun;
-import io.davit.hpa.recording.Load;
-import io.davit.hpa.recording.Load.Point;
-import io.davit.hpa.recording.Recording;
+import io.davit.hpa.recording.HpaRecording;
+import io.davit.hpa.recording.LoadSeries;
+import io.davit.hpa.recording.LoadSeries.Point;
 import io.davit.operator.cache.Key;
 import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ClusterClient;
@@ -51,50 +51,53 @@ public final class Replay {
      *
      * @param load {@code steps}, {@code spike}, {@code daily} or a file; null for the HPA's recorded load
      */
-    public Comparison compare(HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
+    public ReplayComparison compare(
+            HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
         HorizontalPodAutoscaler changed = changes.isEmpty() ? null : withChanges(autoscaler, changes);
-        Map<String, Load> loads = load == null
+        Map<String, LoadSeries> loads = load == null
                 ? recordedLoads(
                         autoscaler,
-                        Recording.of(autoscaler, now),
-                        ", or start recording with the annotation %s=true".formatted(Recording.RECORD_ANNOTATION))
+                        HpaRecording.of(autoscaler, now),
+                        ", or start recording with the annotation %s=true".formatted(HpaRecording.RECORD_ANNOTATION))
                 : resolveLoads(
                         load, autoscaler.getSpec(), new DecisionDryRun(api, settings, now).podRequests(autoscaler));
-        return new Comparison(simulate(autoscaler, loads), changed == null ? null : simulate(changed, loads));
+        return new ReplayComparison(simulate(autoscaler, loads), changed == null ? null : simulate(changed, loads));
     }
 
     /** Compares the current spec of an Autoscaler with the changed one. */
-    public Comparison compare(Autoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
+    public ReplayComparison compare(Autoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
         Autoscaler existing = requireValid(autoscaler);
         Autoscaler changed = changes.isEmpty() ? null : requireValid(withChanges(autoscaler, changes));
-        Map<String, Load> loads = load == null
+        Map<String, LoadSeries> loads = load == null
                 ? recordedLoads(autoscaler, AutoscalerState.parseRecording(autoscaler.getStatus(), now), "")
                 : resolveLoads(
                         load,
                         AutoscalerSpecs.asHpa(existing.getSpec()),
                         new AutoscalerDryRun(api, settings, now).podRequests(autoscaler));
-        return new Comparison(
+        return new ReplayComparison(
                 Simulation.run(existing, settings, loads),
                 changed == null ? null : Simulation.run(changed, settings, loads));
     }
 
     /** Compares the specs of an HPA under a past load. */
-    public Comparison compareOnHistory(
-            HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
+    public ReplayComparison compareOnPrometheusLoad(
+            HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, PrometheusLoadSource load) {
         HorizontalPodAutoscaler changed = changes.isEmpty() ? null : withChanges(autoscaler, changes);
-        Map<String, Load> loads = load.read(autoscaler, new DecisionDryRun(api, settings, now).podRequests(autoscaler));
-        return new Comparison(simulate(autoscaler, loads), changed == null ? null : simulate(changed, loads));
+        Map<String, LoadSeries> loads =
+                load.read(autoscaler, new DecisionDryRun(api, settings, now).podRequests(autoscaler));
+        return new ReplayComparison(simulate(autoscaler, loads), changed == null ? null : simulate(changed, loads));
     }
 
     /** Compares the specs of an Autoscaler under a past load. A change may also concern a query. */
-    public Comparison compareOnHistory(Autoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
+    public ReplayComparison compareOnPrometheusLoad(
+            Autoscaler autoscaler, List<SpecChange> changes, PrometheusLoadSource load) {
         Autoscaler changed = changes.isEmpty() ? null : requireValid(withChanges(autoscaler, changes));
-        return new Comparison(
-                simulateOnHistory(requireValid(autoscaler), load),
-                changed == null ? null : simulateOnHistory(changed, load));
+        return new ReplayComparison(
+                simulateOnPrometheusLoad(requireValid(autoscaler), load),
+                changed == null ? null : simulateOnPrometheusLoad(changed, load));
     }
 
-    private ReplicaCurve simulateOnHistory(Autoscaler autoscaler, PrometheusLoad load) {
+    private ReplicaCurve simulateOnPrometheusLoad(Autoscaler autoscaler, PrometheusLoadSource load) {
         return Simulation.run(
                 autoscaler,
                 settings,
@@ -123,8 +126,8 @@ public final class Replay {
                 Autoscaler.class);
     }
 
-    private ReplicaCurve simulate(HorizontalPodAutoscaler autoscaler, Map<String, Load> loads) {
-        return Simulation.run(autoscaler.getSpec(), Recording.scalingModeOf(autoscaler), settings, loads);
+    private ReplicaCurve simulate(HorizontalPodAutoscaler autoscaler, Map<String, LoadSeries> loads) {
+        return Simulation.run(autoscaler.getSpec(), HpaRecording.scalingModeOf(autoscaler), settings, loads);
     }
 
     /** Applies the changes, with the API server's defaulting and validation. */
@@ -137,13 +140,13 @@ public final class Replay {
         return api.send("PUT", path, "application/json", tree, HorizontalPodAutoscaler.class);
     }
 
-    private Map<String, Load> recordedLoads(HasMetadata autoscaler, Recording recording, String advice) {
-        Map<String, Load> loads = new LinkedHashMap<>();
+    private Map<String, LoadSeries> recordedLoads(HasMetadata autoscaler, HpaRecording recording, String advice) {
+        Map<String, LoadSeries> loads = new LinkedHashMap<>();
         recording.load().forEach((metric, load) -> {
             if (!load.points().isEmpty()) {
                 List<Point> points = new ArrayList<>(load.points());
                 points.add(new Point(now, points.getLast().milliValue()));
-                loads.put(metric, new Load(load.milliRequest(), points));
+                loads.put(metric, new LoadSeries(load.milliRequest(), points));
             }
         });
         if (loads.isEmpty()) {
@@ -154,14 +157,15 @@ public final class Replay {
         return loads;
     }
 
-    private Map<String, Load> resolveLoads(String load, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
+    private Map<String, LoadSeries> resolveLoads(
+            String load, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
         if (SYNTHETIC_LOADS.contains(load)) {
             return SyntheticLoads.generate(load, spec, requests);
         }
         try {
-            return LoadFile.read(
+            return LoadCsvParser.read(
                     Files.readAllBytes(Path.of(load)),
-                    spec.getMetrics().stream().map(Load::metricId).toList(),
+                    spec.getMetrics().stream().map(LoadSeries::metricId).toList(),
                     requests);
         } catch (IOException e) {
             throw new ReplayException("unknown load \"" + load + "\": use steps, spike, daily or a CSV file");

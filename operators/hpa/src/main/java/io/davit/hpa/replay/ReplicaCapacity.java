@@ -1,7 +1,7 @@
 package io.davit.hpa.replay;
 
 import io.davit.hpa.decision.Sample;
-import io.davit.hpa.recording.Load;
+import io.davit.hpa.recording.LoadSeries;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
@@ -15,15 +15,15 @@ final class ReplicaCapacity {
     private ReplicaCapacity() {}
 
     /**
-     * Returns the capacity in milli-units, by {@linkplain Load#metricId metric}.
+     * Returns the capacity in milli-units, by {@linkplain LoadSeries#metricId metric}.
      *
      * @param requests the per-pod request by metric
      */
     static Map<String, Long> byMetric(HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
         Map<String, Long> capacities = new LinkedHashMap<>();
         for (MetricSpec metric : spec.getMetrics()) {
-            String id = Load.metricId(metric);
-            MetricTarget target = Load.metricTarget(metric);
+            String id = LoadSeries.metricId(metric);
+            MetricTarget target = LoadSeries.metricTarget(metric);
             Quantity value = target.getAverageValue() == null ? target.getValue() : target.getAverageValue();
             long capacity = value == null
                     ? requests.getOrDefault(id, 0L) * target.getAverageUtilization() / 100
@@ -35,6 +35,6 @@ final class ReplicaCapacity {
 
     /** Returns whether the value is not divided among the replicas, as with a latency. */
     static boolean hasValueTarget(MetricSpec metric) {
-        return Load.metricTarget(metric).getValue() != null;
+        return LoadSeries.metricTarget(metric).getValue() != null;
     }
 }

@@ -9,8 +9,8 @@ import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
 import io.davit.hpa.decision.ScalingMode;
 import io.davit.hpa.decision.Workload;
-import io.davit.hpa.recording.Load;
-import io.davit.hpa.recording.Load.Point;
+import io.davit.hpa.recording.LoadSeries;
+import io.davit.hpa.recording.LoadSeries.Point;
 import io.davit.hpa.replay.ReplicaCurve.CurvePoint;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -48,19 +48,19 @@ final class Simulation {
 
     private final HorizontalPodAutoscalerSpec spec;
     private final Scaler scaler;
-    private final Map<String, Load> loads;
-    private final Map<String, Long> capacities;
+    private final Map<String, LoadSeries> loads;
+    private final Map<String, Long> replicaCapacityByMetric;
     private final List<Replica> replicas = new ArrayList<>();
     private final Map<String, Integer> maxReplicasByMetric = new HashMap<>();
     private int createdPodCount;
 
-    private Simulation(HorizontalPodAutoscalerSpec spec, Scaler scaler, Map<String, Load> loads) {
+    private Simulation(HorizontalPodAutoscalerSpec spec, Scaler scaler, Map<String, LoadSeries> loads) {
         this.spec = spec;
         this.scaler = scaler;
         this.loads = loads;
         Map<String, Long> requests = new HashMap<>();
         loads.forEach((metric, load) -> requests.put(metric, load.milliRequest()));
-        this.capacities = ReplicaCapacity.byMetric(spec, requests);
+        this.replicaCapacityByMetric = ReplicaCapacity.byMetric(spec, requests);
     }
 
     /** A simulated pod, in its starting and ready states. */
@@ -75,13 +75,13 @@ final class Simulation {
         }
     }
 
-    /** Runs the simulation with the given load per {@linkplain Load#metricId metric}. */
+    /** Runs the simulation with the given load per {@linkplain LoadSeries#metricId metric}. */
     static ReplicaCurve run(
-            HorizontalPodAutoscalerSpec spec, ScalingMode mode, HpaSettings settings, Map<String, Load> loads) {
+            HorizontalPodAutoscalerSpec spec, ScalingMode mode, HpaSettings settings, Map<String, LoadSeries> loads) {
         return new Simulation(spec, Scaler.of(spec, mode, settings), loads).run();
     }
 
-    static ReplicaCurve run(Autoscaler autoscaler, HpaSettings settings, Map<String, Load> loads) {
+    static ReplicaCurve run(Autoscaler autoscaler, HpaSettings settings, Map<String, LoadSeries> loads) {
         Autoscaler.Spec spec = autoscaler.getSpec();
         Simulation simulation = new Simulation(AutoscalerSpecs.asHpa(spec), Scaler.of(spec, settings), loads);
         for (TriggerStatus trigger : Optional.ofNullable(autoscaler.getStatus())
@@ -100,7 +100,7 @@ final class Simulation {
 
     private ReplicaCurve run() {
         List<Instant> times = loads.values().stream()
-                .map(Load::points)
+                .map(LoadSeries::points)
                 .flatMap(Collection::stream)
                 .map(Point::timestamp)
                 .sorted()
@@ -139,14 +139,14 @@ final class Simulation {
 
     /** Returns the number of replicas needed to meet the target of the most demanding metric. */
     private double requiredReplicas(Instant now) {
-        return capacities.entrySet().stream()
+        return replicaCapacityByMetric.entrySet().stream()
                 .mapToDouble(each -> Math.max(0, totalLoad(each.getKey(), now)) / (double) each.getValue())
                 .max()
                 .orElse(0);
     }
 
     private long totalLoad(String metric, Instant now) {
-        List<Point> points = loads.getOrDefault(metric, Load.NONE).points();
+        List<Point> points = loads.getOrDefault(metric, LoadSeries.NONE).points();
         int low = 0;
         int high = points.size();
         while (low < high) {
@@ -182,7 +182,9 @@ final class Simulation {
         pod.withNewSpec().endSpec();
         for (MetricSpec metric : spec.getMetrics()) {
             Quantity request = new Quantity(BigDecimal.valueOf(
-                            loads.getOrDefault(Load.metricId(metric), Load.NONE).milliRequest(), 3)
+                            loads.getOrDefault(LoadSeries.metricId(metric), LoadSeries.NONE)
+                                    .milliRequest(),
+                            3)
                     .toPlainString());
             if (metric.getResource() != null) {
                 requests.put(metric.getResource().getName(), request);
@@ -258,7 +260,7 @@ final class Simulation {
 
         private Sample totalSample(String metric) throws MissingException {
             boolean isTotalValue = spec.getMetrics().stream()
-                    .anyMatch(each -> Load.metricId(each).equals(metric) && ReplicaCapacity.hasValueTarget(each));
+                    .anyMatch(each -> LoadSeries.metricId(each).equals(metric) && ReplicaCapacity.hasValueTarget(each));
             long milli =
                     Math.ceilDiv(requireAvailable(metric), isTotalValue ? Math.max(1, countReadyReplicas(now)) : 1);
             return new Sample(milli, now, SYNC_PERIOD, null, null, maxReplicasByMetric.get(metric));

@@ -1,7 +1,7 @@
 package io.davit.hpa.replay;
 
-import io.davit.hpa.recording.Load;
-import io.davit.hpa.recording.Load.Point;
+import io.davit.hpa.recording.LoadSeries;
+import io.davit.hpa.recording.LoadSeries.Point;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,9 +27,9 @@ final class SyntheticLoads {
      * Generates a load that ranges from the workload's minimum to nearly its maximum replicas.
      *
      * @param kind {@code steps}, {@code spike} or {@code daily}
-     * @param requests the per-pod request by {@linkplain Load#metricId metric}
+     * @param requests the per-pod request by {@linkplain LoadSeries#metricId metric}
      */
-    static Map<String, Load> generate(String kind, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
+    static Map<String, LoadSeries> generate(String kind, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
         double min = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
         double range = 0.9 * spec.getMaxReplicas() - min;
         return switch (kind) {
@@ -51,12 +51,12 @@ final class SyntheticLoads {
     }
 
     /** Samples a load function, adding 5% deterministic noise. */
-    private static Map<String, Load> sample(
+    private static Map<String, LoadSeries> sample(
             double minutes,
             DoubleUnaryOperator replicas,
             HorizontalPodAutoscalerSpec spec,
             Map<String, Long> requests) {
-        Map<String, Load> loads = new LinkedHashMap<>();
+        Map<String, LoadSeries> loads = new LinkedHashMap<>();
         // Without metrics, the load only sets the period during which schedules are simulated.
         Map<String, Long> capacities =
                 spec.getMetrics().isEmpty() ? Map.of("", 0L) : ReplicaCapacity.byMetric(spec, requests);
@@ -67,7 +67,7 @@ final class SyntheticLoads {
                 double noise = 1 + 0.03 * Math.sin(minute * 2.1) + 0.02 * Math.sin(minute * 7.3);
                 points.add(new Point(START_TIME.plus(at), (long) (replicas.applyAsDouble(minute) * noise * capacity)));
             }
-            loads.put(metric, new Load(requests.getOrDefault(metric, 0L), points));
+            loads.put(metric, new LoadSeries(requests.getOrDefault(metric, 0L), points));
         });
         return loads;
     }

@@ -79,22 +79,22 @@ public record ScaleTarget(String path, Scale scale) {
     public Workload toWorkload(PodFinder pods) {
         String selectorString = selector();
         if (selectorString.isEmpty()) {
-            return workloadWithProblem(Workload.SelectorProblem.missing());
+            return workloadWithInvalidSelector(Workload.SelectorProblem.missing());
         }
         LabelSelector selector;
         try {
             selector = LabelSelectors.parse(selectorString);
         } catch (IllegalArgumentException e) {
-            return workloadWithProblem(Workload.SelectorProblem.invalid(String.valueOf(e.getMessage())));
+            return workloadWithInvalidSelector(Workload.SelectorProblem.invalid(String.valueOf(e.getMessage())));
         }
         List<Pod> selected = pods.select(selector);
         List<String> autoscalers = pods.findAutoscalers(selected);
         return autoscalers.size() > 1
-                ? workloadWithProblem(Workload.SelectorProblem.ambiguous(selectorString, autoscalers))
+                ? workloadWithInvalidSelector(Workload.SelectorProblem.ambiguous(selectorString, autoscalers))
                 : new Workload(namespace(), replicas(), statusReplicas(), selector, selected);
     }
 
-    private Workload workloadWithProblem(Workload.SelectorProblem problem) {
+    private Workload workloadWithInvalidSelector(Workload.SelectorProblem problem) {
         return new Workload(namespace(), replicas(), statusReplicas(), new LabelSelector(), List.of(), problem);
     }
 
@@ -106,7 +106,7 @@ public record ScaleTarget(String path, Scale scale) {
      * Updates the replica count, and retries a conflict unless another client has changed that count. A workload's
      * status updates also cause conflicts.
      */
-    public void scaleUnlessChanged(ClusterClient api, int replicas) {
+    public void scaleWithConflictRetry(ClusterClient api, int replicas) {
         int expected = replicas();
         ScaleTarget latest = this;
         for (int attempt = 1; latest.replicas() != replicas; attempt++) {

@@ -39,7 +39,7 @@ public final class TriggerReader implements AutoCloseable {
     private static final double MAX_VALUE = Long.MAX_VALUE / 1000.0;
 
     /** The time for reading the Secret, and for a request to report its own timeout. */
-    private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
     private final EndpointAllowlist allowlist;
     private final BoundedHttpClient http;
@@ -47,24 +47,24 @@ public final class TriggerReader implements AutoCloseable {
     private final @Nullable Prometheus defaultPrometheus;
     private final Map<String, TriggerSource> sourcesByType;
     private final Duration timeout;
-    private final @Nullable Duration maxAge;
+    private final @Nullable Duration maxSampleAge;
 
     /**
      * @param defaultPrometheus the server for queries without a URL; its credentials are never sent to another one
-     * @param maxAge the maximum age of a Prometheus sample; null for no limit
+     * @param maxSampleAge the maximum age of a Prometheus sample; null for no limit
      */
     public TriggerReader(
             EndpointAllowlist allowlist,
             @Nullable Prometheus defaultPrometheus,
             List<TriggerSource> sourcesByType,
             Duration timeout,
-            @Nullable Duration maxAge) {
+            @Nullable Duration maxSampleAge) {
         this.allowlist = allowlist;
         this.defaultPrometheus = defaultPrometheus;
         this.sourcesByType =
                 sourcesByType.stream().collect(Collectors.toUnmodifiableMap(TriggerSource::type, source -> source));
         this.timeout = timeout;
-        this.maxAge = maxAge;
+        this.maxSampleAge = maxSampleAge;
         this.http = new BoundedHttpClient(allowlist);
         this.brokerPool = new BrokerPool(allowlist, timeout.dividedBy(2));
     }
@@ -75,12 +75,12 @@ public final class TriggerReader implements AutoCloseable {
                 .map(trigger -> new FutureTask<>(() -> read(api, namespace, trigger)))
                 .toList();
         tasks.forEach(task -> Thread.ofVirtual().name("trigger").start(task));
-        long deadline = System.nanoTime() + timeout.plus(GRACE_PERIOD).toNanos();
+        long deadline = System.nanoTime() + timeout.plus(TIMEOUT_MARGIN).toNanos();
         List<TriggerStatus> statuses = new ArrayList<>();
         for (int i = 0; i < tasks.size(); i++) {
             try {
                 statuses.add(BoundedHttpClient.await(
-                        tasks.get(i), Duration.ofNanos(deadline - System.nanoTime()), timeout.plus(GRACE_PERIOD)));
+                        tasks.get(i), Duration.ofNanos(deadline - System.nanoTime()), timeout.plus(TIMEOUT_MARGIN)));
             } catch (MissingException e) {
                 statuses.add(new TriggerStatus(
                         triggers.get(i).name(), null, sanitizeMessage(String.valueOf(e.getMessage()))));
@@ -96,7 +96,9 @@ public final class TriggerReader implements AutoCloseable {
         if (trigger.prometheus() != null) {
             QueryResult result = request.query(trigger.prometheus().query()).select(null);
             return toStatus(
-                    trigger, result.sum(), Sample.firstGap(result.samples()).orElse(null));
+                    trigger,
+                    result.sum(),
+                    Sample.firstIncompleteReason(result.samples()).orElse(null));
         }
         Trigger.Kafka kafka = trigger.kafka();
         if (kafka != null) {
@@ -104,7 +106,7 @@ public final class TriggerReader implements AutoCloseable {
             return new TriggerStatus(
                     trigger.name(),
                     Long.toString(lag.recordCount()),
-                    lag.gap() == null ? null : sanitizeMessage(lag.gap()),
+                    lag.incompleteReason() == null ? null : sanitizeMessage(lag.incompleteReason()),
                     kafka.allowIdleConsumers() ? null : lag.partitionCount());
         }
         if (trigger.http() != null) {
@@ -205,7 +207,7 @@ public final class TriggerReader implements AutoCloseable {
 
         QueryResult query(String query) throws MissingException {
             if (trigger.url() != null) {
-                return new PrometheusApi(http, endpoint(), timeout, maxAge).query(query);
+                return new PrometheusApi(http, endpoint(), timeout, maxSampleAge).query(query);
             }
             if (defaultPrometheus == null) {
                 throw new MissingException(

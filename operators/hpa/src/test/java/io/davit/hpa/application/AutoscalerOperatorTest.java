@@ -332,7 +332,7 @@ class AutoscalerOperatorTest {
     }
 
     @Test
-    void scalesToAndFromZeroAndFallsBack() {
+    void scalesToAndFromZeroAndUsesFallbackReplicas() {
         RESPONSE_BODIES_BY_PATH.put("/default/api/v1/query", vectorResponse(70));
         applyAutoscaler(
                 "fallback: {replicas: 2}, cooldownPeriod: 1m, triggers: [{name: queue, prometheus: {query: jobs}, target: {averageValue: 10}}]");
@@ -375,7 +375,7 @@ class AutoscalerOperatorTest {
     }
 
     @Test
-    void usesAPrivateCaAndDoesNotShareAClientCertificate() {
+    void usesCaAndClientCertificateFromTheCurrentSecret() {
         RESPONSE_BODIES_BY_PATH.put("/secure/api/v1/query", vectorResponse(20));
         String authority = Pem.certificates(List.of(KEYRING.authority()));
         Credential user = KEYRING.client("tenant", List.of());
@@ -414,7 +414,7 @@ class AutoscalerOperatorTest {
     }
 
     @Test
-    void rejectsUnusableResponses() {
+    void rejectsInvalidHttpTriggerResponses() {
         applyAutoscaler(httpTrigger(url("/allowed/odd"), ""));
         Map.of(
                         "{}",
@@ -522,7 +522,7 @@ class AutoscalerOperatorTest {
     }
 
     @Test
-    void exportsEveryValueAsAMetricButThrottlesStatusWrites() {
+    void throttlesStatusWritesButNotMetricUpdates() {
         applyAutoscaler("pollingInterval: 1s, " + stubQueueTrigger(21));
         eventually(() -> assertThat(status(name).toString()).contains("ReadyForNewScale"));
         Set<String> versions = new HashSet<>();

@@ -102,7 +102,7 @@ class AutoscalerDecisionTest {
     }
 
     @Test
-    void scalesFromZeroAboveTheThresholdAndBackAfterTheCooldown() {
+    void scalesFromZeroAndBackAfterCooldown() {
         assertThat(evaluateAfter(1, "2")).isZero();
         assertThat(evaluateAfter(1, "2.5")).isEqualTo(1);
         assertThat(evaluateAfter(1, "80")).as("four pods per step").isEqualTo(5);
@@ -113,7 +113,7 @@ class AutoscalerDecisionTest {
     }
 
     @Test
-    void activityFailuresAndGapsRestartTheCooldown() {
+    void restartsCooldownOnActivityOrMissingData() {
         replicas = 1;
         assertThat(evaluateAfter(1, "0")).isEqualTo(1);
         assertThat(evaluateAfter(10, "3")).isEqualTo(1);
@@ -182,7 +182,7 @@ class AutoscalerDecisionTest {
     }
 
     @Test
-    void keepsAnExplicitScaleDownBehaviorWhenAQueueEmpties() {
+    void honorsScaleDownBehaviorWhenQueueEmpties() {
         spec = parseSpec(QUEUE_TRIGGER_YAML + SLOW_SCALE_DOWN);
         assertThat(evaluateAfter(1, "30")).isEqualTo(3);
         assertThat(IntStream.of(1, 13, 2, 1, 1, 1, 1).map(minutes -> evaluateAfter(minutes, "1")))
@@ -190,7 +190,7 @@ class AutoscalerDecisionTest {
     }
 
     @Test
-    void keepsAnExplicitScaleDownBehaviorWhenAScheduleEnds() {
+    void honorsScaleDownBehaviorWhenScheduleEnds() {
         spec = parseSpec(OFFICE_HOURS_SCHEDULE_YAML + SLOW_SCALE_DOWN);
         assertThat(evaluateAt("2026-03-27T16:59:00Z")).isEqualTo(3);
         assertThat(IntStream.of(1, 13, 2, 1, 1, 1, 1).map(minutes -> evaluateAfter(minutes, "0")))

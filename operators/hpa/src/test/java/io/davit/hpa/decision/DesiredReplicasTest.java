@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a decision tells beside the number; {@link RulesTest} has the numbers. */
+/** What a decision tells beside the number; {@link HpaAlgorithmTest} has the numbers. */
 class DesiredReplicasTest {
 
     private static final String CPU_SPEC_YAML = """

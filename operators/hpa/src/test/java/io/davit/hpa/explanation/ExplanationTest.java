@@ -29,7 +29,7 @@ class ExplanationTest {
     }
 
     @Test
-    void reportsEachMetricWithItsPodsAndEachLimitInOrder() {
+    void explainsMetricsAndLimitsInOrder() {
         String text = explain("""
                 minReplicas: 2
                 maxReplicas: 5

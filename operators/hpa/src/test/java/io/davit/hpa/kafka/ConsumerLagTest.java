@@ -103,7 +103,7 @@ class ConsumerLagTest {
 
     @ParameterizedTest
     @CsvSource({"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"})
-    void authenticatesWithSaslAndDoesNotShareTheSession(String mechanism) throws Exception {
+    void authenticatesEachSaslCredentialSeparately(String mechanism) throws Exception {
         assertThat(readOrdersLag(
                         new KafkaSecurity(TLS, mechanism, KafkaBroker.USER, KafkaBroker.PASSWORD), broker.saslAddress))
                 .isEqualTo(EXPECTED_ORDERS_LAG);
@@ -141,7 +141,7 @@ class ConsumerLagTest {
     }
 
     @Test
-    void reportsTheSettingThatDoesNotMatchTheListener() {
+    void reportsTlsOrSaslMismatchWithTheBroker() {
         assertThatThrownBy(() -> readOrdersLag(PLAINTEXT, broker.saslAddress)).hasMessageContaining("kafka.tls");
         assertThatThrownBy(() -> readOrdersLag(withTls(TLS), broker.plaintextAddress))
                 .hasMessageContaining("kafka.tls");
@@ -158,14 +158,14 @@ class ConsumerLagTest {
             stopped = second.plaintextAddress;
             broker.createTopicWithRecords("spread", 5, 1, 2);
             assertThat(readLag(trigger)).isEqualTo(new ConsumerLag(10, 2, null));
-            assertThat(ConsumerLag.read(onlyFirst, "shop", trigger, PLAINTEXT).gap())
+            assertThat(ConsumerLag.read(onlyFirst, "shop", trigger, PLAINTEXT).incompleteReason())
                     .contains(second.plaintextAddress + " is not an allowed endpoint");
         }
 
         assertThat(readLag(trigger))
                 .returns(5L, ConsumerLag::recordCount)
                 .returns(2, ConsumerLag::partitionCount)
-                .doesNotReturn(null, ConsumerLag::gap);
+                .doesNotReturn(null, ConsumerLag::incompleteReason);
         assertThat(readOrdersLag(PLAINTEXT, stopped, broker.plaintextAddress)).isEqualTo(EXPECTED_ORDERS_LAG);
     }
 

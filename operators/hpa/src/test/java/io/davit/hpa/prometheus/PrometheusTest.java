@@ -109,8 +109,8 @@ class PrometheusTest {
 
     private static Metrics metricsFor(String query) {
         return HpaMetricsFixture.metrics(
-                new DirectMetrics(client, Duration.ofSeconds(1), Instant::now),
-                Map.of(DirectMetrics.QUERY_ANNOTATION_PREFIX + "load", query));
+                new DirectMetricsSource(client, Duration.ofSeconds(1), Instant::now),
+                Map.of(DirectMetricsSource.QUERY_ANNOTATION_PREFIX + "load", query));
     }
 
     private static Map<String, Sample> podsMetric(String query) throws MissingException {
@@ -141,7 +141,7 @@ class PrometheusTest {
     }
 
     @Test
-    void returnsOneObjectValueAndSeveralExternalValues() throws MissingException {
+    void readsObjectAndExternalMetrics() throws MissingException {
         assertThat(objectMetric("sum(requests{pod=~\"web-.*\",namespace=\"default\"})")
                         .milliValue())
                 .isEqualTo(80_000);
@@ -173,7 +173,7 @@ class PrometheusTest {
     }
 
     @Test
-    void reportsOldSamplesAsIncompleteDataIfTheirAgeIsLimited() throws MissingException {
+    void marksSamplesOlderThanMaxAgeAsIncomplete() throws MissingException {
         Prometheus strict = new Prometheus(client.url(), client.timeout(), Duration.ofMinutes(1), null, null, Map.of());
         Sample old = strict.query("default", "sum(old) or vector(0)").samples().getFirst();
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.ScalingMode;
-import io.davit.hpa.recording.Load;
+import io.davit.hpa.recording.LoadSeries;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +52,7 @@ class SimulationTest {
     void reportsTheEffectOfAShorterStabilizationWindow() {
         ReplicaCurve hasty =
                 simulate(spec(SPEC_YAML + "behavior: {scaleDown: {stabilizationWindowSeconds: 0}}"), "spike");
-        Comparison comparison = new Comparison(simulate(DEFAULT_SPEC, "spike"), hasty);
+        ReplayComparison comparison = new ReplayComparison(simulate(DEFAULT_SPEC, "spike"), hasty);
 
         assertThat(hasty.flapCount()).isGreaterThan(comparison.currentCurve().flapCount());
         assertThat(hasty.replicaHours()).isLessThan(comparison.currentCurve().replicaHours());
@@ -74,7 +74,8 @@ class SimulationTest {
             })
     void supportsEachMetricType(String metric) {
         HorizontalPodAutoscalerSpec spec = spec("minReplicas: 1\nmaxReplicas: 10\nmetrics: [%s]".formatted(metric));
-        Map<String, Load> load = SyntheticLoads.generate("steps", spec, Map.of("ContainerResource/app/cpu", 500L));
+        Map<String, LoadSeries> load =
+                SyntheticLoads.generate("steps", spec, Map.of("ContainerResource/app/cpu", 500L));
 
         assertThat(Simulation.run(spec, ScalingMode.STANDARD, HpaSettings.DEFAULT, load)
                         .peakReplicas())
@@ -83,7 +84,7 @@ class SimulationTest {
 
     @Test
     void readsALoadFromCsv() {
-        Map<String, Load> load = LoadFile.read(
+        Map<String, LoadSeries> load = LoadCsvParser.read(
                 "seconds,cpu\n0,320m\n600,1\n1200,1".getBytes(StandardCharsets.UTF_8),
                 List.of("Resource/cpu"),
                 REQUESTS);

@@ -36,29 +36,29 @@ import org.slf4j.LoggerFactory;
 public final class ContainerNode implements Controller {
 
     private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
-    private static final Key STATUS_KEY = new Key(null, "status");
+    private static final Key NODE_STATUS_QUEUE_KEY = new Key(null, "status");
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
     private static final int FAST_RETRY_LIMIT = 40;
 
     private final NodeSettings settings;
     private final List<X509Certificate> caCertificates;
     private final Runnable onReady;
-    private final Consumer<InetSocketAddress> onRelayAddress;
+    private final Consumer<InetSocketAddress> relayAddressListener;
 
     /**
      * @param caCertificates the CAs that sign the API server's client certificate
      * @param onReady called whenever the node becomes ready
-     * @param onRelayAddress receives the address at which pods reach an API server that listens on loopback
+     * @param relayAddressListener receives the address at which pods reach an API server that listens on loopback
      */
     public ContainerNode(
             NodeSettings settings,
             List<X509Certificate> caCertificates,
             Runnable onReady,
-            Consumer<InetSocketAddress> onRelayAddress) {
+            Consumer<InetSocketAddress> relayAddressListener) {
         this.settings = settings;
         this.caCertificates = caCertificates;
         this.onReady = onReady;
-        this.onRelayAddress = onRelayAddress;
+        this.relayAddressListener = relayAddressListener;
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class ContainerNode implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         NodeReconciler nodeReconciler = new NodeReconciler(cluster);
-        cluster.enqueue(STATUS_KEY);
+        cluster.enqueue(NODE_STATUS_QUEUE_KEY);
         cluster.enqueue(NodeNetwork.QUEUE_KEY);
         cluster.enqueue(PodEvictor.QUEUE_KEY);
         return nodeReconciler::reconcile;
@@ -82,7 +82,7 @@ public final class ContainerNode implements Controller {
         private final NodeContext nodeContext;
         private final CriRuntime runtime;
         private final Cache<Node> nodeCache;
-        private final NodePods nodePods;
+        private final NodePodManager nodePods;
         private final PodEvictor evictor;
         private final PressureMonitor pressureMonitor = new PressureMonitor(settings);
         private final NodeStatusReporter statusReporter;
@@ -94,7 +94,7 @@ public final class ContainerNode implements Controller {
             this.cluster = cluster;
             CriClient cri = new CriClient(settings.runtimeSocket());
             cluster.onStop(cri);
-            this.network = new NodeNetwork(cluster, settings, cri, onRelayAddress);
+            this.network = new NodeNetwork(cluster, settings, cri, relayAddressListener);
             cluster.onStop(network);
             this.nodeContext = new NodeContext(
                     cluster,
@@ -107,8 +107,9 @@ public final class ContainerNode implements Controller {
             this.runtime = new CriRuntime(nodeContext);
             cluster.onStop(runtime);
             this.nodeCache = cluster.watch(
-                    Node.class, each -> each.getMetadata().getName().equals(settings.name()) ? STATUS_KEY : null);
-            this.nodePods = new NodePods(nodeContext, runtime, nodeCache);
+                    Node.class,
+                    each -> each.getMetadata().getName().equals(settings.name()) ? NODE_STATUS_QUEUE_KEY : null);
+            this.nodePods = new NodePodManager(nodeContext, runtime, nodeCache);
             this.evictor = new PodEvictor(
                     nodeContext, runtime, nodePods, pressureMonitor, runtime.podAccess(this)::resourceUsage);
             KubeletServer server = KubeletServer.start(
@@ -122,7 +123,7 @@ public final class ContainerNode implements Controller {
         }
 
         Result reconcile(Key key) throws IOException {
-            if (key.equals(STATUS_KEY)) {
+            if (key.equals(NODE_STATUS_QUEUE_KEY)) {
                 return sendHeartbeat();
             }
             if (key.equals(PodEvictor.QUEUE_KEY)) {

@@ -1,8 +1,8 @@
 package io.davit.cri;
 
 import io.davit.cri.api.CriClient;
-import io.davit.cri.api.CriClient.Owner;
-import io.davit.cri.api.CriClient.SandboxItem;
+import io.davit.cri.api.CriClient.PodIdentity;
+import io.davit.cri.api.CriClient.SandboxSummary;
 import io.davit.cri.api.CriException;
 import io.davit.cri.linux.HostInfo;
 import io.davit.cri.linux.Mounts;
@@ -78,7 +78,7 @@ public final class NodeSetup {
      */
     public static void checkOwnership(Path directory, Path socket) {
         try (CriClient cri = new CriClient(socket)) {
-            List<SandboxItem> sandboxes = cri.listSandboxes("");
+            List<SandboxSummary> sandboxes = cri.listSandboxes("");
             requireNoOtherOwner(directory, sandboxes);
             if (RuntimeOwnership.hasForeignSandboxes(directory, sandboxes)) {
                 throw new NodeException(
@@ -87,7 +87,7 @@ public final class NodeSetup {
         }
     }
 
-    private static void requireNoOtherOwner(Path directory, List<SandboxItem> sandboxes) {
+    private static void requireNoOtherOwner(Path directory, List<SandboxSummary> sandboxes) {
         RuntimeOwnership.findOtherDataDirectory(directory, sandboxes).ifPresent(other -> {
             throw new NodeException(
                     "this machine has the pods of another data directory: use --data %s, or remove them with davit node reset --data %s"
@@ -152,7 +152,7 @@ public final class NodeSetup {
         try (Closeable _ = Files.exists(directory) ? lock(directory, socket) : lockRuntime(socket);
                 CriClient cri = new CriClient(socket)) {
             requireNoOtherOwner(directory, cri.listSandboxes(""));
-            Set<Owner> owners = new HashSet<>(files.listPodOwners());
+            Set<PodIdentity> owners = new HashSet<>(files.listPodOwners());
             cri.listSandboxes("").forEach(sandbox -> owners.add(sandbox.owner()));
             removePods(cri, files, owners);
             NodeNetwork.remove(cri);
@@ -168,7 +168,7 @@ public final class NodeSetup {
         }
     }
 
-    private static void removePods(CriClient cri, NodeDirectory files, Set<Owner> owners) {
+    private static void removePods(CriClient cri, NodeDirectory files, Set<PodIdentity> owners) {
         List<Future<?>> removals = new ArrayList<>();
         try (ExecutorService threads =
                 Executors.newFixedThreadPool(16, Thread.ofVirtual().factory())) {

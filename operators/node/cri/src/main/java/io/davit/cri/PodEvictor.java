@@ -27,7 +27,7 @@ final class PodEvictor {
 
     private final NodeContext nodeContext;
     private final CriRuntime runtime;
-    private final NodePods nodePods;
+    private final NodePodManager nodePods;
     private final PressureMonitor pressureMonitor;
     private final Supplier<ResourceUsage> usageSupplier;
     private Instant lastLimitCheckTime = Instant.EPOCH;
@@ -36,7 +36,7 @@ final class PodEvictor {
     PodEvictor(
             NodeContext nodeContext,
             CriRuntime runtime,
-            NodePods nodePods,
+            NodePodManager nodePods,
             PressureMonitor pressureMonitor,
             Supplier<ResourceUsage> usageSupplier) {
         this.nodeContext = nodeContext;

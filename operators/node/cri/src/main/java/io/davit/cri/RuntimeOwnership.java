@@ -1,6 +1,6 @@
 package io.davit.cri;
 
-import io.davit.cri.api.CriClient.SandboxItem;
+import io.davit.cri.api.CriClient.SandboxSummary;
 import io.davit.cri.linux.HostInfo;
 import io.davit.cri.linux.NodeException;
 import io.davit.cri.volumes.NodeDirectory;
@@ -45,7 +45,7 @@ final class RuntimeOwnership {
      * Returns whether any sandbox belongs to another directory. Those of earlier releases have no ID, and are
      * recognized by their pods' files.
      */
-    static boolean hasForeignSandboxes(Path directory, List<SandboxItem> sandboxes) {
+    static boolean hasForeignSandboxes(Path directory, List<SandboxSummary> sandboxes) {
         String localNodeId = readNodeId(directory);
         NodeDirectory files = new NodeDirectory(directory);
         return sandboxes.stream()
@@ -59,10 +59,10 @@ final class RuntimeOwnership {
     }
 
     /** Returns the other data directory that owns sandboxes, if it still exists. */
-    static Optional<Path> findOtherDataDirectory(Path directory, List<SandboxItem> sandboxes) {
+    static Optional<Path> findOtherDataDirectory(Path directory, List<SandboxSummary> sandboxes) {
         String localNodeId = readNodeId(directory);
         return sandboxes.stream()
-                .map(SandboxItem::labels)
+                .map(SandboxSummary::labels)
                 .filter(labels ->
                         !labels.getOrDefault(NODE_ID_LABEL, localNodeId).equals(localNodeId))
                 .flatMap(labels -> Stream.ofNullable(labels.get(NODE_DIRECTORY_LABEL))

@@ -2,8 +2,8 @@ package io.davit.cri;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.cri.api.CriClient.Owner;
-import io.davit.cri.api.CriClient.SandboxItem;
+import io.davit.cri.api.CriClient.PodIdentity;
+import io.davit.cri.api.CriClient.SandboxSummary;
 import io.davit.operator.cache.Key;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RuntimeOwnershipTest {
 
-    private static final Owner POD_OWNER = new Owner(new Key("shop", "db"), "uid");
+    private static final PodIdentity POD_OWNER = new PodIdentity(new Key("shop", "db"), "uid");
 
     @TempDir
     Path firstNodeDirectory;
@@ -24,8 +24,8 @@ class RuntimeOwnershipTest {
 
     @Test
     void detectsForeignSandboxesByNodeIdLabel() throws IOException {
-        List<SandboxItem> sandboxes =
-                List.of(new SandboxItem("s", POD_OWNER, 0, true, RuntimeOwnership.sandboxLabels(firstNodeDirectory)));
+        List<SandboxSummary> sandboxes = List.of(
+                new SandboxSummary("s", POD_OWNER, 0, true, RuntimeOwnership.sandboxLabels(firstNodeDirectory)));
         assertThat(RuntimeOwnership.hasForeignSandboxes(firstNodeDirectory, sandboxes))
                 .isFalse();
         assertThat(RuntimeOwnership.hasForeignSandboxes(secondNodeDirectory, sandboxes))
@@ -42,7 +42,7 @@ class RuntimeOwnershipTest {
 
     @Test
     void recognizesUnlabeledLegacySandboxByPodDirectory() throws IOException {
-        List<SandboxItem> sandboxes = List.of(new SandboxItem("s", POD_OWNER, 0, true, POD_OWNER.labels()));
+        List<SandboxSummary> sandboxes = List.of(new SandboxSummary("s", POD_OWNER, 0, true, POD_OWNER.labels()));
         Files.createDirectories(firstNodeDirectory.resolve("pods/shop_db_uid"));
         assertThat(RuntimeOwnership.hasForeignSandboxes(firstNodeDirectory, sandboxes))
                 .isFalse();

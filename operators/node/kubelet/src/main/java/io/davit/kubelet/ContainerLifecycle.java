@@ -1,12 +1,12 @@
 package io.davit.kubelet;
 
 import io.davit.kubelet.ContainerRuntime.Exited;
-import io.davit.kubelet.ContainerRuntime.Preparing;
 import io.davit.kubelet.ContainerRuntime.Running;
 import io.davit.kubelet.ContainerRuntime.StartFailed;
+import io.davit.kubelet.ContainerRuntime.StartPending;
 import io.davit.kubelet.ContainerRuntime.Started;
 import io.davit.kubelet.ContainerRuntime.Unhealthy;
-import io.davit.kubelet.configuration.RequiredReferences;
+import io.davit.kubelet.configuration.PodReferenceChecker;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
@@ -42,14 +42,14 @@ final class ContainerLifecycle {
 
     private final Pod pod;
     private final ContainerRuntime runtime;
-    private final RequiredReferences references;
+    private final PodReferenceChecker references;
     private final Instant now;
     private final PodSyncResult podSyncResult;
 
     ContainerLifecycle(
             Pod pod,
             ContainerRuntime runtime,
-            RequiredReferences references,
+            PodReferenceChecker references,
             Instant now,
             PodSyncResult podSyncResult) {
         this.pod = pod;
@@ -163,7 +163,7 @@ final class ContainerLifecycle {
         }
         int attempt = before.isPresent() ? status.getRestartCount() + 1 : status.getRestartCount();
         return switch (runtime.start(pod, container, attempt, now)) {
-            case Preparing preparing -> {
+            case StartPending preparing -> {
                 podSyncResult.requeueAt(preparing.readyAt());
                 yield status;
             }

@@ -75,7 +75,7 @@ public interface ContainerRuntime {
     record Started(String id, String imageId, Instant time) implements StartResult {}
 
     /** The container cannot start yet, for example because its image is being pulled. */
-    record Preparing(Instant readyAt) implements StartResult {}
+    record StartPending(Instant readyAt) implements StartResult {}
 
     /** @param reason such as {@code ErrImagePull} */
     record StartFailed(String reason, String message) implements StartResult {}

@@ -34,7 +34,7 @@ public final class KubeletController implements Controller {
 
     private final List<NodeDefinition> nodeDefinitions;
     private final ContainerRuntime runtime;
-    private final NodeAccounts accounts;
+    private final NodeIdentities nodeIdentities;
 
     /** The nodes that have not joined. */
     private final Set<String> unjoinedNodes = ConcurrentHashMap.newKeySet();
@@ -42,10 +42,11 @@ public final class KubeletController implements Controller {
     /** The nodes that were requested to join since their last heartbeat. */
     private final Set<String> joiningNodes = ConcurrentHashMap.newKeySet();
 
-    private KubeletController(List<NodeDefinition> nodeDefinitions, ContainerRuntime runtime, NodeAccounts accounts) {
+    private KubeletController(
+            List<NodeDefinition> nodeDefinitions, ContainerRuntime runtime, NodeIdentities nodeIdentities) {
         this.nodeDefinitions = nodeDefinitions;
         this.runtime = runtime;
-        this.accounts = accounts;
+        this.nodeIdentities = nodeIdentities;
         nodeDefinitions.stream()
                 .filter(nodeDefinition -> NodePool.isSpare(nodeDefinition.manifest()))
                 .forEach(nodeDefinition -> unjoinedNodes.add(nodeDefinition.name()));
@@ -73,23 +74,23 @@ public final class KubeletController implements Controller {
      * @throws IllegalArgumentException listing all errors
      */
     public static List<Node> parseNodes(String text) {
-        List<Node> manifests = NodeFile.parse(text);
+        List<Node> manifests = NodeManifestParser.parse(text);
         NodeDefinition.of(manifests); // checks that there are enough addresses
         return manifests;
     }
 
     /** Creates nodes for a client that may impersonate them, such as an administrator's. */
     public static KubeletController withImpersonation(List<Node> manifests, ContainerRuntime runtime) {
-        return new KubeletController(NodeDefinition.of(manifests), runtime, NodeAccounts.withImpersonation());
+        return new KubeletController(NodeDefinition.of(manifests), runtime, NodeIdentities.withImpersonation());
     }
 
-    /** Creates nodes that authenticate with their own {@linkplain #accounts() tokens}. */
+    /** Creates nodes that authenticate with their own {@linkplain #nodeIdentities() tokens}. */
     public static KubeletController withTokens(List<Node> manifests, ContainerRuntime runtime) {
         List<NodeDefinition> all = NodeDefinition.of(manifests);
         return new KubeletController(
                 all,
                 runtime,
-                NodeAccounts.withTokens(all.stream().map(NodeDefinition::name).toList()));
+                NodeIdentities.withTokens(all.stream().map(NodeDefinition::name).toList()));
     }
 
     /** Returns the pools that have spare nodes. */
@@ -114,12 +115,12 @@ public final class KubeletController implements Controller {
         return unjoinedNodes.contains(node);
     }
 
-    public NodeAccounts accounts() {
-        return accounts;
+    public NodeIdentities nodeIdentities() {
+        return nodeIdentities;
     }
 
     /** Returns whether the node has a simulated fault, or had one until now. */
-    private static boolean hasOrHadFault(Node node) {
+    private static boolean hasFaultOrUnhealthyCondition(Node node) {
         return NodeFault.of(node) != NodeFault.NONE
                 || node.getStatus() != null
                         && node.getStatus().getConditions().stream()
@@ -168,10 +169,11 @@ public final class KubeletController implements Controller {
         Cache<Pod> pods = cluster.watch(Pod.class, pod -> isLocal.test(pod) ? Key.of(pod) : null);
         Cache<Node> nodes = cluster.watch(
                 Node.class,
-                node -> definitionsByName.containsKey(node.getMetadata().getName()) && hasOrHadFault(node)
+                node -> definitionsByName.containsKey(node.getMetadata().getName())
+                                && hasFaultOrUnhealthyCondition(node)
                         ? Key.of(node)
                         : null);
-        NodeClients clients = new NodeClients(cluster, accounts);
+        NodeClients clients = new NodeClients(cluster, nodeIdentities);
         KubeletEndpoint kubeletEndpoint = KubeletEndpoint.open(cluster, clients, runtime, pods, isLocal);
         NodeHeartbeats heartbeat =
                 new NodeHeartbeats(cluster, clients, nodes, runtime, kubeletEndpoint, definitionsByName.size());

@@ -14,14 +14,14 @@ import java.util.concurrent.ConcurrentHashMap;
 final class NodeClients {
 
     private final Cluster cluster;
-    private final NodeAccounts accounts;
+    private final NodeIdentities nodeIdentities;
     private final Map<String, NodeClient> clientsByNode = new ConcurrentHashMap<>();
 
     record NodeClient(ClusterClient api, Events events) {}
 
-    NodeClients(Cluster cluster, NodeAccounts accounts) {
+    NodeClients(Cluster cluster, NodeIdentities nodeIdentities) {
         this.cluster = cluster;
-        this.accounts = accounts;
+        this.nodeIdentities = nodeIdentities;
     }
 
     NodeClient forNode(String node) {
@@ -30,8 +30,8 @@ final class NodeClients {
 
     private NodeClient createClient(String node) {
         // A node token replaces the client's own token; impersonation is added to it.
-        String name = accounts.tokensByNode().isEmpty() ? "impersonation" : TokenRefreshInterceptor.NAME;
-        KubernetesClient client = ClientVariant.derive(cluster.client(), name, accounts.interceptorFor(node));
+        String name = nodeIdentities.tokensByNode().isEmpty() ? "impersonation" : TokenRefreshInterceptor.NAME;
+        KubernetesClient client = ClientVariant.derive(cluster.client(), name, nodeIdentities.interceptorFor(node));
         return new NodeClient(
                 cluster.api().through(client), ControlPlaneCluster.of(cluster).eventsWithClient(client));
     }

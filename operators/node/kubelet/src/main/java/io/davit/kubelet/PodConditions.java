@@ -45,7 +45,7 @@ final class PodConditions {
     }
 
     /** The reason why a condition is false. */
-    private record FalseReason(String reason, @Nullable String message) {}
+    private record ConditionFailure(String reason, @Nullable String message) {}
 
     /**
      * Returns the pod's conditions.
@@ -58,11 +58,11 @@ final class PodConditions {
         status.getConditions().stream()
                 .filter(each -> !KUBELET_CONDITION_TYPES.contains(each.getType()))
                 .forEach(all::add);
-        Optional<FalseReason> containers = containersNotReadyReason(pod, status);
+        Optional<ConditionFailure> containers = containersNotReadyReason(pod, status);
         boolean hasSandbox = !PodLifecycle.isTerminal(status.getPhase()) && status.getPodIP() != null;
         all.add(conditions.buildCondition(
                 READY_TO_START_CONTAINERS_CONDITION,
-                hasSandbox ? Optional.empty() : Optional.of(new FalseReason("", null))));
+                hasSandbox ? Optional.empty() : Optional.of(new ConditionFailure("", null))));
         all.add(conditions.buildCondition(
                 INITIALIZED_CONDITION,
                 initialized ? Optional.empty() : Optional.of(notInitializedReason(pod, status))));
@@ -91,7 +91,7 @@ final class PodConditions {
         return all;
     }
 
-    private PodCondition buildCondition(String type, Optional<FalseReason> falseReason) {
+    private PodCondition buildCondition(String type, Optional<ConditionFailure> falseReason) {
         String status = falseReason.isEmpty() ? "True" : "False";
         String since = previousConditions.stream()
                 .filter(each -> each.getType().equals(type) && status.equals(each.getStatus()))
@@ -103,21 +103,21 @@ final class PodConditions {
                 .withType(type)
                 .withStatus(status)
                 .withReason(falseReason
-                        .map(FalseReason::reason)
+                        .map(ConditionFailure::reason)
                         .filter(reason -> !reason.isEmpty())
                         .orElse(null))
-                .withMessage(falseReason.map(FalseReason::message).orElse(null))
+                .withMessage(falseReason.map(ConditionFailure::message).orElse(null))
                 .withLastTransitionTime(since)
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .build();
     }
 
-    private static Optional<FalseReason> containersNotReadyReason(Pod pod, PodStatus status) {
+    private static Optional<ConditionFailure> containersNotReadyReason(Pod pod, PodStatus status) {
         if (status.getPhase().equals("Succeeded")) {
-            return Optional.of(new FalseReason("PodCompleted", null));
+            return Optional.of(new ConditionFailure("PodCompleted", null));
         }
         if (status.getPhase().equals("Failed")) {
-            return Optional.of(new FalseReason("PodFailed", null));
+            return Optional.of(new ConditionFailure("PodFailed", null));
         }
         Set<String> ready = Stream.concat(
                         status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
@@ -130,11 +130,11 @@ final class PodConditions {
                 .toList();
         return unready.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new FalseReason(
+                : Optional.of(new ConditionFailure(
                         "ContainersNotReady", "containers with unready status: [" + String.join(" ", unready) + "]"));
     }
 
-    private static Optional<FalseReason> readinessGatesNotReadyReason(Pod pod, PodStatus status) {
+    private static Optional<ConditionFailure> readinessGatesNotReadyReason(Pod pod, PodStatus status) {
         List<String> problems = new ArrayList<>();
         for (PodReadinessGate gate : pod.getSpec().getReadinessGates()) {
             String type = gate.getConditionType();
@@ -150,10 +150,10 @@ final class PodConditions {
         }
         return problems.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new FalseReason("ReadinessGatesNotReady", String.join(", ", problems)));
+                : Optional.of(new ConditionFailure("ReadinessGatesNotReady", String.join(", ", problems)));
     }
 
-    private static FalseReason notInitializedReason(Pod pod, PodStatus status) {
+    private static ConditionFailure notInitializedReason(Pod pod, PodStatus status) {
         List<String> incomplete = new ArrayList<>();
         List<Container> containers = pod.getSpec().getInitContainers();
         for (int i = 0; i < containers.size(); i++) {
@@ -162,7 +162,7 @@ final class PodConditions {
                 incomplete.add(containers.get(i).getName());
             }
         }
-        return new FalseReason(
+        return new ConditionFailure(
                 "ContainersNotInitialized",
                 "containers with incomplete status: [" + String.join(" ", incomplete) + "]");
     }

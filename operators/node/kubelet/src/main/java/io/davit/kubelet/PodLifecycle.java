@@ -1,7 +1,7 @@
 package io.davit.kubelet;
 
 import io.davit.kubelet.access.PodContainers;
-import io.davit.kubelet.configuration.RequiredReferences;
+import io.davit.kubelet.configuration.PodReferenceChecker;
 import io.davit.kubelet.eviction.TerminationReason;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -45,7 +45,7 @@ final class PodLifecycle {
     private final ContainerRuntime runtime;
 
     private PodLifecycle(
-            Pod pod, PodAddresses addresses, ContainerRuntime runtime, RequiredReferences references, Instant now) {
+            Pod pod, PodAddresses addresses, ContainerRuntime runtime, PodReferenceChecker references, Instant now) {
         this.pod = pod;
         this.spec = pod.getSpec();
         this.now = now;
@@ -79,7 +79,7 @@ final class PodLifecycle {
     record PodAddresses(String hostIp, String podIp) {}
 
     static SyncOutcome syncPod(
-            Pod pod, PodAddresses addresses, ContainerRuntime runtime, RequiredReferences references, Instant now) {
+            Pod pod, PodAddresses addresses, ContainerRuntime runtime, PodReferenceChecker references, Instant now) {
         PodStatus reported = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
         boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
         if (isTerminal(reported.getPhase())) {
@@ -127,7 +127,7 @@ final class PodLifecycle {
             Pod pod,
             PodAddresses addresses,
             ContainerRuntime runtime,
-            RequiredReferences references,
+            PodReferenceChecker references,
             Instant now,
             TerminationReason reason,
             Instant deadline) {
@@ -283,7 +283,7 @@ final class PodLifecycle {
         for (Container container : spec.getInitContainers()) {
             ContainerStatus status = findStatus(reported, container)
                     .orElseGet(() -> ContainerLifecycle.waitingStatus(container, POD_INITIALIZING_REASON));
-            if (!started && mustRerun(container, status)) {
+            if (!started && mustRerunInitContainer(container, status)) {
                 int restarts = status.getRestartCount();
                 status = ContainerLifecycle.waitingStatus(container, POD_INITIALIZING_REASON);
                 status.setRestartCount(restarts + 1);
@@ -300,7 +300,7 @@ final class PodLifecycle {
         return statuses;
     }
 
-    private boolean mustRerun(Container initContainer, ContainerStatus status) {
+    private boolean mustRerunInitContainer(Container initContainer, ContainerStatus status) {
         return !isSidecar(initContainer)
                 && isInitContainerDone(initContainer, status)
                 && !spec.getRestartPolicy().equals(RESTART_NEVER)

@@ -2,7 +2,7 @@ package io.davit.kubelet;
 
 import io.davit.kubelet.admission.Rejection;
 import io.davit.kubelet.configuration.ConfigSources;
-import io.davit.kubelet.configuration.RequiredReferences;
+import io.davit.kubelet.configuration.PodReferenceChecker;
 import io.davit.kubelet.eviction.TerminationReason;
 import io.davit.model.name.Simulation;
 import io.davit.operator.Events;
@@ -59,7 +59,7 @@ public final class PodSynchronizer {
      */
     public Result sync(Pod pod, String nodeAddress, UnaryOperator<PodStatus> statusCustomizer) {
         PodLifecycle.SyncOutcome outcome = PodLifecycle.syncPod(
-                pod, reportedAddresses(pod, nodeAddress), runtime, requiredReferences(pod), cluster.now());
+                pod, reportedAddresses(pod, nodeAddress), runtime, referenceCheckerFor(pod), cluster.now());
         return reportStatus(
                 pod,
                 new PodLifecycle.SyncOutcome(
@@ -77,7 +77,7 @@ public final class PodSynchronizer {
                         pod,
                         reportedAddresses(pod, nodeAddress),
                         runtime,
-                        requiredReferences(pod),
+                        referenceCheckerFor(pod),
                         cluster.now(),
                         reason,
                         deadline));
@@ -94,7 +94,8 @@ public final class PodSynchronizer {
     }
 
     Result sync(Pod pod, PodLifecycle.PodAddresses addresses) {
-        return reportStatus(pod, PodLifecycle.syncPod(pod, addresses, runtime, requiredReferences(pod), cluster.now()));
+        return reportStatus(
+                pod, PodLifecycle.syncPod(pod, addresses, runtime, referenceCheckerFor(pod), cluster.now()));
     }
 
     /** Kills a simulated pod and marks it as failed. */
@@ -102,12 +103,12 @@ public final class PodSynchronizer {
         Instant now = cluster.now();
         recordEvent(pod, Events.Type.WARNING, reason.reason(), reason.message());
         reportStatus(
-                pod, PodLifecycle.terminatePod(pod, addresses, runtime, requiredReferences(pod), now, reason, now));
+                pod, PodLifecycle.terminatePod(pod, addresses, runtime, referenceCheckerFor(pod), now, reason, now));
     }
 
-    private RequiredReferences requiredReferences(Pod pod) {
+    private PodReferenceChecker referenceCheckerFor(Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
-        return new RequiredReferences(
+        return new PodReferenceChecker(
                 namespace, ConfigSources.of(apiFor(pod), namespace), Simulation.isSimulated(runtime.version()));
     }
 

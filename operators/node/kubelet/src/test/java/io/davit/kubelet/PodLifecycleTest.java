@@ -3,7 +3,7 @@ package io.davit.kubelet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.kubelet.configuration.ConfigSources;
-import io.davit.kubelet.configuration.RequiredReferences;
+import io.davit.kubelet.configuration.PodReferenceChecker;
 import io.davit.kubelet.simulation.SimulatedRuntime;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -63,7 +63,7 @@ class PodLifecycleTest {
                 pod,
                 new PodLifecycle.PodAddresses("198.18.0.1", "198.18.0.2"),
                 new SimulatedRuntime(),
-                new RequiredReferences("default", sources, true),
+                new PodReferenceChecker("default", sources, true),
                 START_TIME.plus(time));
         lastOutcome.events().forEach(podEvent -> events.add(podEvent.reason() + ": " + podEvent.message()));
         return new PodBuilder(pod).withStatus(lastOutcome.status()).build();

@@ -74,7 +74,7 @@ record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
     }
 
     /** Returns the node whose proxy rules apply to the client's connections. */
-    Viewpoint viewpoint(NetworkState network) {
+    Viewpoint proxyNode(NetworkState network) {
         return network.node(peer.node()).map(Viewpoint::of).orElse(new Viewpoint(peer.node(), ""));
     }
 

@@ -7,7 +7,7 @@ import io.davit.network.ConnectionTrace.Branch;
 import io.davit.network.Step.Result;
 import io.davit.network.dns.ClusterDnsZone;
 import io.davit.network.dns.DnsResponse.Outcome;
-import io.davit.network.dns.PodResolver;
+import io.davit.network.dns.PodResolverConfig;
 import io.davit.network.ingress.IngressCertificate;
 import io.davit.network.ingress.IngressMatcher;
 import io.davit.network.ingress.IngressRoute;
@@ -46,7 +46,7 @@ final class ConnectionTracer {
     private final ConnectionSource connectionSource;
     private final ConnectionTarget target;
     private final String protocol;
-    private final EndpointChecker endpointCheck;
+    private final EndpointChecker endpointChecker;
     private final ClusterDnsZone dnsZone;
     private final List<Step> steps = new ArrayList<>();
     private Optional<ConnectionTrace.Entry> entry = Optional.empty();
@@ -62,7 +62,7 @@ final class ConnectionTracer {
         this.connectionSource = connectionSource;
         this.target = target;
         this.protocol = protocol;
-        this.endpointCheck = new EndpointChecker(networkState, protocol);
+        this.endpointChecker = new EndpointChecker(networkState, protocol);
         this.dnsZone = new ClusterDnsZone(networkState);
     }
 
@@ -77,7 +77,7 @@ final class ConnectionTracer {
     }
 
     /** Traces a request whose destination is known to be an Ingress host. */
-    ConnectionTrace traceRequest(IngressMatcher matcher) {
+    ConnectionTrace traceIngressRequest(IngressMatcher matcher) {
         List<Branch> branches = traceThroughIngress(matcher);
         return new ConnectionTrace(connectionSource.toString(), target.host() + target.path(), steps, branches, entry);
     }
@@ -105,8 +105,8 @@ final class ConnectionTracer {
     }
 
     private List<Branch> traceViaDns(Pod pod) {
-        PodResolver resolver = PodResolver.of(pod);
-        PodResolver.Resolution found = resolver.resolve(target.host(), dnsZone);
+        PodResolverConfig resolver = PodResolverConfig.of(pod);
+        PodResolverConfig.Resolution found = resolver.resolve(target.host(), dnsZone);
         boolean outside = found.outcome() == Outcome.OUT_OF_ZONE && isOutsideClusterDomain(target.host());
         if (found.outcome() != Outcome.KNOWN && !outside) {
             Optional<Pod> targetPod =
@@ -137,10 +137,10 @@ final class ConnectionTracer {
         if (found.outcome() != Outcome.KNOWN) {
             return addFailedStep(Step.DNS, unknownNameMessage());
         }
-        return traceToResolved(found);
+        return traceToResolvedAddress(found);
     }
 
-    private List<Branch> traceToResolved(PodResolver.Resolution found) {
+    private List<Branch> traceToResolvedAddress(PodResolverConfig.Resolution found) {
         if (!found.cnameTarget().isEmpty()) {
             addPassedStep(Step.DNS, "%s is an alias for %s".formatted(found.name(), found.cnameTarget()));
             return traceToExternal(null);
@@ -310,9 +310,9 @@ final class ConnectionTracer {
                                 && DestinationPort.protocolOrDefault(declared).equals(protocol)))
                 .findFirst();
         if (pod.isPresent()) {
-            return List.of(endpointCheck.check(connectionSource.peer(), pod.get(), port, address + ":" + port));
+            return List.of(endpointChecker.check(connectionSource.peer(), pod.get(), port, address + ":" + port));
         }
-        steps.add(endpointCheck.checkEgress(
+        steps.add(endpointChecker.checkEgress(
                 connectionSource.peer(), Peer.of(node), new DestinationPort(port, protocol, List.of())));
         steps.add(new Step(
                 "Node",
@@ -330,7 +330,7 @@ final class ConnectionTracer {
             steps.add(new Step("Pod", Result.UNSURE, "pod IPs are usually not routable from outside the cluster"));
         }
         int port = resolvePodPort(pod);
-        return List.of(endpointCheck.check(
+        return List.of(endpointChecker.check(
                 connectionSource.peer(),
                 pod,
                 port,
@@ -370,7 +370,7 @@ final class ConnectionTracer {
         if (ip != null) {
             addPassedStep("Address", ip + " is not a cluster address");
         }
-        steps.add(endpointCheck.checkEgress(
+        steps.add(endpointChecker.checkEgress(
                 connectionSource.peer(),
                 existing,
                 new DestinationPort(requirePortNumber("specify a port"), protocol, List.of())));
@@ -414,7 +414,7 @@ final class ConnectionTracer {
                 entryPoint,
                 connectionSource.origin() == Origin.OUTSIDE
                         ? selectEntryNode(frontend)
-                        : connectionSource.viewpoint(networkState));
+                        : connectionSource.proxyNode(networkState));
     }
 
     /** Returns the entry node for an external client, preferring one with an endpoint. */
@@ -452,15 +452,15 @@ final class ConnectionTracer {
                 yield List.of();
             }
             case ProxyDecision.Forwarded sent -> {
-                addPassedStep("Endpoints", describeSelection(frontend, sent, all.size()));
+                addPassedStep("Endpoints", describeSelectedEndpoints(frontend, sent, all.size()));
                 yield sent.endpoints().stream()
-                        .map(each -> endpointCheck.check(connectionSource.peer(), each))
+                        .map(each -> endpointChecker.check(connectionSource.peer(), each))
                         .toList();
             }
         };
     }
 
-    private String describeSelection(Frontend frontend, ProxyDecision.Forwarded sent, int all) {
+    private String describeSelectedEndpoints(Frontend frontend, ProxyDecision.Forwarded sent, int all) {
         List<String> parts = new ArrayList<>();
         parts.add(ConnectionTrace.abbreviate(
                         sent.endpoints().stream().map(ServiceEndpoint::toString).toList())
@@ -516,7 +516,7 @@ final class ConnectionTracer {
         List<Peer> controllers = findIngressControllerPods(route.ingress());
         Peer controller = controllers.isEmpty() ? new Peer.ExternalPeer(null) : controllers.getFirst();
         if (connectionSource.origin() == Origin.POD) {
-            steps.add(endpointCheck.checkEgress(
+            steps.add(endpointChecker.checkEgress(
                     connectionSource.peer(),
                     controller,
                     new DestinationPort(requirePortNumber("specify a port"), protocol, List.of())));
@@ -538,12 +538,12 @@ final class ConnectionTracer {
         }
         addPassedStep(
                 "Endpoints",
-                describeSelection(frontend, sent, all.size())
+                describeSelectedEndpoints(frontend, sent, all.size())
                         + (controllers.isEmpty()
                                 ? "; the controller's pods are unknown, so it is treated as external"
                                 : "; proxied by the controller " + controller));
         return sent.endpoints().stream()
-                .map(each -> endpointCheck.check(controller, each))
+                .map(each -> endpointChecker.check(controller, each))
                 .toList();
     }
 

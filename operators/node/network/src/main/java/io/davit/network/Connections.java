@@ -2,7 +2,7 @@ package io.davit.network;
 
 import io.davit.network.ingress.IngressMatcher;
 import io.davit.network.ingress.Request;
-import io.davit.network.service.NodeRules;
+import io.davit.network.service.NodeProxyRules;
 import io.davit.network.service.RuleFormat;
 import io.davit.network.state.NetworkState;
 import io.davit.operator.cache.Key;
@@ -85,7 +85,7 @@ public final class Connections {
                 request.secure() ? "https" : "http", request.host(), request.secure() ? "443" : "80", request.path());
         return new ConnectionTracer(
                         networkState, secretLookup, ConnectionSource.resolve(client, "", networkState), target, "TCP")
-                .traceRequest(matcher);
+                .traceIngressRequest(matcher);
     }
 
     private ConnectionTrace trace(ConnectionSource client, String to, String protocol) {
@@ -102,7 +102,7 @@ public final class Connections {
                                         : entry.node().node(),
                                 entry.serviceKey(),
                                 format,
-                                new NodeRules(networkState, entry.node()).render(entry.serviceKey(), format)))
+                                new NodeProxyRules(networkState, entry.node()).render(entry.serviceKey(), format)))
                 .orElse("\nNo node has rules for this connection.\n");
     }
 

@@ -66,11 +66,11 @@ public final class Checker {
                 .addMacros(Macros.BASE_MACROS);
     }
 
-    private static final class Parser {
+    private static final class ParserHolder {
         private static final CelParser INSTANCE = parserBuilder().build();
     }
 
-    private static final class BindingParser {
+    private static final class BindMacroParserHolder {
         private static final CelParser INSTANCE =
                 parserBuilder().addMacros(Macros.BIND_MACRO).build();
     }
@@ -89,7 +89,8 @@ public final class Checker {
             LibrarySet library,
             boolean supportsPatches,
             boolean bindMacroEnabled) {
-        CelValidationResult parsed = (bindMacroEnabled ? BindingParser.INSTANCE : Parser.INSTANCE).parse(expression);
+        CelValidationResult parsed =
+                (bindMacroEnabled ? BindMacroParserHolder.INSTANCE : ParserHolder.INSTANCE).parse(expression);
         CompileErrors compileErrors = new CompileErrors(expression);
         CelAbstractSyntaxTree tree;
         if (parsed.hasError()) {

@@ -157,7 +157,7 @@ final class CompileErrors {
 
     void addTypeErrors(Collection<CelIssue> issues, CelExpr root, CelSource source) {
         setRoot(root);
-        Set<Long> suppressedIds = idsWithinUnknownTypes(issues, root);
+        Set<Long> suppressedIds = exprIdsInsideUnknownTypes(issues, root);
         for (CelIssue issue : issues) {
             String message = issue.getMessage();
             if (suppressedIds.contains(issue.getExprId())) {
@@ -188,7 +188,7 @@ final class CompileErrors {
     }
 
     /** Errors inside an object of an unknown type are suppressed. */
-    private static Set<Long> idsWithinUnknownTypes(Collection<CelIssue> issues, CelExpr root) {
+    private static Set<Long> exprIdsInsideUnknownTypes(Collection<CelIssue> issues, CelExpr root) {
         Set<Long> unknown = new HashSet<>();
         for (CelIssue issue : issues) {
             if (issue.getMessage().startsWith("undeclared reference")) {
@@ -229,7 +229,7 @@ final class CompileErrors {
         CelSourceLocation location = offset == null
                 ? CelSourceLocation.NONE
                 : source.getOffsetLocation(offset).orElse(CelSourceLocation.NONE);
-        add(negativeLiteralIds.contains(id) ? locationOfSign(location) : location, message);
+        add(negativeLiteralIds.contains(id) ? locationOfMinusSign(location) : location, message);
     }
 
     /** Negative literals, whose position is that of their sign. */
@@ -237,10 +237,10 @@ final class CompileErrors {
 
     private void add(CelIssue issue, String message) {
         CelSourceLocation location = issue.getSourceLocation();
-        add(negativeLiteralIds.contains(issue.getExprId()) ? locationOfSign(location) : location, message);
+        add(negativeLiteralIds.contains(issue.getExprId()) ? locationOfMinusSign(location) : location, message);
     }
 
-    private CelSourceLocation locationOfSign(CelSourceLocation location) {
+    private CelSourceLocation locationOfMinusSign(CelSourceLocation location) {
         String[] lines = expression.split("\n", -1);
         String line = location.getLine() < 1 || location.getLine() > lines.length ? "" : lines[location.getLine() - 1];
         int sign = line.lastIndexOf('-', location.getColumn());

@@ -29,7 +29,7 @@ final class LiteralValidator {
     private final CelAbstractSyntaxTree ast;
     private final LibrarySet library;
     private final CompileErrors compileErrors;
-    private final Set<Long> exemptIds = new HashSet<>();
+    private final Set<Long> formatArgumentExprIds = new HashSet<>();
 
     private LiteralValidator(CelAbstractSyntaxTree ast, LibrarySet library, CompileErrors compileErrors) {
         this.ast = ast;
@@ -40,14 +40,14 @@ final class LiteralValidator {
     static void check(CelAbstractSyntaxTree ast, LibrarySet library, CompileErrors compileErrors) {
         compileErrors.setRoot(ast.getExpr());
         LiteralValidator literals = new LiteralValidator(ast, library, compileErrors);
-        Expressions.visit(ast.getExpr(), literals::markExempt);
+        Expressions.visit(ast.getExpr(), literals::collectFormatArguments);
         Expressions.visit(ast.getExpr(), literals::check);
     }
 
-    private void markExempt(CelExpr expr) {
+    private void collectFormatArguments(CelExpr expr) {
         if (isCall(expr, "format")) {
-            Expressions.visit(expr, inner -> exemptIds.add(inner.id()));
-            exemptIds.remove(expr.id());
+            Expressions.visit(expr, inner -> formatArgumentExprIds.add(inner.id()));
+            formatArgumentExprIds.remove(expr.id());
         }
     }
 
@@ -77,7 +77,7 @@ final class LiteralValidator {
             return;
         }
         CelExpr argument = call.args().getFirst();
-        if (argument.getKind() == CelExpr.ExprKind.Kind.CONSTANT && !isValid(expr, argument)) {
+        if (argument.getKind() == CelExpr.ExprKind.Kind.CONSTANT && !isValidLiteralArgument(expr, argument)) {
             compileErrors.add(ast.getSource(), argument.id(), "invalid " + call.function() + " argument");
         }
     }
@@ -89,7 +89,7 @@ final class LiteralValidator {
                 : null;
     }
 
-    private boolean isValid(CelExpr expr, CelExpr argument) {
+    private boolean isValidLiteralArgument(CelExpr expr, CelExpr argument) {
         String function = expr.call().function();
         String text = stringLiteral(argument);
         if (function.equals("matches")) {
@@ -156,7 +156,7 @@ final class LiteralValidator {
     }
 
     private void checkList(CelExpr expr) {
-        if (exemptIds.contains(expr.id())) {
+        if (formatArgumentExprIds.contains(expr.id())) {
             return;
         }
         CelType first = null;
@@ -173,7 +173,7 @@ final class LiteralValidator {
     }
 
     private void checkMap(CelExpr expr) {
-        if (exemptIds.contains(expr.id())) {
+        if (formatArgumentExprIds.contains(expr.id())) {
             return;
         }
         CelType key = null;

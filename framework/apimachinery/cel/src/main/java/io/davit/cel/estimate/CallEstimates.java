@@ -21,7 +21,7 @@ final class CallEstimates {
     private static final double REGEX_COST_FACTOR = 0.25;
     private static final long LIST_COST = 10;
     private static final Range IP_ADDRESS_SIZE = new Range(4, 16);
-    private static final double NAME_PATTERN_LENGTH = 128;
+    private static final double ASSUMED_FORMAT_REGEX_LENGTH = 128;
     private static final long MAX_FORMAT_LENGTH = 64;
 
     private final Function<List<String>, @Nullable Range> sizeByPath;
@@ -201,7 +201,7 @@ final class CallEstimates {
                         ? null
                         : CallEstimate.of(sizeOf(args.getFirst())
                                 .times(TRAVERSAL_COST_FACTOR)
-                                .times(NAME_PATTERN_LENGTH * REGEX_COST_FACTOR));
+                                .times(ASSUMED_FORMAT_REGEX_LENGTH * REGEX_COST_FACTOR));
             case "_==_" -> args.size() == 2 ? equalityCost(args.get(0), args.get(1)) : null;
             default -> null;
         };

@@ -39,7 +39,7 @@ public final class CostEstimator {
     }
 
     /** A comprehension variable. */
-    private record Local(
+    private record LocalVariable(
             @Nullable List<String> path,
             @Nullable Range size,
             @Nullable EntrySizes entrySizes) {}
@@ -55,7 +55,7 @@ public final class CostEstimator {
     private final Map<Long, List<String>> pathsByExprId = new HashMap<>();
     private final Map<Long, Range> sizesByExprId = new HashMap<>();
     private final Map<Long, EntrySizes> entrySizes = new HashMap<>();
-    private final Map<String, Deque<Local>> localsByName = new HashMap<>();
+    private final Map<String, Deque<LocalVariable>> localsByName = new HashMap<>();
 
     private CostEstimator(CelAbstractSyntaxTree ast, Map<String, ? extends DeclaredType> variables) {
         this.ast = ast;
@@ -84,14 +84,14 @@ public final class CostEstimator {
                 }
                 yield sum;
             }
-            case COMPREHENSION -> isBinding(expr.comprehension()) ? bindingCost(expr) : comprehensionCost(expr);
+            case COMPREHENSION -> isBindMacro(expr.comprehension()) ? bindMacroCost(expr) : comprehensionCost(expr);
             default -> Range.ZERO;
         };
     }
 
     private Range identCost(CelExpr expr) {
         String name = expr.ident().name();
-        Local local = findLocal(name);
+        LocalVariable local = findLocal(name);
         if (local != null) {
             setPath(expr, local.path());
         } else {
@@ -142,7 +142,7 @@ public final class CostEstimator {
 
     // -------- macros
 
-    private static boolean isBinding(CelExpr.CelComprehension fold) {
+    private static boolean isBindMacro(CelExpr.CelComprehension fold) {
         return fold.iterRange().getKind() == CelExpr.ExprKind.Kind.LIST
                 && fold.iterRange().list().elements().isEmpty()
                 && fold.loopCondition().getKind() == CelExpr.ExprKind.Kind.CONSTANT
@@ -152,12 +152,12 @@ public final class CostEstimator {
     }
 
     /** Estimates a macro that only binds a value to a name. */
-    private Range bindingCost(CelExpr expr) {
+    private Range bindMacroCost(CelExpr expr) {
         CelExpr.CelComprehension fold = expr.comprehension();
         Range sum = estimateExpression(fold.iterRange()).plus(estimateExpression(fold.accuInit()));
         pushLocal(
                 fold.accuVar(),
-                new Local(pathOf(fold.accuInit()), sizeOf(fold.accuInit()), entrySizesOf(fold.accuInit())));
+                new LocalVariable(pathOf(fold.accuInit()), sizeOf(fold.accuInit()), entrySizesOf(fold.accuInit())));
         sum = sum.plus(estimateExpression(fold.result()));
         popLocal(fold.accuVar());
         setSize(expr, sizeOf(fold.result()));
@@ -171,19 +171,23 @@ public final class CostEstimator {
         Range sum = estimateExpression(range).plus(estimateExpression(fold.accuInit()));
         pushLocal(
                 fold.accuVar(),
-                new Local(pathOf(fold.accuInit()), sizeOf(fold.accuInit()), entrySizesOf(fold.accuInit())));
+                new LocalVariable(pathOf(fold.accuInit()), sizeOf(fold.accuInit()), entrySizesOf(fold.accuInit())));
         EntrySizes entries = entrySizesOf(range);
         boolean list = entries == null ? typeOf(range).kind() == CelKind.LIST : entries.isList();
         boolean hasTwoVariables = !fold.iterVar2().isEmpty();
         Range keys = entries == null ? null : entries.key();
         Range values = entries == null ? null : entries.value();
         if (hasTwoVariables) {
-            pushLocal(fold.iterVar(), new Local(childPath(pathOf(range), list ? "@indices" : "@keys"), keys, null));
-            pushLocal(fold.iterVar2(), new Local(childPath(pathOf(range), list ? "@items" : "@values"), values, null));
+            pushLocal(
+                    fold.iterVar(),
+                    new LocalVariable(childPath(pathOf(range), list ? "@indices" : "@keys"), keys, null));
+            pushLocal(
+                    fold.iterVar2(),
+                    new LocalVariable(childPath(pathOf(range), list ? "@items" : "@values"), values, null));
         } else {
             pushLocal(
                     fold.iterVar(),
-                    new Local(childPath(pathOf(range), list ? "@items" : "@keys"), list ? values : keys, null));
+                    new LocalVariable(childPath(pathOf(range), list ? "@items" : "@keys"), list ? values : keys, null));
         }
         Range iterationCost = estimateExpression(fold.loopCondition());
         iterationCost = estimateExpression(fold.loopStep()).plus(iterationCost);
@@ -407,7 +411,7 @@ public final class CostEstimator {
         if (isScalar(typeOf(expr))) {
             return Range.ONE;
         }
-        Local local = expr.getKind() == CelExpr.ExprKind.Kind.IDENT
+        LocalVariable local = expr.getKind() == CelExpr.ExprKind.Kind.IDENT
                 ? findLocal(expr.ident().name())
                 : null;
         return local == null ? null : local.size();
@@ -462,7 +466,7 @@ public final class CostEstimator {
 
     private @Nullable List<String> pathOf(CelExpr expr) {
         if (expr.getKind() == CelExpr.ExprKind.Kind.IDENT) {
-            Local local = findLocal(expr.ident().name());
+            LocalVariable local = findLocal(expr.ident().name());
             if (local != null) {
                 return local.path();
             }
@@ -495,7 +499,7 @@ public final class CostEstimator {
         if (entries != null) {
             return entries;
         }
-        Local local = expr.getKind() == CelExpr.ExprKind.Kind.IDENT
+        LocalVariable local = expr.getKind() == CelExpr.ExprKind.Kind.IDENT
                 ? findLocal(expr.ident().name())
                 : null;
         return local == null ? null : local.entrySizes();
@@ -507,12 +511,12 @@ public final class CostEstimator {
         }
     }
 
-    private @Nullable Local findLocal(String name) {
-        Deque<Local> shadowed = localsByName.get(name);
+    private @Nullable LocalVariable findLocal(String name) {
+        Deque<LocalVariable> shadowed = localsByName.get(name);
         return shadowed == null ? null : shadowed.peek();
     }
 
-    private void pushLocal(String name, Local local) {
+    private void pushLocal(String name, LocalVariable local) {
         localsByName.computeIfAbsent(name, unused -> new ArrayDeque<>()).push(local);
     }
 

@@ -11,12 +11,12 @@ import java.util.Optional;
  */
 final class Attribute extends Step {
 
-    private final Base base;
+    private final Root root;
     private final List<Qualifier> qualifiers;
-    private final boolean testOnly;
+    private final boolean presenceTestOnly;
 
     /** The root of an attribute. */
-    abstract static class Base {
+    abstract static class Root {
         /** Resolves the value, which may be an error value. */
         abstract Object resolve(Evaluation evaluation);
 
@@ -26,38 +26,38 @@ final class Attribute extends Step {
         }
     }
 
-    Attribute(Base base) {
-        this(base, List.of(), false);
+    Attribute(Root root) {
+        this(root, List.of(), false);
     }
 
-    private Attribute(Base base, List<Qualifier> qualifiers, boolean testOnly) {
-        this.base = base;
+    private Attribute(Root root, List<Qualifier> qualifiers, boolean presenceTestOnly) {
+        this.root = root;
         this.qualifiers = qualifiers;
-        this.testOnly = testOnly;
+        this.presenceTestOnly = presenceTestOnly;
     }
 
     /** Returns an attribute whose base is the result of a step. */
     static Attribute of(Step step) {
-        return step instanceof Attribute attribute && !attribute.testOnly
+        return step instanceof Attribute attribute && !attribute.presenceTestOnly
                 ? attribute
-                : new Attribute(new Computed(step));
+                : new Attribute(new ComputedRoot(step));
     }
 
     Attribute withQualifier(Qualifier qualifier) {
         List<Qualifier> longer = new ArrayList<>(qualifiers);
         longer.add(qualifier);
-        return new Attribute(base, List.copyOf(longer), false);
+        return new Attribute(root, List.copyOf(longer), false);
     }
 
     /** Returns a presence test for the qualifier. */
     Attribute withPresenceTest(Qualifier qualifier) {
-        return new Attribute(base, withQualifier(qualifier).qualifiers, true);
+        return new Attribute(root, withQualifier(qualifier).qualifiers, true);
     }
 
     @Override
     Object eval(Evaluation evaluation) {
         Object value = resolve(evaluation);
-        if (base.hasAccessCost() && !testOnly) {
+        if (root.hasAccessCost() && !presenceTestOnly) {
             evaluation.addCost(1);
         }
         return value;
@@ -65,21 +65,21 @@ final class Attribute extends Step {
 
     /** Resolves the value without charging for the access. */
     Object resolve(Evaluation evaluation) {
-        Object value = base.resolve(evaluation);
+        Object value = root.resolve(evaluation);
         if (value instanceof Failure || qualifiers.isEmpty()) {
             return value;
         }
         boolean optional = false;
         if (value instanceof Optional<?> optionalValue) {
             if (optionalValue.isEmpty()) {
-                return testOnly ? (Object) false : optionalValue;
+                return presenceTestOnly ? (Object) false : optionalValue;
             }
             optional = true;
             value = optionalValue.get();
         }
         for (int i = 0, last = qualifiers.size() - 1; i <= last; i++) {
             Qualifier qualifier = qualifiers.get(i);
-            boolean testing = testOnly && i == last;
+            boolean testing = presenceTestOnly && i == last;
             optional |= qualifier.optional();
             Object part = qualifier.find(evaluation, value);
             if (!optional || part != null && !(part instanceof Failure)) {
@@ -93,7 +93,7 @@ final class Attribute extends Step {
             }
             if (part == null) {
                 return optional
-                        ? testOnly ? (Object) false : Optional.empty()
+                        ? presenceTestOnly ? (Object) false : Optional.empty()
                         : qualifier.notFoundError(evaluation, value);
             }
             value = part;
@@ -102,7 +102,7 @@ final class Attribute extends Step {
     }
 
     /** A variable that the caller provides. */
-    static final class Variable extends Base {
+    static final class Variable extends Root {
 
         private final String name;
         private final int index;
@@ -120,49 +120,49 @@ final class Attribute extends Step {
     }
 
     /** The iteration variable of a comprehension. */
-    static final class Local extends Base {
+    static final class IterationVariable extends Root {
 
-        private final int slot;
+        private final int localIndex;
 
-        Local(int slot) {
-            this.slot = slot;
+        IterationVariable(int localIndex) {
+            this.localIndex = localIndex;
         }
 
         @Override
         Object resolve(Evaluation evaluation) {
-            Object value = evaluation.locals[slot];
+            Object value = evaluation.locals[localIndex];
             return value == null ? new Failure("no such attribute(s)") : value;
         }
     }
 
     /** The lazily initialized accumulator of a comprehension. */
-    static final class Accumulator extends Base {
+    static final class Accumulator extends Root {
 
-        private final int slot;
+        private final int localIndex;
         private final Step initialValue;
 
-        Accumulator(int slot, Step initialValue) {
-            this.slot = slot;
+        Accumulator(int localIndex, Step initialValue) {
+            this.localIndex = localIndex;
             this.initialValue = initialValue;
         }
 
         @Override
         Object resolve(Evaluation evaluation) {
-            Object value = evaluation.locals[slot];
+            Object value = evaluation.locals[localIndex];
             if (value == null) {
                 value = Comprehension.toMutableAccumulator(initialValue.eval(evaluation));
-                evaluation.locals[slot] = value;
+                evaluation.locals[localIndex] = value;
             }
             return value;
         }
     }
 
     /** The result of any other step. */
-    static final class Computed extends Base {
+    static final class ComputedRoot extends Root {
 
         private final Step step;
 
-        Computed(Step step) {
+        ComputedRoot(Step step) {
             this.step = step;
         }
 
@@ -173,7 +173,7 @@ final class Attribute extends Step {
     }
 
     /** {@code condition ? yes : no}. */
-    static final class Conditional extends Base {
+    static final class Conditional extends Root {
 
         private final Step condition;
         private final Step ifTrue;
@@ -197,7 +197,7 @@ final class Attribute extends Step {
                 return decision instanceof Failure ? decision : Failure.NO_SUCH_OVERLOAD;
             }
             Step selected = branch ? ifTrue : ifFalse;
-            return selected instanceof Attribute attribute && !attribute.testOnly
+            return selected instanceof Attribute attribute && !attribute.presenceTestOnly
                     ? attribute.resolve(evaluation)
                     : selected.eval(evaluation);
         }

@@ -13,28 +13,28 @@ import io.davit.cel.value.PlainMap;
  */
 final class Comprehension extends Step {
 
-    private final Step range;
-    private final int accumulatorSlot;
-    private final int variableSlot;
+    private final Step iterationRange;
+    private final int accumulatorIndex;
+    private final int variableIndex;
     /** The slot of the second variable, or -1 if there is only one. */
-    private final int secondVariableSlot;
+    private final int secondVariableIndex;
 
     private final Step loopCondition;
     private final Step loopStep;
     private final Step result;
 
     Comprehension(
-            Step range,
-            int accumulatorSlot,
-            int variableSlot,
-            int secondVariableSlot,
+            Step iterationRange,
+            int accumulatorIndex,
+            int variableIndex,
+            int secondVariableIndex,
             Step loopCondition,
             Step loopStep,
             Step result) {
-        this.range = range;
-        this.accumulatorSlot = accumulatorSlot;
-        this.variableSlot = variableSlot;
-        this.secondVariableSlot = secondVariableSlot;
+        this.iterationRange = iterationRange;
+        this.accumulatorIndex = accumulatorIndex;
+        this.variableIndex = variableIndex;
+        this.secondVariableIndex = secondVariableIndex;
         this.loopCondition = loopCondition;
         this.loopStep = loopStep;
         this.result = result;
@@ -50,16 +50,16 @@ final class Comprehension extends Step {
 
     @Override
     Object eval(Evaluation evaluation) {
-        Object iterable = range.eval(evaluation);
+        Object iterable = iterationRange.eval(evaluation);
         if (iterable instanceof Failure) {
             return iterable;
         }
-        evaluation.locals[accumulatorSlot] = null;
+        evaluation.locals[accumulatorIndex] = null;
         switch (iterable) {
             case ListValue list -> {
                 for (int i = 0, size = list.size(); i < size; i++) {
                     Object element = list.get(i);
-                    boolean more = secondVariableSlot < 0
+                    boolean more = secondVariableIndex < 0
                             ? runIteration(evaluation, element, null)
                             : runIteration(evaluation, (long) i, element);
                     if (!more) {
@@ -69,7 +69,7 @@ final class Comprehension extends Step {
             }
             case MapValue map -> {
                 for (Object key : map.keys()) {
-                    Object value = secondVariableSlot < 0 ? null : map.find(key);
+                    Object value = secondVariableIndex < 0 ? null : map.find(key);
                     if (!runIteration(evaluation, key, value)) {
                         break;
                     }
@@ -80,22 +80,22 @@ final class Comprehension extends Step {
             }
         }
         Object collected = result.eval(evaluation);
-        evaluation.locals[accumulatorSlot] = null;
+        evaluation.locals[accumulatorIndex] = null;
         return collected instanceof GrowingList list ? list.done() : collected;
     }
 
     /** Runs one iteration, and returns false if the loop condition ends the loop. */
     private boolean runIteration(
             Evaluation evaluation, Object first, @org.jspecify.annotations.Nullable Object second) {
-        evaluation.locals[variableSlot] = first;
-        if (secondVariableSlot >= 0) {
-            evaluation.locals[secondVariableSlot] = second;
+        evaluation.locals[variableIndex] = first;
+        if (secondVariableIndex >= 0) {
+            evaluation.locals[secondVariableIndex] = second;
         }
         Object shouldContinue = loopCondition.eval(evaluation);
         if (shouldContinue instanceof Boolean flag && !flag) {
             return false;
         }
-        evaluation.locals[accumulatorSlot] = loopStep.eval(evaluation);
+        evaluation.locals[accumulatorIndex] = loopStep.eval(evaluation);
         return true;
     }
 }

@@ -37,8 +37,8 @@ final class Planner {
     private final java.util.function.Function<String, java.util.function.Function<Map<String, Object>, Object>>
             objectFactories;
     private final Map<String, Integer> variableIndexes = new LinkedHashMap<>();
-    private final Map<String, Attribute.Base> locals = new HashMap<>();
-    private int slotCount;
+    private final Map<String, Attribute.Root> locals = new HashMap<>();
+    private int localCount;
 
     Planner(
             CelAbstractSyntaxTree ast,
@@ -52,7 +52,7 @@ final class Planner {
 
     Plan plan() {
         Step root = planExpression(ast.getExpr());
-        return new Plan(root, List.copyOf(variableIndexes.keySet()), slotCount);
+        return new Plan(root, List.copyOf(variableIndexes.keySet()), localCount);
     }
 
     private Step planExpression(CelExpr expr) {
@@ -70,7 +70,7 @@ final class Planner {
     }
 
     private Step planIdent(CelExpr expr, String name) {
-        Attribute.Base local = locals.get(name);
+        Attribute.Root local = locals.get(name);
         if (local != null) {
             return new Attribute(local);
         }
@@ -147,7 +147,7 @@ final class Planner {
         if (overload.equals("in_list")
                 && arguments[1] instanceof Constant constant
                 && constant.value() instanceof ListValue list) {
-            Step membership = Membership.tryOptimize(arguments[0], list);
+            Step membership = ConstantSetMembership.tryOptimize(arguments[0], list);
             if (membership != null) {
                 return membership;
             }
@@ -160,7 +160,7 @@ final class Planner {
             }
             return new Constant(value);
         }
-        Function.Body prepared = ConstantPatterns.precompile(name, arguments, body);
+        Function.Body prepared = RegexPrecompiler.precompile(name, arguments, body);
         // cel-go stops at the first failed argument in calls with more than two arguments, a precompiled pattern or
         // dynamic dispatch.
         boolean failFast = arguments.length > 2 || prepared != body || overload.isEmpty() && function.dispatches();
@@ -216,12 +216,13 @@ final class Planner {
     private Step planComprehension(CelExpr.CelComprehension fold) {
         Step range = planExpression(fold.iterRange());
         Step initial = planExpression(fold.accuInit());
-        int accumulator = slotCount++;
-        int variable = slotCount++;
-        int second = fold.iterVar2().isEmpty() ? -1 : slotCount++;
-        Attribute.Base outerAccumulator = locals.put(fold.accuVar(), new Attribute.Accumulator(accumulator, initial));
-        Attribute.Base outerVariable = locals.put(fold.iterVar(), new Attribute.Local(variable));
-        Attribute.Base outerSecond = second < 0 ? null : locals.put(fold.iterVar2(), new Attribute.Local(second));
+        int accumulator = localCount++;
+        int variable = localCount++;
+        int second = fold.iterVar2().isEmpty() ? -1 : localCount++;
+        Attribute.Root outerAccumulator = locals.put(fold.accuVar(), new Attribute.Accumulator(accumulator, initial));
+        Attribute.Root outerVariable = locals.put(fold.iterVar(), new Attribute.IterationVariable(variable));
+        Attribute.Root outerSecond =
+                second < 0 ? null : locals.put(fold.iterVar2(), new Attribute.IterationVariable(second));
         Step condition = planExpression(fold.loopCondition());
         Step step = planExpression(fold.loopStep());
         if (second >= 0) {
@@ -233,7 +234,7 @@ final class Planner {
         return new Comprehension(range, accumulator, variable, second, condition, step, result);
     }
 
-    private void restoreLocal(String name, Attribute.@Nullable Base base) {
+    private void restoreLocal(String name, Attribute.@Nullable Root base) {
         if (base == null) {
             locals.remove(name);
         } else {

@@ -20,12 +20,12 @@ public final class LibrarySet {
 
     /** Returns the functions that all Kubernetes expressions have. */
     public static LibrarySet base() {
-        return Base.INSTANCE;
+        return BaseLibraryHolder.INSTANCE;
     }
 
     /** Like {@link #base}, plus the function with which mutations escape JSON pointers. */
     public static LibrarySet mutation() {
-        return Mutation.INSTANCE;
+        return MutationLibraryHolder.INSTANCE;
     }
 
     /** Returns a copy with additional functions. */
@@ -60,11 +60,11 @@ public final class LibrarySet {
                 FormatLibrary.functions());
     }
 
-    private static final class Base {
+    private static final class BaseLibraryHolder {
         private static final LibrarySet INSTANCE = of(commonLibraries());
     }
 
-    private static final class Mutation {
+    private static final class MutationLibraryHolder {
         private static final LibrarySet INSTANCE = of(java.util.stream.Stream.concat(
                         commonLibraries().stream(), java.util.stream.Stream.of(JsonPatchLibrary.functions()))
                 .toList());

@@ -26,7 +26,7 @@ public interface RunCost {
      * @param overload empty if it is resolved at run time
      */
     static RunCost of(String function, String overload) {
-        RunCost cost = RunCosts.forCall(function, overload);
+        RunCost cost = RuntimeCosts.forCall(function, overload);
         return cost == null ? ONE : cost;
     }
 

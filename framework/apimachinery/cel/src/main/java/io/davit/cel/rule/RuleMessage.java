@@ -13,10 +13,10 @@ sealed interface RuleMessage {
     /** The maximum size of a {@code messageExpression} result. */
     int MAX_BYTES = 5120;
 
-    record Told(String text) implements RuleMessage {}
+    record Resolved(String text) implements RuleMessage {}
 
     /** The {@code messageExpression} exceeded the cost budget. */
-    record Stopped(String reason) implements RuleMessage {}
+    record BudgetExceeded(String reason) implements RuleMessage {}
 
     /**
      * Returns the result of the {@code messageExpression} if there is a valid one, otherwise the rule's static message.
@@ -24,11 +24,11 @@ sealed interface RuleMessage {
     static RuleMessage of(CompiledRule compiled, RuleVariables variables, Budget budget) {
         Program program = compiled.messageProgram();
         if (program == null) {
-            return new Told(compiled.rule().failureMessage());
+            return new Resolved(compiled.rule().failureMessage());
         }
         return switch (program.evaluate(variables::getForMessageExpression, budget)) {
             case Outcome.OverBudget(Outcome.Limit limit) ->
-                new Stopped(
+                new BudgetExceeded(
                         switch (limit) {
                             case TOTAL ->
                                 "messageExpression evaluation failed due to running out of cost budget, no further validation rules will be run";
@@ -36,10 +36,10 @@ sealed interface RuleMessage {
                                 "no further validation rules will be run due to call cost exceeds limit for messageExpression: "
                                         + Json.quote(compiled.rule().messageExpression());
                         });
-            case Outcome.Failed ignored -> new Told(compiled.rule().failureMessage());
+            case Outcome.Failed ignored -> new Resolved(compiled.rule().failureMessage());
             case Outcome.Result(var result) -> {
                 String text = validMessageOrNull(result.text());
-                yield new Told(text == null ? compiled.rule().failureMessage() : text);
+                yield new Resolved(text == null ? compiled.rule().failureMessage() : text);
             }
         };
     }

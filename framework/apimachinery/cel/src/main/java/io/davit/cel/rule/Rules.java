@@ -37,11 +37,11 @@ public final class Rules {
 
     private final String schemaType;
     private final Schema schema;
-    private final List<CompiledRule> nodeRules;
-    private final boolean hasUntypedRules;
+    private final List<CompiledRule> ownRules;
+    private final boolean hasRulesOnUntypedSchema;
     private final boolean usesOldSelf;
     private final @Nullable Rules itemRules;
-    private final @Nullable Rules valueRules;
+    private final @Nullable Rules additionalPropertiesRules;
     private final Map<String, Rules> rulesByProperty;
 
     private Rules(Schema schema, @Nullable Type self, Map<String, Rules> rulesByProperty) {
@@ -49,18 +49,18 @@ public final class Rules {
         this.schema = schema;
         this.rulesByProperty = rulesByProperty;
         List<ValidationRule> declaredRules = ValidationRule.parseAll(schema.rules());
-        this.hasUntypedRules = !declaredRules.isEmpty() && self == null;
-        this.nodeRules = self == null
+        this.hasRulesOnUntypedSchema = !declaredRules.isEmpty() && self == null;
+        this.ownRules = self == null
                 ? List.of()
                 : declaredRules.stream()
                         .map(rule -> CompiledRule.compile(rule, self, schema.source()))
                         .toList();
-        this.usesOldSelf = nodeRules.stream().anyMatch(CompiledRule::usesOldSelf);
+        this.usesOldSelf = ownRules.stream().anyMatch(CompiledRule::usesOldSelf);
         Type element = self == null ? null : self.element();
         Schema elements = schema.items();
         this.itemRules = elements == null ? null : compileOrNull(elements, element);
         Schema others = schema.additionalProperties();
-        this.valueRules = others == null ? null : compileOrNull(others, element);
+        this.additionalPropertiesRules = others == null ? null : compileOrNull(others, element);
     }
 
     /** Returns the rules of a schema, or null if it has none. */
@@ -78,10 +78,10 @@ public final class Rules {
 
     private static @Nullable Rules compileOrNull(Schema schema, @Nullable Type self) {
         Rules all = new Rules(schema, self, compileProperties(schema, self));
-        boolean none = all.nodeRules.isEmpty()
-                && !all.hasUntypedRules
+        boolean none = all.ownRules.isEmpty()
+                && !all.hasRulesOnUntypedSchema
                 && all.itemRules == null
-                && all.valueRules == null
+                && all.additionalPropertiesRules == null
                 && all.rulesByProperty.isEmpty();
         return none ? null : all;
     }
@@ -216,7 +216,7 @@ public final class Rules {
             for (Map.Entry<String, JsonNode> member : map.properties()) {
                 String name = member.getKey();
                 Rules propertyRules = rules.rulesByProperty.get(name);
-                Rules childRules = propertyRules == null ? rules.valueRules : propertyRules;
+                Rules childRules = propertyRules == null ? rules.additionalPropertiesRules : propertyRules;
                 if (childRules == null || stopped) {
                     continue;
                 }
@@ -239,19 +239,19 @@ public final class Rules {
                 JsonNode value,
                 @Nullable JsonNode old,
                 @Nullable Correlation nearestCorrelation) {
-            if (rules.hasUntypedRules) {
+            if (rules.hasRulesOnUntypedSchema) {
                 errors.invalid(
                         fieldPath,
                         rules.schemaType,
                         "rule compiler initialization error: failed to convert to declType for CEL validation rules");
                 return;
             }
-            for (int i = 0; i < rules.nodeRules.size() && !stopped; i++) {
+            for (int i = 0; i < rules.ownRules.size() && !stopped; i++) {
                 if (i == 0 && budget.exhausted()) {
                     abortValidation(fieldPath, rules.schemaType, OUT_OF_BUDGET_MESSAGE);
                     return;
                 }
-                validateExpression(rules.nodeRules.get(i), rules, fieldPath, value, old, nearestCorrelation);
+                validateExpression(rules.ownRules.get(i), rules, fieldPath, value, old, nearestCorrelation);
             }
         }
 
@@ -315,9 +315,9 @@ public final class Rules {
                     !compiled.usesOldSelf() && nearestCorrelation != null && nearestCorrelation.isUnchanged();
             FieldErrors fieldErrors = new FieldErrors();
             switch (RuleMessage.of(compiled, variables, budget)) {
-                case RuleMessage.Told(String text) ->
+                case RuleMessage.Resolved(String text) ->
                     reportFailure(compiled.rule(), type, path, value, text, fieldErrors);
-                case RuleMessage.Stopped(String reason) -> {
+                case RuleMessage.BudgetExceeded(String reason) -> {
                     fieldErrors.invalid(path, type, reason);
                     stopped = true;
                 }

@@ -33,10 +33,10 @@ public final class Equality {
             return a == b;
         }
         if (a instanceof MapValue left) {
-            return b instanceof MapValue right ? left.equalTo(right) : typeMismatch(left.typed());
+            return b instanceof MapValue right ? left.equalTo(right) : resultForTypeMismatch(left.typed());
         }
         if (a instanceof ListValue left) {
-            return b instanceof ListValue right ? left.equalTo(right) : typeMismatch(left.typed());
+            return b instanceof ListValue right ? left.equalTo(right) : resultForTypeMismatch(left.typed());
         }
         if (a instanceof Optional<?> left) {
             if (!(b instanceof Optional<?> right)) {
@@ -56,7 +56,7 @@ public final class Equality {
     }
 
     /** Comparing a schema-typed value with another type is an error. */
-    private static Object typeMismatch(boolean typed) {
+    private static Object resultForTypeMismatch(boolean typed) {
         return typed ? Failure.NO_SUCH_OVERLOAD : false;
     }
 }

@@ -23,13 +23,13 @@ final class HtmlEscapes {
     static byte[] escapeJson(byte[] json) {
         for (int i = 0; i < json.length; i++) {
             if (isHtmlSpecialChar(json[i]) || isUnicodeSeparatorAt(json, i)) {
-                return escapeFrom(json, i);
+                return escapeFromOffset(json, i);
             }
         }
         return json;
     }
 
-    private static byte[] escapeFrom(byte[] json, int first) {
+    private static byte[] escapeFromOffset(byte[] json, int first) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(json.length + 64);
         out.write(json, 0, first);
         for (int i = first; i < json.length; i++) {

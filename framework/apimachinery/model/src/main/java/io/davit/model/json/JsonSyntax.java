@@ -99,7 +99,7 @@ final class JsonSyntax {
             case 'f' -> scanLiteral("false");
             case 'n' -> scanLiteral("null");
             case '-' -> {
-                int digit = nextOrSpace();
+                int digit = nextOrSpaceAtEnd();
                 if (!isDigit(digit)) {
                     throw invalidCharacterError(digit, "in numeric literal");
                 }
@@ -130,10 +130,10 @@ final class JsonSyntax {
     }
 
     private void scanEscape() throws SyntaxError {
-        int c = nextOrSpace();
+        int c = nextOrSpaceAtEnd();
         if (c == 'u') {
             for (int i = 0; i < 4; i++) {
-                int hex = nextOrSpace();
+                int hex = nextOrSpaceAtEnd();
                 if (Character.digit(hex, 16) < 0) {
                     throw invalidCharacterError(hex, "in \\u hexadecimal character escape");
                 }
@@ -145,7 +145,7 @@ final class JsonSyntax {
 
     private void scanLiteral(String word) throws SyntaxError {
         for (int i = 1; i < word.length(); i++) {
-            int c = nextOrSpace();
+            int c = nextOrSpaceAtEnd();
             if (c != word.charAt(i)) {
                 throw invalidCharacterError(c, "in literal " + word + " (expecting '" + word.charAt(i) + "')");
             }
@@ -158,7 +158,7 @@ final class JsonSyntax {
         }
         if (peek() == '.') {
             position++;
-            int c = nextOrSpace();
+            int c = nextOrSpaceAtEnd();
             if (!isDigit(c)) {
                 throw invalidCharacterError(c, "after decimal point in numeric literal");
             }
@@ -169,7 +169,7 @@ final class JsonSyntax {
             if (peek() == '+' || peek() == '-') {
                 position++;
             }
-            int c = nextOrSpace();
+            int c = nextOrSpaceAtEnd();
             if (!isDigit(c)) {
                 throw invalidCharacterError(c, "in exponent of numeric literal");
             }
@@ -197,7 +197,7 @@ final class JsonSyntax {
     }
 
     /** Inside a number, word or escape, Go treats the end of the text as a space, and reports that. */
-    private int nextOrSpace() {
+    private int nextOrSpaceAtEnd() {
         return position == input.length ? ' ' : input[position++] & 0xff;
     }
 

@@ -25,7 +25,7 @@ public final class Unicode {
 
     private static final VarHandle LONG_VIEW_HANDLE =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long LOW_BITS_MASK = 0x0101010101010101L;
+    private static final long LOW_BIT_OF_EACH_BYTE = 0x0101010101010101L;
 
     private Unicode() {}
 
@@ -67,7 +67,8 @@ public final class Unicode {
         for (; offset + Long.BYTES <= json.length; offset += Long.BYTES) {
             long bytes = (long) LONG_VIEW_HANDLE.get(json, offset);
             // For ASCII, the XOR yields zero only for a backslash, and subtracting one sets the high bit only for zero.
-            long found = (bytes | ((bytes ^ (LOW_BITS_MASK * '\\')) - LOW_BITS_MASK)) & (LOW_BITS_MASK << 7);
+            long found = (bytes | ((bytes ^ (LOW_BIT_OF_EACH_BYTE * '\\')) - LOW_BIT_OF_EACH_BYTE))
+                    & (LOW_BIT_OF_EACH_BYTE << 7);
             if (found != 0) {
                 return offset + Long.numberOfTrailingZeros(found) / Byte.SIZE;
             }

@@ -11,7 +11,7 @@ record NamePattern(java.util.regex.Pattern regex, boolean allowsDots, String mes
     /**
      * Creates a pattern for dot-separated segments that each match {@code part}. Matching uses constant stack depth.
      */
-    static NamePattern ofDotted(String description, String part, String... examples) {
+    static NamePattern ofDotSeparated(String description, String part, String... examples) {
         String regex = part + "(\\." + part + ")*";
         return new NamePattern(
                 java.util.regex.Pattern.compile(part), true, formatMessage(description, regex, examples));

@@ -21,12 +21,12 @@ public final class Names {
 
     private static final NamePattern DNS_1123_LABEL_PATTERN =
             NamePattern.of(LABEL_MESSAGE, LABEL_REGEX, "my-name", "123-abc");
-    private static final NamePattern DNS_1123_SUBDOMAIN_PATTERN = NamePattern.ofDotted(
+    private static final NamePattern DNS_1123_SUBDOMAIN_PATTERN = NamePattern.ofDotSeparated(
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end"
                     + " with an alphanumeric character",
             LABEL_REGEX,
             "example.com");
-    private static final NamePattern UNDERSCORE_SUBDOMAIN_PATTERN = NamePattern.ofDotted(
+    private static final NamePattern UNDERSCORE_SUBDOMAIN_PATTERN = NamePattern.ofDotSeparated(
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start"
                     + " and end with an alphanumeric character",
             "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?",

@@ -30,7 +30,7 @@ class ImageReferenceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/", "Web", "web:", "web@", "web@sha256:00", "a.example/../web", "user@a.example/web"})
-    void parseRejectsInvalidReferenceThatOfAccepts(String name) {
+    void onlyStrictParsingRejectsInvalidReferences(String name) {
         assertThat(ImageReference.of(name).registry()).isNotEmpty();
         assertThat(ImageReference.parse(name)).isEmpty();
     }

@@ -32,7 +32,7 @@ class JsonDocumentTest {
     }
 
     @Test
-    void distinguishesLongNumbersFromDeepNesting() {
+    void reportsDistinctErrorsForLongNumberAndDeepNesting() {
         assertThatThrownBy(() -> read("{\"a\":" + "1".repeat(100_000) + "}"))
                 .isInstanceOf(ApiException.class)
                 .hasMessageContaining("Number value length");

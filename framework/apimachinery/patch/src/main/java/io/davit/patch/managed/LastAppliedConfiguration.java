@@ -30,7 +30,7 @@ final class LastAppliedConfiguration {
      * Returns the fields whose live values equal those in the annotation, which kubectl may take over without a
      * conflict. Empty for other managers.
      */
-    static FieldSet transferableFields(Typed live, Manager applier) {
+    static FieldSet fieldsKubectlMayTakeOver(Typed live, Manager applier) {
         String annotation = readAnnotation(live.object());
         if (!applier.name().equals(KUBECTL_MANAGER) || annotation.isEmpty()) {
             return new FieldSet();

@@ -71,7 +71,7 @@ public final class ManagedFields {
             ObjectNode before, ObjectNode after, Versions versions, Manager writer, String timestamp) {
         boolean isNew = before.path("metadata").path("uid").asString("").isEmpty();
         FieldManagers existing =
-                writer.subresource().isEmpty() ? requestedManagers(before, after) : readManagers(before);
+                writer.subresource().isEmpty() ? managersFromRequest(before, after) : readManagers(before);
         getOrCreateMetadata(after).remove(MANAGED_FIELDS_KEY);
         if (existing.isEmpty() && !isNew) {
             return;
@@ -184,7 +184,7 @@ public final class ManagedFields {
             return ownership.apply(live, applied, existing, applier, force);
         } catch (ApplyConflictException conflicts) {
             ApplyConflictException left =
-                    conflicts.excludingFields(LastAppliedConfiguration.transferableFields(live, applier));
+                    conflicts.excludingFields(LastAppliedConfiguration.fieldsKubectlMayTakeOver(live, applier));
             if (left != null) {
                 throw left.toApiException();
             }
@@ -228,7 +228,7 @@ public final class ManagedFields {
     }
 
     /** Returns the managers that the client sent, if they are valid. */
-    private static FieldManagers requestedManagers(ObjectNode before, ObjectNode after) {
+    private static FieldManagers managersFromRequest(ObjectNode before, ObjectNode after) {
         JsonNode sent = after.path("metadata").path(MANAGED_FIELDS_KEY);
         if (sent.isArray()
                 && (sent.isEmpty() || (sent.size() == 1 && sent.get(0).isEmpty()))) {

@@ -9,7 +9,7 @@ final class NamedFields {
 
     private NamedFields() {}
 
-    static FieldSet ensureMembers(FieldSet fields, @Nullable Type type) {
+    static FieldSet ensureNamedFieldsAreMembers(FieldSet fields, @Nullable Type type) {
         FieldSet result = new FieldSet();
         for (PathElement element : fields.elements()) {
             FieldSet childFields = fields.below(element);
@@ -20,7 +20,7 @@ final class NamedFields {
             }
             if (childFields != null) {
                 Type inner = type == null ? null : name == null ? type.itemType() : type.fieldType(name);
-                result.fill(element).addAll(ensureMembers(childFields, inner));
+                result.fill(element).addAll(ensureNamedFieldsAreMembers(childFields, inner));
             }
         }
         return result;

@@ -32,7 +32,7 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Returns the set extended by all ancestors of its members that are declared fields. */
     public FieldSet withNamedFields(FieldSet fields) {
-        return NamedFields.ensureMembers(fields, type);
+        return NamedFields.ensureNamedFieldsAreMembers(fields, type);
     }
 
     /** Adapts a set to changes between atomic and granular in the schema. */

@@ -55,7 +55,7 @@ class ScaleOwnershipTest {
     }
 
     @Test
-    void keepsEntriesOfVersionsWithoutScaleButNotOfUnknownVersions() {
+    void dropsOnlyManagedFieldsOfUnknownApiVersions() {
         String third = managedFieldsEntry("third", "Update", "example.com/v3", "", "{'f:spec':{'f:replicas':{}}}");
         String unknownVersion =
                 managedFieldsEntry("gone", "Update", "example.com/v9", "", "{'f:spec':{'f:replicas':{}}}");

@@ -104,11 +104,17 @@ public final class CrdRules {
         if (established) {
             validateImmutable(SPEC_PATH.child("scope"), spec.stringField("scope"), before.stringField("scope"), errors);
             validateImmutable(
-                    SPEC_PATH.child("names", "kind"), namesField(spec, "kind"), namesField(before, "kind"), errors);
+                    SPEC_PATH.child("names", "kind"),
+                    specNamesValue(spec, "kind"),
+                    specNamesValue(before, "kind"),
+                    errors);
         }
         validateImmutable(SPEC_PATH.child("group"), spec.stringField("group"), before.stringField("group"), errors);
         validateImmutable(
-                SPEC_PATH.child("names", "plural"), namesField(spec, "plural"), namesField(before, "plural"), errors);
+                SPEC_PATH.child("names", "plural"),
+                specNamesValue(spec, "plural"),
+                specNamesValue(before, "plural"),
+                errors);
         validateStatus(crd, spec, errors);
         ApprovalPolicy.validate(crd, old, errors);
         validatePreservesUnknownFields(spec, before, errors);
@@ -175,20 +181,23 @@ public final class CrdRules {
         }
         validateVersions(spec, options, errors);
         for (String field : List.of("plural", "singular", "kind", "listKind")) {
-            if (namesField(spec, field).isEmpty()) {
+            if (specNamesValue(spec, field).isEmpty()) {
                 errors.required(SPEC_PATH.child("names", field), "");
             }
         }
         CrdNamesValidator.validate(SPEC_PATH.child("names"), spec.names(), errors);
-        JsonNode schema = spec.sharedField("schema");
+        JsonNode schema = spec.fieldSharedByAllVersions("schema");
         if (schema != null) {
             validateSchema(
                     SPEC_PATH.child("validation"), schema, spec.hasStatusSubresource(), options.rules(), false, errors);
         }
-        SubresourceValidator.validate(SPEC_PATH.child("subresources"), spec.sharedField("subresources"), errors);
+        SubresourceValidator.validate(
+                SPEC_PATH.child("subresources"), spec.fieldSharedByAllVersions("subresources"), errors);
         SubresourceValidator.validatePrinterColumns(
-                SPEC_PATH.child("additionalPrinterColumns"), spec.sharedField("additionalPrinterColumns"), errors);
-        JsonNode fields = spec.sharedField("selectableFields");
+                SPEC_PATH.child("additionalPrinterColumns"),
+                spec.fieldSharedByAllVersions("additionalPrinterColumns"),
+                errors);
+        JsonNode fields = spec.fieldSharedByAllVersions("selectableFields");
         if (fields != null && schema == null) {
             errors.invalid(
                     SPEC_PATH.child("selectableFields"), "", "may only be set when validations.schema is included");
@@ -264,7 +273,7 @@ public final class CrdRules {
             for (String field : List.of("schema", "subresources", "additionalPrinterColumns", "selectableFields")) {
                 one.set(
                         field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1),
-                        CrdPrinter.convertVersionField(field, spec.versionField(version, field)));
+                        InternalCrdFormatter.convertVersionField(field, spec.versionSpecificField(version, field)));
             }
         }
         return all;
@@ -273,7 +282,7 @@ public final class CrdRules {
     private static void validateVersion(
             FieldPath path, JsonNode version, CrdSpec spec, ValidationOptions options, FieldErrors errors) {
         validateDeprecationWarning(path.child("deprecationWarning"), version, errors);
-        JsonNode schema = spec.versionField(version, "schema");
+        JsonNode schema = spec.versionSpecificField(version, "schema");
         if (schema != null) {
             boolean unchanged = options.unchangedVersionNames()
                     .contains(version.path("name").asString(""));
@@ -285,10 +294,13 @@ public final class CrdRules {
                     unchanged,
                     errors);
         }
-        SubresourceValidator.validate(path.child("subresources"), spec.versionField(version, "subresources"), errors);
+        SubresourceValidator.validate(
+                path.child("subresources"), spec.versionSpecificField(version, "subresources"), errors);
         SubresourceValidator.validatePrinterColumns(
-                path.child("additionalPrinterColumns"), spec.versionField(version, "additionalPrinterColumns"), errors);
-        JsonNode fields = spec.versionField(version, "selectableFields");
+                path.child("additionalPrinterColumns"),
+                spec.versionSpecificField(version, "additionalPrinterColumns"),
+                errors);
+        JsonNode fields = spec.versionSpecificField(version, "selectableFields");
         if (fields != null) {
             SelectableFieldsValidator.validate(
                     path.child("selectableFields"),
@@ -348,7 +360,7 @@ public final class CrdRules {
         }
         FieldPath at = path.child("openAPIV3Schema");
         if (status) {
-            SchemaKeywordValidator.validateRootWithStatus(at, schema, unchanged, errors);
+            SchemaKeywordValidator.validateRootForStatusSubresource(at, schema, unchanged, errors);
         }
         if (schema.path("nullable").asBoolean(false)) {
             errors.forbidden(at.child("nullable"), "nullable cannot be true at the root");
@@ -437,7 +449,7 @@ public final class CrdRules {
         }
     }
 
-    private static String namesField(CrdSpec spec, String field) {
+    private static String specNamesValue(CrdSpec spec, String field) {
         return spec.names().path(field).asString("");
     }
 }

@@ -49,7 +49,7 @@ final class CrdSpec {
 
     /** Returns a field's value if all versions have the same one; otherwise null. */
     @Nullable
-    JsonNode sharedField(String field) {
+    JsonNode fieldSharedByAllVersions(String field) {
         JsonNode first = null;
         for (JsonNode version : versions) {
             JsonNode value = version.path(field);
@@ -63,9 +63,9 @@ final class CrdSpec {
 
     /** Returns a field's value in one version; null if it is absent or shared by all versions. */
     @Nullable
-    JsonNode versionField(JsonNode version, String field) {
+    JsonNode versionSpecificField(JsonNode version, String field) {
         JsonNode value = version.path(field);
-        return isAbsent(value) || sharedField(field) != null ? null : value;
+        return isAbsent(value) || fieldSharedByAllVersions(field) != null ? null : value;
     }
 
     boolean hasStatusSubresource() {

@@ -20,12 +20,12 @@ final class SchemaKeywordValidator {
             List.of("array", "boolean", "integer", "number", "object", "string");
     private static final List<String> SUPPORTED_RULE_REASONS =
             List.of("FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired");
-    private static final Set<String> POINTER_KEYWORDS =
+    private static final Set<String> KEYWORDS_SET_WHEN_EMPTY =
             Set.of("$ref", "x-kubernetes-list-type", "x-kubernetes-map-type");
     private static final Set<String> META_FIELDS = Set.of("metadata", "kind", "apiVersion");
 
     /** The keywords allowed at the root if the status subresource is enabled, as named in messages. */
-    private static final List<String> ROOT_KEYWORDS_WITH_STATUS = List.of(
+    private static final List<String> ROOT_KEYWORDS_ALLOWED_WITH_STATUS = List.of(
             "Description",
             "Type",
             "Format",
@@ -62,12 +62,14 @@ final class SchemaKeywordValidator {
         new SchemaKeywordValidator(errors).validateSchema(path, schema, new Context(null, false), true);
     }
 
-    static void validateRootWithStatus(FieldPath path, ObjectNode schema, boolean unchanged, FieldErrors errors) {
+    static void validateRootForStatusSubresource(
+            FieldPath path, ObjectNode schema, boolean unchanged, FieldErrors errors) {
         for (Map.Entry<String, JsonNode> keyword : schema.properties()) {
             String name = keyword.getKey();
             // An empty list or map, like any value of a pointer field, counts as set. Earlier releases stored some.
             boolean set = keyword.getValue().isContainer()
-                    || (POINTER_KEYWORDS.contains(name) && !keyword.getValue().isNull());
+                    || (KEYWORDS_SET_WHEN_EMPTY.contains(name)
+                            && !keyword.getValue().isNull());
             if (isEmpty(keyword.getValue()) && (unchanged || !set)) {
                 continue;
             }
@@ -78,11 +80,11 @@ final class SchemaKeywordValidator {
                         "only \"object\" is allowed as the type at the root of the schema if the status subresource is enabled");
                 return;
             }
-            if (!ROOT_KEYWORDS_WITH_STATUS.contains(toGoFieldName(name))) {
+            if (!ROOT_KEYWORDS_ALLOWED_WITH_STATUS.contains(toGoFieldName(name))) {
                 errors.invalid(
                         path,
-                        CrdPrinter.convertSchema(schema),
-                        "only [" + String.join(" ", ROOT_KEYWORDS_WITH_STATUS)
+                        InternalCrdFormatter.convertSchema(schema),
+                        "only [" + String.join(" ", ROOT_KEYWORDS_ALLOWED_WITH_STATUS)
                                 + "] fields are allowed at the root of the schema if the status subresource is enabled");
                 return;
             }

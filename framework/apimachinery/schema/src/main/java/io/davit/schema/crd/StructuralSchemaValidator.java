@@ -25,14 +25,14 @@ final class StructuralSchemaValidator {
     private static final JsonNode INT_OR_STRING_ANY_OF = Json.parse("[{\"type\":\"integer\"},{\"type\":\"string\"}]");
 
     /** The position of a schema, which determines the message for a missing type. */
-    private enum Level {
+    private enum SchemaLevel {
         ROOT("must not be empty at the root"),
         ITEM("must not be empty for specified array items"),
         FIELD("must not be empty for specified object fields");
 
         private final String missingTypeMessage;
 
-        Level(String missingTypeMessage) {
+        SchemaLevel(String missingTypeMessage) {
             this.missingTypeMessage = missingTypeMessage;
         }
     }
@@ -74,32 +74,34 @@ final class StructuralSchemaValidator {
     /** Returns the errors, sorted by message. */
     static List<Cause> validate(FieldPath path, ObjectNode schema) {
         StructuralSchemaValidator rules = new StructuralSchemaValidator();
-        rules.validateStructure(schema, Level.ROOT, path);
+        rules.validateStructure(schema, SchemaLevel.ROOT, path);
         rules.validateFieldsDeclared(schema, schema, path, path);
         return rules.errors.causes().stream()
                 .sorted(Comparator.comparing((Cause cause) -> cause.field() + ": " + cause.message()))
                 .toList();
     }
 
-    private void validateStructure(JsonNode schema, Level level, FieldPath path) {
+    private void validateStructure(JsonNode schema, SchemaLevel level, FieldPath path) {
         String type = stringKeyword(schema, "type");
         if (type.equals("array") && !schema.path("items").isObject()) {
             errors.required(path.child("items"), "must be specified");
         }
         if (schema.path("items").isObject()) {
-            validateStructure(schema.path("items"), Level.ITEM, path.child("items"));
+            validateStructure(schema.path("items"), SchemaLevel.ITEM, path.child("items"));
         }
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             validateStructure(
-                    property.getValue(), Level.FIELD, path.child("properties").key(property.getKey()));
+                    property.getValue(),
+                    SchemaLevel.FIELD,
+                    path.child("properties").key(property.getKey()));
         }
         JsonNode additional = schema.path("additionalProperties");
         boolean hasAdditional = additional.isObject() || additional.isBoolean();
-        if (hasAdditional && level == Level.ROOT) {
+        if (hasAdditional && level == SchemaLevel.ROOT) {
             errors.forbidden(path.child("additionalProperties"), "must not be used at the root");
         }
         if (additional.isObject()) {
-            validateStructure(additional, Level.FIELD, path.child("additionalProperties"));
+            validateStructure(additional, SchemaLevel.FIELD, path.child("additionalProperties"));
         }
         boolean embedded = booleanKeyword(schema, EXTENSION_PREFIX + "embedded-resource");
         boolean preserves = booleanKeyword(schema, EXTENSION_PREFIX + "preserve-unknown-fields");
@@ -131,7 +133,7 @@ final class StructuralSchemaValidator {
             errors.forbidden(
                     path.child("additionalProperties"), "must not be used if x-kubernetes-embedded-resource is set");
         }
-        if (level == Level.ROOT && !type.isEmpty() && !type.equals("object")) {
+        if (level == SchemaLevel.ROOT && !type.isEmpty() && !type.equals("object")) {
             errors.invalid(path.child("type"), type, "must be object at the root");
         }
         validateMetaFields(schema, level, embedded, path.child("properties"));
@@ -143,9 +145,9 @@ final class StructuralSchemaValidator {
         }
     }
 
-    private void validateMetaFields(JsonNode schema, Level level, boolean embedded, FieldPath path) {
+    private void validateMetaFields(JsonNode schema, SchemaLevel level, boolean embedded, FieldPath path) {
         JsonNode properties = schema.path("properties");
-        boolean object = level == Level.ROOT || embedded;
+        boolean object = level == SchemaLevel.ROOT || embedded;
         for (String name : List.of("kind", "apiVersion")) {
             JsonNode property = properties.path(name);
             if (object
@@ -161,7 +163,7 @@ final class StructuralSchemaValidator {
         if (object && !stringKeyword(metadata, "type").equals("object")) {
             errors.invalid(at.child("type"), stringKeyword(metadata, "type"), "must be object");
         }
-        if (level == Level.ROOT && hasDisallowedMetadataConstraints(metadata)) {
+        if (level == SchemaLevel.ROOT && hasDisallowedMetadataConstraints(metadata)) {
             errors.forbidden(
                     at,
                     "must not specify anything other than name and generateName, but metadata is implicitly specified");

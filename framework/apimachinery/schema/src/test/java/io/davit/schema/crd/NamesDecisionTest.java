@@ -28,7 +28,7 @@ class NamesDecisionTest {
     }
 
     @Test
-    void rejectsUsedNamesAndReportsTheLastConflict() {
+    void rejectsNamesThatAnotherCrdUses() {
         ObjectNode felines = crd(
                 "felines",
                 "{'plural':'felines','singular':'cat','kind':'Cat','listKind':'CatList','shortNames':['fe']}");

@@ -21,7 +21,7 @@ record AnnotationPlaceholders(@Nullable UnaryOperator<String> resolver, List<Str
     private static final Set<String> INTERVAL_ATTRIBUTES = Set.of("every", "timeout", "deadline");
 
     /** Stands for an interval that is validated at startup. */
-    private static final String UNRESOLVED_INTERVAL_DEFAULT = "1m";
+    private static final String BUILD_TIME_DUMMY_INTERVAL = "1m";
 
     /** @param location the annotated element, for messages */
     @SuppressWarnings("unchecked")
@@ -46,6 +46,6 @@ record AnnotationPlaceholders(@Nullable UnaryOperator<String> resolver, List<Str
                 errors.add("%s: %s: %s".formatted(location, attribute, e.getMessage()));
             }
         }
-        return INTERVAL_ATTRIBUTES.contains(attribute) ? UNRESOLVED_INTERVAL_DEFAULT : value;
+        return INTERVAL_ATTRIBUTES.contains(attribute) ? BUILD_TIME_DUMMY_INTERVAL : value;
     }
 }

@@ -11,73 +11,73 @@ import java.util.stream.Stream;
 /** What an operator must store about its external work, and the order in which that work is cleaned up. */
 public final class ExternalPlan {
     private final OperatorPlan plan;
-    private final List<Step> cleanups;
+    private final List<Step> cleanupSteps;
 
     /** The methods on which the cleanups depend, directly or not. */
-    private final Set<String> cleanupInputNames = new HashSet<>();
+    private final Set<String> cleanupDependencyNames = new HashSet<>();
 
     public ExternalPlan(OperatorPlan plan) {
         this.plan = plan;
         List<String> order = plan.steps().stream().map(Step::name).toList();
-        this.cleanups = plan.steps(Role.CLEANUP)
+        this.cleanupSteps = plan.steps(Role.CLEANUP)
                 .sorted(Comparator.comparingInt(
                         step -> -order.indexOf(step.cleanupAnnotation().value())))
                 .toList();
-        cleanups.forEach(this::collectCleanupInputs);
+        cleanupSteps.forEach(this::collectCleanupDependencies);
     }
 
-    private void collectCleanupInputs(Step step) {
+    private void collectCleanupDependencies(Step step) {
         step.inputStepNames()
-                .filter(cleanupInputNames::add)
+                .filter(cleanupDependencyNames::add)
                 .map(plan::step)
                 .filter(source -> source.role() == Role.RELATED || source.role() == Role.EXTERNAL)
-                .forEach(this::collectCleanupInputs);
+                .forEach(this::collectCleanupDependencies);
     }
 
     /** Returns the name of the Secret, in the operator's namespace, with the keys that encrypt the state. */
-    public String keySecretName() {
+    public String encryptionKeySecretName() {
         return plan.name() + "-state-key";
     }
 
     /** Returns whether the operator stores state in its resources. Otherwise it needs no key and sends no request for it. */
     public boolean storesState() {
-        return storesSpec()
-                || credentialSteps().findAny().isPresent()
-                || recordedSteps().findAny().isPresent();
+        return storesLastValidSpec()
+                || cleanupCredentialSteps().findAny().isPresent()
+                || stepsWithStoredState().findAny().isPresent();
     }
 
     /** Returns whether a cleanup may need the last accepted spec, because a check may reject the current one. */
-    public boolean storesSpec() {
-        return !cleanups.isEmpty() && plan.steps(Role.CHECK).anyMatch(step -> !step.isForAdmissionOnly());
+    public boolean storesLastValidSpec() {
+        return !cleanupSteps.isEmpty() && plan.steps(Role.CHECK).anyMatch(step -> !step.isForAdmissionOnly());
     }
 
     /** Returns the methods whose first call is recorded before it is made. */
-    public Stream<Step> recordedSteps() {
-        return plan.steps().stream().filter(this::isRecorded);
+    public Stream<Step> stepsWithStoredState() {
+        return plan.steps().stream().filter(this::hasStoredState);
     }
 
-    public boolean isRecorded(Step step) {
+    public boolean hasStoredState(Step step) {
         return step.role() == Role.EXTERNAL
-                && (!step.externalAnnotation().keep() || step.hasIdentityParameter() || storesResult(step));
+                && (!step.externalAnnotation().keep() || step.hasExternalIdentityParameter() || storesResult(step));
     }
 
     public boolean storesResult(Step step) {
         return step.role() == Role.EXTERNAL
-                && (step.hasPreviousResultParameter() || cleanupInputNames.contains(step.name()));
+                && (step.hasPreviousResultParameter() || cleanupDependencyNames.contains(step.name()));
     }
 
     /** Returns the methods whose Secrets or ConfigMaps the cleanups need. */
-    public Stream<Step> credentialSteps() {
+    public Stream<Step> cleanupCredentialSteps() {
         return plan.steps().stream()
                 .filter(step -> step.role() == Role.RELATED || step.role() == Role.DESIRED)
-                .filter(step -> cleanupInputNames.contains(step.name()))
+                .filter(step -> cleanupDependencyNames.contains(step.name()))
                 .filter(step -> step.resultShape().type() == Secret.class
                         || step.resultShape().type() == ConfigMap.class);
     }
 
     /** Returns the cleanup methods in the order in which they run. */
-    public List<Step> cleanups() {
-        return cleanups;
+    public List<Step> cleanupSteps() {
+        return cleanupSteps;
     }
 
     /** Returns the methods whose work a cleanup undoes. */
@@ -87,7 +87,7 @@ public final class ExternalPlan {
         }
         return plan.steps(Role.EXTERNAL)
                 .filter(step -> !step.externalAnnotation().keep())
-                .filter(step -> cleanups.stream()
+                .filter(step -> cleanupSteps.stream()
                         .noneMatch(other -> other.cleanupAnnotation().value().equals(step.name())))
                 .toList();
     }

@@ -13,7 +13,7 @@ public sealed interface Input {
     record Progress() implements Input {}
 
     /** The identity of an external resource. */
-    record Identity() implements Input {}
+    record ExternalIdentityInput() implements Input {}
 
     /** The state of the task with this name. */
     record TaskStateInput(String stepName) implements Input {}

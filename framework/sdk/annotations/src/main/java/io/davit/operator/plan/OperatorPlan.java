@@ -80,7 +80,7 @@ public record OperatorPlan(
     }
 
     /** Returns whether a resource that leaves the selector is left as it is. */
-    public boolean releasesUnselected() {
+    public boolean releasesResourcesLeavingSelector() {
         return findOperatorAnnotation(type).filter(Operator::releaseUnselected).isPresent()
                 || !formerFinalizers().isEmpty()
                 || !formerFieldManagers().isEmpty();

@@ -37,7 +37,7 @@ final class PlanReader {
 
     private final Class<?> operatorClass;
     private final List<Method> methods;
-    private final Map<String, Method> injectableMethods = new LinkedHashMap<>();
+    private final Map<String, Method> dependencyMethodsByName = new LinkedHashMap<>();
     private final List<String> errors = new ArrayList<>();
 
     private final AnnotationPlaceholders placeholders;
@@ -63,12 +63,12 @@ final class PlanReader {
         throwIfInvalid();
         methods.stream()
                 .filter(method -> roleOf(method).hasInjectableResult())
-                .forEach(each -> injectableMethods.put(each.getName(), each));
+                .forEach(each -> dependencyMethodsByName.put(each.getName(), each));
         List<Step> steps = methods.stream().map(this::readStep).toList();
         new StepValidator(operatorClass, resource, steps, errors).validate();
         String name = operatorName(resource);
         throwIfInvalid();
-        List<Step> ordered = StepOrder.sort(operatorClass, steps, errors);
+        List<Step> ordered = StepSorter.sort(operatorClass, steps, errors);
         throwIfInvalid();
         return new OperatorPlan(
                 operatorClass,
@@ -134,9 +134,9 @@ final class PlanReader {
                         .formatted(
                                 qualifiedName(method),
                                 firstParameterType(method).getSimpleName(),
-                                methodSuffix(mostSpecificMethod),
+                                dotPrefixedName(mostSpecificMethod),
                                 kind.getSimpleName())));
-        if (!ResultValidator.isKind(kind)) {
+        if (!ResultValidator.isApiResourceClass(kind)) {
             errors.add("%s takes a %s first, which is not a kind; take a class with @Group and @Version"
                     .formatted(qualifiedName(mostSpecificMethod), kind.getSimpleName()));
         }
@@ -151,7 +151,7 @@ final class PlanReader {
     private Shape resultShape(Method method) {
         ResolvableType declared = ResolvableType.forMethodReturnType(method, operatorClass);
         if (roleOf(method).hasSideEffects()) {
-            return voidAsDone(
+            return replaceVoidWithDone(
                     Shape.of(AsyncResults.isAwaitable(declared.toClass()) ? declared.getGeneric(0) : declared));
         }
         Shape returned = Shape.of(declared);
@@ -166,7 +166,7 @@ final class PlanReader {
         return returned;
     }
 
-    private static Shape voidAsDone(Shape shape) {
+    private static Shape replaceVoidWithDone(Shape shape) {
         return shape.type() == void.class || shape.type() == Void.class
                 ? new Shape(shape.cardinality(), Done.class)
                 : shape;
@@ -204,7 +204,7 @@ final class PlanReader {
             return new Input.EventRecorderInput();
         }
         if (parameter.getType() == ExternalIdentity.class) {
-            return new Input.Identity();
+            return new Input.ExternalIdentityInput();
         }
         if (parameter.getType() == Progress.class || parameter.getType() == TaskContext.class) {
             validateProgressParameter(method, parameter);
@@ -220,7 +220,7 @@ final class PlanReader {
             return new Input.AdmissionInput();
         }
         Shape expectedShape = parameterShape(method, parameter);
-        Method source = injectableMethods.get(parameter.getName());
+        Method source = dependencyMethodsByName.get(parameter.getName());
         if (source == null) {
             errors.add("%s: no method named '%s' provides this parameter%s"
                     .formatted(
@@ -231,7 +231,8 @@ final class PlanReader {
         }
         Shape shape = resultShape(source);
         if (parameter.getType() == TaskState.class) {
-            if (roleOf(source) != Role.TASK || !voidAsDone(expectedShape).type().isAssignableFrom(shape.type())) {
+            if (roleOf(source) != Role.TASK
+                    || !replaceVoidWithDone(expectedShape).type().isAssignableFrom(shape.type())) {
                 errors.add("%s: '%s' is not a @Task method that returns %s"
                         .formatted(qualifiedName(method), parameter.getName(), expectedShape));
             } else if (roleOf(method) == Role.READY || roleOf(method) == Role.CLEANUP) {
@@ -315,7 +316,7 @@ final class PlanReader {
     }
 
     private String suggestParameterName(Method method, String name, Shape expectedShape) {
-        return injectableMethods.values().stream()
+        return dependencyMethodsByName.values().stream()
                 .filter(source -> !source.equals(method))
                 .filter(source -> expectedShape
                         .type()
@@ -369,10 +370,10 @@ final class PlanReader {
     }
 
     private String qualifiedName(Method method) {
-        return operatorClass.getSimpleName() + methodSuffix(method);
+        return operatorClass.getSimpleName() + dotPrefixedName(method);
     }
 
-    private static String methodSuffix(Method method) {
+    private static String dotPrefixedName(Method method) {
         return "." + method.getName();
     }
 }

@@ -37,7 +37,7 @@ final class ResultValidator {
     }
 
     /** Returns whether the class identifies an API resource. */
-    static boolean isKind(Class<?> kind) {
+    static boolean isApiResourceClass(Class<?> kind) {
         return HasMetadata.class.isAssignableFrom(kind)
                 && !Modifier.isAbstract(kind.getModifiers())
                 && HasMetadata.getVersion(kind) != null
@@ -48,7 +48,7 @@ final class ResultValidator {
         ResolvableType returned = ResolvableType.forMethodReturnType(step.method(), operatorClass);
         if (returned.toClass() != Selection.class && elementType(returned) != Ref.class) {
             addError(step, " does not return a reference; return a Ref, an Optional or a List of Refs, or a Selection");
-        } else if (!isKind(step.resultShape().type())) {
+        } else if (!isApiResourceClass(step.resultShape().type())) {
             reportInvalidKind(step, step.resultShape().type());
         }
         if (step.hasPreviousResultParameter()) {
@@ -74,18 +74,18 @@ final class ResultValidator {
                     step.resultShape());
             return;
         }
-        step.kinds().stream().filter(kind -> !isKind(kind)).forEach(kind -> reportInvalidKind(step, kind));
+        step.kinds().stream().filter(kind -> !isApiResourceClass(kind)).forEach(kind -> reportInvalidKind(step, kind));
         if (desired.once() && !step.kinds().equals(List.of(Job.class))) {
             addError(step, ": once applies only to Jobs; to keep a generated value, take the method's previous result");
         } else if (desired.cascade() != Desired.Cascade.AUTO && !desired.recreate()) {
             addError(step, ": cascade applies to recreation only; add recreate = true");
         }
         if (desired.partial()) {
-            validatePartial(step);
+            validatePartialDesired(step);
         }
     }
 
-    private void validatePartial(Step step) {
+    private void validatePartialDesired(Step step) {
         List<Class<?>> inputs = step.inputStepNames()
                 .flatMap(this::stepsNamed)
                 .filter(source -> source.role() == Role.RELATED)

@@ -25,7 +25,7 @@ record SideEffectValidator(Class<?> operatorClass, Class<?> resourceType, List<S
         boolean hasIdentity = step.role() == Role.EXTERNAL
                 || (step.role() == Role.CLEANUP
                         && !step.cleanupAnnotation().value().isEmpty());
-        if (step.hasIdentityParameter() && !hasIdentity) {
+        if (step.hasExternalIdentityParameter() && !hasIdentity) {
             addError(
                     step, " takes an ExternalIdentity; only an @External method, or a @Cleanup that names one, has it");
         }
@@ -36,12 +36,12 @@ record SideEffectValidator(Class<?> operatorClass, Class<?> resourceType, List<S
                     " returns a %s, which cannot be awaited; return a value, or one Future, CompletionStage or Mono"
                             .formatted(step.resultShape()));
         }
-        if (!step.storedName().equals(step.name())
+        if (!step.stateKey().equals(step.name())
                 && steps(step.role())
-                                .filter(other -> other.storedName().equals(step.storedName()))
+                                .filter(other -> other.stateKey().equals(step.stateKey()))
                                 .count()
                         > 1) {
-            addError(step, ": another method has the name '%s'".formatted(step.storedName()));
+            addError(step, ": another method has the name '%s'".formatted(step.stateKey()));
         }
     }
 
@@ -97,11 +97,11 @@ record SideEffectValidator(Class<?> operatorClass, Class<?> resourceType, List<S
         if (step.hasPreviousResultParameter()) {
             addError(step, " takes its own result; read the last checkpoint from the resource's status");
         }
-        if (!TASK_NAME_PATTERN.matcher(step.storedName()).matches()) {
+        if (!TASK_NAME_PATTERN.matcher(step.stateKey()).matches()) {
             addError(
                     step,
                     ": '%s' cannot be part of a condition type; set a name of at most 50 letters and digits"
-                            .formatted(step.storedName()));
+                            .formatted(step.stateKey()));
         }
         if (task.attempts() < 1) {
             addError(step, ": attempts must be at least 1");

@@ -67,7 +67,7 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
     }
 
     /** Returns the name under which the method's state is stored. */
-    public String storedName() {
+    public String stateKey() {
         String explicitName = switch (role) {
             case EXTERNAL -> externalAnnotation().name();
             case TASK -> taskAnnotation().name();
@@ -100,8 +100,8 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
     }
 
     /** Returns whether the method takes the identity of its external resource. */
-    public boolean hasIdentityParameter() {
-        return inputs.stream().anyMatch(Input.Identity.class::isInstance);
+    public boolean hasExternalIdentityParameter() {
+        return inputs.stream().anyMatch(Input.ExternalIdentityInput.class::isInstance);
     }
 
     /** Returns the resync interval of an {@link Role#EXTERNAL} method. */

@@ -22,7 +22,7 @@ final class ClassFinder {
     private static final String CLASS_SUFFIX = ".class";
 
     /** Every relevant class file contains one of these: an annotation or a supertype. */
-    private static final List<String> MARKER_NAMES = List.of(
+    private static final List<String> RELEVANT_TYPE_DESCRIPTORS = List.of(
             "Lio/davit/operator/Operator;",
             "Lio/davit/operator/Webhook;",
             "Lio/davit/operator/ControllerFor;",
@@ -94,7 +94,7 @@ final class ClassFinder {
         String text = new String(content, StandardCharsets.ISO_8859_1);
         if (file.endsWith("-info.class")
                 || file.startsWith("META-INF/")
-                || MARKER_NAMES.stream().noneMatch(text::contains)) {
+                || RELEVANT_TYPE_DESCRIPTORS.stream().noneMatch(text::contains)) {
             return;
         }
         String name = file.substring(0, file.length() - CLASS_SUFFIX.length()).replace('/', '.');

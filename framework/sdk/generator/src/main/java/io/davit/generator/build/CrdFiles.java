@@ -35,7 +35,7 @@ final class CrdFiles {
     /** Returns whether a file was written by an earlier run of the generator. */
     static boolean isGenerated(String name, String text) {
         return name.endsWith(FILE_SUFFIX)
-                && (text.startsWith(GENERATED_HEADER) || text.startsWith(SourceCrd.COPY_HEADER));
+                && (text.startsWith(GENERATED_HEADER) || text.startsWith(SourceCrd.COPIED_FILE_HEADER));
     }
 
     /**

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class CrdSources {
 
     private final List<SourceCrd> sourceCrds = new ArrayList<>();
-    private final Map<String, SourceCrd> usedCrdsByName = new HashMap<>();
+    private final Map<String, SourceCrd> matchedCrdsByName = new HashMap<>();
     private final Collection<Class<?>> projectClasses;
     private final Consumer<String> warnings;
 
@@ -70,8 +70,8 @@ final class CrdSources {
         Optional<SourceCrd> source = matching.stream()
                 .findFirst()
                 .or(() -> projectClasses.contains(kind) ? Optional.empty() : SourceCrd.findOnClassPath(kind));
-        source.ifPresent(crd -> usedCrdsByName.put(crd.name(), crd));
-        if (source.isEmpty() && isGenerated(kind)) {
+        source.ifPresent(crd -> matchedCrdsByName.put(crd.name(), crd));
+        if (source.isEmpty() && isFabric8Generated(kind)) {
             warnings.accept(
                     ("%s appears to be generated from a CRD, but that CRD is not in crdSources. The CRD that is generated from the"
                                     + " class instead lacks validation rules, defaults and subresources; add the original to crdSources")
@@ -82,11 +82,11 @@ final class CrdSources {
 
     /** Returns the source that {@link #findForKind} has found for a CRD name. */
     Optional<SourceCrd> findByName(String name) {
-        return Optional.ofNullable(usedCrdsByName.get(name));
+        return Optional.ofNullable(matchedCrdsByName.get(name));
     }
 
     /** Recognizes the output of fabric8's java-generator by its annotations; class files lack {@code @Generated}. */
-    private static boolean isGenerated(Class<?> kind) {
+    private static boolean isFabric8Generated(Class<?> kind) {
         TypeFactory types = TypeFactory.defaultInstance();
         JavaType[] parts = types.findTypeParameters(types.constructType(kind), CustomResource.class);
         Class<?> spec = parts.length == 0 ? Void.class : parts[0].getRawClass();

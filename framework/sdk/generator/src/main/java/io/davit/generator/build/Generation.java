@@ -70,8 +70,8 @@ public final class Generation {
         ClassLoader loader = Generation.class.getClassLoader();
         GeneratorSettings generatorSettings = GeneratorSettings.of(settings, loader);
         List<Class<?>> projectClasses = ClassFinder.scan(generatorSettings.classes(), loader);
-        List<Class<?>> classes = withLibraries(projectClasses, generatorSettings, loader);
-        rejectErrors(classes, loader);
+        List<Class<?>> classes = withLibraryClasses(projectClasses, generatorSettings, loader);
+        validateOperatorsAndWebhooks(classes, loader);
         CrdSources sources = new CrdSources(generatorSettings.crdSources(), projectClasses, warnings);
         Descriptions descriptions = new Descriptions(generatorSettings.sources());
         List<CustomResourceDefinition> crds = CrdGenerator.of(
@@ -92,15 +92,15 @@ public final class Generation {
         }
         List<CustomResourceDefinition> shipped = crds.stream()
                 .map(each -> sources.findByName(each.getMetadata().getName())
-                        .map(SourceCrd::toVerbatimCrd)
+                        .map(SourceCrd::toCrdWithRawSchemas)
                         .orElse(each))
                 .toList();
         generateChart(generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, warnings)
                 .ifPresent(chart -> {
                     if (generatorSettings.chart() != null) {
-                        ChartFolder.write(generatorSettings.chart(), chart);
+                        ChartDirectory.write(generatorSettings.chart(), chart);
                     }
-                    new RenderedFormats(generatorSettings, chart, warnings)
+                    new ManifestAndBundleWriter(generatorSettings, chart, warnings)
                             .write(() -> WebhookClasses.loadAdmissionWebhooks(classes, loader));
                 });
         return findBreakingChanges(generatorSettings, classes, crds, files);
@@ -133,7 +133,7 @@ public final class Generation {
                 ? RecordedPermissions.NONE
                 : PermissionsFile.read(settings.permissions());
         permissions
-                .withheldPermissions()
+                .revokedPermissions()
                 .forEach(permission -> warnings.accept(
                         "the chart does not grant %s on %s, which %s declares, because it is withheld in %s"
                                 .formatted(
@@ -144,7 +144,7 @@ public final class Generation {
         return permissions.applyTo(RbacGenerator.unmergedRules(classes, warnings));
     }
 
-    private static List<Class<?>> withLibraries(
+    private static List<Class<?>> withLibraryClasses(
             List<Class<?>> projectClasses, GeneratorSettings settings, ClassLoader loader) {
         List<Class<?>> classes = new ArrayList<>(projectClasses);
         ClassFinder.scanLibraries(settings.libraries(), loader).stream()
@@ -153,7 +153,7 @@ public final class Generation {
         return classes;
     }
 
-    private static void rejectErrors(Collection<Class<?>> classes, ClassLoader loader) {
+    private static void validateOperatorsAndWebhooks(Collection<Class<?>> classes, ClassLoader loader) {
         List<String> errors = new ArrayList<>();
         classes.forEach(type -> {
             try {
@@ -195,7 +195,7 @@ public final class Generation {
         } catch (IllegalArgumentException e) {
             warnings.accept("the chart's probes use the default paths: " + e.getMessage());
         }
-        ChartFolder.customize(chart, settings.chartFiles());
+        ChartDirectory.overlayProjectFiles(chart, settings.chartFiles());
         return Optional.of(chart);
     }
 

@@ -25,12 +25,12 @@ import java.util.stream.Stream;
  */
 record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
 
-    private static final String LIBRARY_MARKER_CLASS = "io/davit/webhook/Webhooks.class";
+    private static final String WEBHOOK_LIBRARY_CLASS_FILE = "io/davit/webhook/Webhooks.class";
     private static final String ENDPOINT_CLASS = "io.davit.webhook.review.ReviewEndpoint";
 
     /** Finds the webhooks among the classes. There are none unless {@code davit-webhook} is on the class path. */
     static WebhookClasses scan(Collection<Class<?>> classes, ClassLoader loader) {
-        if (loader.getResource(LIBRARY_MARKER_CLASS) == null) {
+        if (loader.getResource(WEBHOOK_LIBRARY_CLASS_FILE) == null) {
             return new WebhookClasses(false, Set.of());
         }
         Set<String> convertedCrds = new TreeSet<>();
@@ -45,7 +45,7 @@ record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
      * davit-webhook} is missing, because they would never be called.
      */
     static List<String> findErrors(Collection<Class<?>> classes, ClassLoader loader) {
-        return loader.getResource(LIBRARY_MARKER_CLASS) == null
+        return loader.getResource(WEBHOOK_LIBRARY_CLASS_FILE) == null
                 ? classes.stream()
                         .flatMap(WebhookClasses::findMissingLibraryErrors)
                         .toList()
@@ -54,7 +54,7 @@ record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
 
     /** Returns the admission webhooks as {@code davit-webhook} would register them. That library is optional. */
     static List<?> loadAdmissionWebhooks(Collection<Class<?>> classes, ClassLoader loader) {
-        if (loader.getResource(LIBRARY_MARKER_CLASS) == null) {
+        if (loader.getResource(WEBHOOK_LIBRARY_CLASS_FILE) == null) {
             return List.of();
         }
         try {

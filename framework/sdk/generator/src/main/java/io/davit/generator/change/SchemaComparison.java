@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 final class SchemaComparison {
 
     private static final String RENAME_REMEDY = "add a field with a different name, or add a version";
-    private static final String KEEP_REMEDY = "keep it, or add a version";
-    private static final String FIX_OBJECTS_REMEDY = "fix the stored objects first, or add a version";
+    private static final String KEEP_OR_ADD_VERSION_REMEDY = "keep it, or add a version";
+    private static final String FIX_STORED_OBJECTS_REMEDY = "fix the stored objects first, or add a version";
 
     /** The types and formats to which each one can be widened without rejecting stored values. */
-    private static final Map<String, Set<String>> WIDER_TYPES = Map.of(
+    private static final Map<String, Set<String>> COMPATIBLE_TYPE_WIDENINGS = Map.of(
             "integer", Set.of("number", "int-or-string"),
             "string", Set.of("int-or-string"),
             "int32", Set.of("int64"),
@@ -65,7 +65,8 @@ final class SchemaComparison {
     }
 
     private static boolean isWider(String from, String to) {
-        return from.equals(to) || WIDER_TYPES.getOrDefault(from, Set.of()).contains(to);
+        return from.equals(to)
+                || COMPATIBLE_TYPE_WIDENINGS.getOrDefault(from, Set.of()).contains(to);
     }
 
     private void compareFields(String path, JSONSchemaProps before, JSONSchemaProps after) {
@@ -75,7 +76,7 @@ final class SchemaComparison {
             if (existing.containsKey(name)) {
                 compare(field, schema, existing.get(name));
             } else if (!preservesUnknownFields(after) && after.getAdditionalProperties() == null && !isStatus(field)) {
-                addChange(field, "was removed, so its stored values are pruned", KEEP_REMEDY);
+                addChange(field, "was removed, so its stored values are pruned", KEEP_OR_ADD_VERSION_REMEDY);
             }
         });
         after.getRequired().stream()
@@ -87,7 +88,7 @@ final class SchemaComparison {
                         "is now required, so objects without it can no longer be updated",
                         "give it a @Default"));
         if (preservesUnknownFields(before) && !preservesUnknownFields(after)) {
-            addChange(path, "no longer preserves unknown fields", KEEP_REMEDY);
+            addChange(path, "no longer preserves unknown fields", KEEP_OR_ADD_VERSION_REMEDY);
         }
     }
 
@@ -118,8 +119,8 @@ final class SchemaComparison {
 
     private void compareLimits(String path, JSONSchemaProps before, JSONSchemaProps after) {
         compareEnums(path, before.getEnum(), after.getEnum());
-        compareMinimum(path, "value", before.getMinimum(), explicitBound(after.getMinimum()));
-        compareMaximum(path, "value", before.getMaximum(), explicitBound(after.getMaximum()));
+        compareMinimum(path, "value", before.getMinimum(), boundUnlessImpliedByType(after.getMinimum()));
+        compareMaximum(path, "value", before.getMaximum(), boundUnlessImpliedByType(after.getMaximum()));
         compareMinimum(path, "length", before.getMinLength(), after.getMinLength());
         compareMaximum(path, "length", before.getMaxLength(), after.getMaxLength());
         compareMinimum(path, "number of elements", before.getMinItems(), after.getMinItems());
@@ -130,39 +131,40 @@ final class SchemaComparison {
         patterns(after)
                 .filter(pattern -> !TypeLimits.isImpliedByType(pattern))
                 .filter(pattern -> patterns(before).noneMatch(pattern::equals))
-                .forEach(pattern -> addChange(path, "must now match %s".formatted(pattern), FIX_OBJECTS_REMEDY));
+                .forEach(pattern -> addChange(path, "must now match %s".formatted(pattern), FIX_STORED_OBJECTS_REMEDY));
         after.getXKubernetesValidations().stream()
                 .filter(rule -> before.getXKubernetesValidations().stream()
                         .noneMatch(other -> other.getRule().equals(rule.getRule())))
-                .forEach(rule -> addChange(path, "has a new rule: " + formatValues(rule), FIX_OBJECTS_REMEDY));
+                .forEach(rule ->
+                        addChange(path, "has a new rule: " + formatForMessage(rule), FIX_STORED_OBJECTS_REMEDY));
         if (Boolean.TRUE.equals(before.getNullable()) && !Boolean.TRUE.equals(after.getNullable())) {
-            addChange(path, "no longer accepts null", FIX_OBJECTS_REMEDY);
+            addChange(path, "no longer accepts null", FIX_STORED_OBJECTS_REMEDY);
         }
         compareListType(path, before, after);
     }
 
     /** Returns null for a bound implied by the Java type, because the operator could never read a value beyond it. */
-    private static @Nullable Double explicitBound(@Nullable Double bound) {
+    private static @Nullable Double boundUnlessImpliedByType(@Nullable Double bound) {
         return bound == null || TypeLimits.isImpliedByType(bound) ? null : bound;
     }
 
     private void compareEnums(String path, List<JsonNode> before, List<JsonNode> after) {
         if (before.isEmpty() && !after.isEmpty()) {
-            addChange(path, "now accepts only %s".formatted(formatValues(after)), FIX_OBJECTS_REMEDY);
+            addChange(path, "now accepts only %s".formatted(formatForMessage(after)), FIX_STORED_OBJECTS_REMEDY);
             return;
         }
         List<JsonNode> removed = new ArrayList<>(before);
         removed.removeAll(after);
         if (!removed.isEmpty() && !after.isEmpty()) {
-            addChange(path, "no longer accepts " + formatValues(removed), KEEP_REMEDY);
+            addChange(path, "no longer accepts " + formatForMessage(removed), KEEP_OR_ADD_VERSION_REMEDY);
         }
     }
 
-    private static String formatValues(List<JsonNode> values) {
+    private static String formatForMessage(List<JsonNode> values) {
         return values.stream().map(JsonNode::asText).collect(Collectors.joining(", "));
     }
 
-    private static String formatValues(ValidationRule rule) {
+    private static String formatForMessage(ValidationRule rule) {
         return Objects.requireNonNullElse(rule.getMessage(), rule.getRule());
     }
 
@@ -170,8 +172,8 @@ final class SchemaComparison {
         if (after != null && (before == null || after.doubleValue() > before.doubleValue())) {
             addChange(
                     path,
-                    "now requires a %s of at least %s".formatted(description, formatValues(after)),
-                    FIX_OBJECTS_REMEDY);
+                    "now requires a %s of at least %s".formatted(description, formatForMessage(after)),
+                    FIX_STORED_OBJECTS_REMEDY);
         }
     }
 
@@ -179,12 +181,12 @@ final class SchemaComparison {
         if (after != null && (before == null || after.doubleValue() < before.doubleValue())) {
             addChange(
                     path,
-                    "now requires a %s of at most %s".formatted(description, formatValues(after)),
-                    FIX_OBJECTS_REMEDY);
+                    "now requires a %s of at most %s".formatted(description, formatForMessage(after)),
+                    FIX_STORED_OBJECTS_REMEDY);
         }
     }
 
-    private static String formatValues(Number number) {
+    private static String formatForMessage(Number number) {
         return new BigDecimal(number.toString()).stripTrailingZeros().toPlainString();
     }
 
@@ -193,7 +195,7 @@ final class SchemaComparison {
         String format = after.getFormat();
         boolean formatWasOmitted = before == null && "integer".equals(after.getType());
         if (format != null && !formatWasOmitted && !isWider(Objects.requireNonNullElse(before, ""), format)) {
-            addChange(path, "now requires the format %s".formatted(format), FIX_OBJECTS_REMEDY);
+            addChange(path, "now requires the format %s".formatted(format), FIX_STORED_OBJECTS_REMEDY);
         }
     }
 
@@ -210,7 +212,7 @@ final class SchemaComparison {
             String description = type.equals("map")
                     ? "element with the same " + String.join(" and ", after.getXKubernetesListMapKeys())
                     : "element";
-            addChange(path, "now rejects a duplicate %s".formatted(description), FIX_OBJECTS_REMEDY);
+            addChange(path, "now rejects a duplicate %s".formatted(description), FIX_STORED_OBJECTS_REMEDY);
         }
     }
 

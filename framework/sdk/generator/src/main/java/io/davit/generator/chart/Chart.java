@@ -63,9 +63,9 @@ public final class Chart {
                         .replace("${probes}", String.valueOf(application.servesProbes()))
                         .replace("${metrics}", String.valueOf(application.servesMetrics())));
         files.put("files/rbac/aggregated.yaml", renderAggregatedRoles(crds));
-        files.put("files/rbac/cluster.yaml", RoleRules.render(permissions, PermissionScope.CLUSTER));
-        files.put("files/rbac/watched.yaml", RoleRules.render(permissions, PermissionScope.WATCHED));
-        String ownNamespaceRules = RoleRules.render(permissions, PermissionScope.OWN);
+        files.put("files/rbac/cluster.yaml", RbacRuleRenderer.render(permissions, PermissionScope.CLUSTER));
+        files.put("files/rbac/watched.yaml", RbacRuleRenderer.render(permissions, PermissionScope.WATCHED));
+        String ownNamespaceRules = RbacRuleRenderer.render(permissions, PermissionScope.OWN);
         if (!ownNamespaceRules.isEmpty()) {
             files.put("files/rbac/own.yaml", ownNamespaceRules);
             files.put("templates/rbac-own.yaml", readResource("templates/rbac-own.yaml"));

@@ -9,12 +9,12 @@ public final class ChartValues {
 
     private static final String EXTRA_VALUES_FILE = "values.extra.yaml";
     private static final String EXTRA_SCHEMA_FILE = "values.extra.schema.json";
-    private static final String PROPERTIES_MARKER = "\n  \"properties\": {\n";
+    private static final String SCHEMA_PROPERTIES_OPENING = "\n  \"properties\": {\n";
 
     private ChartValues() {}
 
     /** Merges {@code values.extra.yaml} and {@code values.extra.schema.json} into the chart's values and schema, and removes them from the files. */
-    public static void mergeExtra(Map<String, String> files) {
+    public static void mergeExtraValuesAndSchema(Map<String, String> files) {
         String values = files.remove(EXTRA_VALUES_FILE);
         String schema = files.remove(EXTRA_SCHEMA_FILE);
         if (values == null && schema == null) {
@@ -33,7 +33,7 @@ public final class ChartValues {
      */
     static void appendValuesAndSchemas(Map<String, String> files, String values, String schemas) {
         String schema = files.getOrDefault("values.schema.json", "");
-        if (!schema.contains(PROPERTIES_MARKER)) {
+        if (!schema.contains(SCHEMA_PROPERTIES_OPENING)) {
             throw new IllegalArgumentException(
                     "chart: %s extends only the generated values.schema.json".formatted(EXTRA_SCHEMA_FILE));
         }
@@ -42,7 +42,8 @@ public final class ChartValues {
         files.merge("values.yaml", "\n" + values, String::concat);
         files.put(
                 "values.schema.json",
-                schema.replace(PROPERTIES_MARKER, PROPERTIES_MARKER + ("  " + properties + ",").indent(2)));
+                schema.replace(
+                        SCHEMA_PROPERTIES_OPENING, SCHEMA_PROPERTIES_OPENING + ("  " + properties + ",").indent(2)));
     }
 
     private static boolean isNonEmptyJsonObject(String json) {

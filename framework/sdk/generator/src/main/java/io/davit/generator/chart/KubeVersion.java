@@ -22,7 +22,7 @@ public record KubeVersion(int minor) {
     private static final KubeVersion MIN_FOR_SELECTABLE_FIELDS = new KubeVersion(30);
 
     /** Older servers drop or reject these fields of a validation rule. */
-    private static final Map<String, Integer> MIN_MINOR_BY_RULE_FIELD =
+    private static final Map<String, Integer> MIN_VERSION_BY_CEL_RULE_FIELD =
             Map.of("rule", 25, "messageExpression", 27, "reason", 28, "fieldPath", 28, "optionalOldSelf", 30);
 
     /** @param text such as {@code 1.30} */
@@ -49,7 +49,7 @@ public record KubeVersion(int minor) {
         return tree.findValues("x-kubernetes-validations").stream()
                 .flatMap(JsonNode::valueStream)
                 .flatMap(JsonNode::propertyStream)
-                .map(field -> new KubeVersion(MIN_MINOR_BY_RULE_FIELD.getOrDefault(field.getKey(), 0)))
+                .map(field -> new KubeVersion(MIN_VERSION_BY_CEL_RULE_FIELD.getOrDefault(field.getKey(), 0)))
                 .reduce(required, KubeVersion::max);
     }
 

@@ -32,7 +32,7 @@ final class BuiltInConstraints {
         return switch (name) {
             case "Required", "NotNull" -> Stream.of(new Limit.Required());
             case "NotEmpty" -> Stream.of(new Limit.Required(), new Limit.Size(1, UNBOUNDED));
-            case "NotBlank" -> Stream.of(new Limit.Required(), new Limit.Matches("\\S"));
+            case "NotBlank" -> Stream.of(new Limit.Required(), new Limit.RegexMatch("\\S"));
             case "Size" ->
                 Stream.of(new Limit.Size(attributes.getLong("min"), normalizeMaxSize(attributes.getLong("max"))));
             case "Min", "DecimalMin" ->
@@ -43,12 +43,12 @@ final class BuiltInConstraints {
             case "PositiveOrZero" -> Stream.of(new Limit.Minimum(BigDecimal.ZERO, true));
             case "Negative" -> Stream.of(new Limit.Maximum(BigDecimal.ZERO, false));
             case "NegativeOrZero" -> Stream.of(new Limit.Maximum(BigDecimal.ZERO, true));
-            case "Digits" -> toDigitsLimits(BigDecimal.TEN.pow((int) attributes.getLong("integer")));
-            case "AssertTrue" -> Stream.of(new Limit.Equal(true));
-            case "AssertFalse" -> Stream.of(new Limit.Equal(false));
+            case "Digits" -> toSymmetricRangeLimits(BigDecimal.TEN.pow((int) attributes.getLong("integer")));
+            case "AssertTrue" -> Stream.of(new Limit.BooleanConstant(true));
+            case "AssertFalse" -> Stream.of(new Limit.BooleanConstant(false));
             case "Pattern" -> Stream.of(toPatternLimit(attributes));
             case "Email" ->
-                Stream.concat(Stream.of(new Limit.Matches(EMAIL_PATTERN)), toOptionalPatternLimit(attributes));
+                Stream.concat(Stream.of(new Limit.RegexMatch(EMAIL_PATTERN)), toOptionalPatternLimit(attributes));
             default -> Stream.empty();
         };
     }
@@ -58,14 +58,14 @@ final class BuiltInConstraints {
         return value >= Integer.MAX_VALUE ? UNBOUNDED : value;
     }
 
-    private static Stream<Limit> toDigitsLimits(BigDecimal exclusiveBound) {
+    private static Stream<Limit> toSymmetricRangeLimits(BigDecimal exclusiveBound) {
         return Stream.of(new Limit.Minimum(exclusiveBound.negate(), false), new Limit.Maximum(exclusiveBound, false));
     }
 
     private static Limit toPatternLimit(AnnotationAttributes attributes) {
         return attributes.values().containsKey("regexp")
                 ? Re2Pattern.toFullMatchLimit(attributes.getString("regexp"), patternFlags(attributes))
-                : new Limit.Matches(attributes.getString("value"));
+                : new Limit.RegexMatch(attributes.getString("value"));
     }
 
     private static Stream<Limit> toOptionalPatternLimit(AnnotationAttributes attributes) {

@@ -36,10 +36,10 @@ public final class Constraints {
                 value.signum() > 0 || (value.signum() == 0 && !inclusive);
             case Limit.Maximum(BigDecimal value, boolean inclusive) ->
                 value.signum() < 0 || (value.signum() == 0 && !inclusive);
-            case Limit.Equal(boolean value) -> value;
+            case Limit.BooleanConstant(boolean value) -> value;
             case Limit.Required() -> false;
             case Limit.Size size -> false;
-            case Limit.Matches matches -> false;
+            case Limit.RegexMatch matches -> false;
             case Limit.Unenforceable unchecked -> false;
         });
     }

@@ -15,12 +15,12 @@ sealed interface Limit {
 
     record Maximum(BigDecimal value, boolean inclusive) implements Limit {}
 
-    record Equal(boolean value) implements Limit {}
+    record BooleanConstant(boolean value) implements Limit {}
 
     /**
      * @param expression an unanchored regular expression in RE2 syntax
      */
-    record Matches(String expression) implements Limit {}
+    record RegexMatch(String expression) implements Limit {}
 
     /**
      * @param reason the reason why the API server cannot enforce it

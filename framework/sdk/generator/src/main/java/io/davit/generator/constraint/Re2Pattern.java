@@ -41,7 +41,7 @@ final class Re2Pattern {
         try {
             String translated = new Re2Pattern(expression).translate();
             Pattern.compile(translated);
-            return new Limit.Matches((letters.isEmpty() ? "" : "(?" + letters + ")") + anchor(translated, flags));
+            return new Limit.RegexMatch((letters.isEmpty() ? "" : "(?" + letters + ")") + anchor(translated, flags));
         } catch (PatternSyntaxException e) {
             return new Limit.Unenforceable("its regular expression engine (RE2) does not support "
                     + (e.getPattern().isEmpty() ? e.getDescription() : e.getPattern()));

@@ -38,8 +38,8 @@ final class SchemaConstraintWriter {
             case Limit.Size(long min, long max) -> setSize(min > 0 ? min : null, max < Long.MAX_VALUE ? max : null);
             case Limit.Minimum(BigDecimal value, boolean inclusive) -> setMinimum(value, inclusive, message);
             case Limit.Maximum(BigDecimal value, boolean inclusive) -> setMaximum(value, inclusive, message);
-            case Limit.Equal(boolean value) -> setConstant(value);
-            case Limit.Matches(String expression) -> setPattern(expression, message);
+            case Limit.BooleanConstant(boolean value) -> setBooleanConstant(value);
+            case Limit.RegexMatch(String expression) -> setPattern(expression, message);
             case Limit.Unenforceable(String reason) -> Optional.of(reason);
         };
     }
@@ -106,7 +106,7 @@ final class SchemaConstraintWriter {
         return !type.equals("integer") && !type.equals("number");
     }
 
-    private Optional<String> setConstant(boolean value) {
+    private Optional<String> setBooleanConstant(boolean value) {
         if (!type.equals("boolean")) {
             return Optional.of("the value is not a boolean");
         }

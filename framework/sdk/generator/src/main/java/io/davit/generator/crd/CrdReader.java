@@ -48,7 +48,7 @@ final class CrdReader {
         byName.forEach((name, classes) -> {
             Optional<SourceCrd> source = sourceCrdLookup.apply(classes.getFirst());
             if (source.isPresent()) {
-                crds.add(readExisting(source.get(), classes));
+                crds.add(readAndValidateSourceCrd(source.get(), classes));
             } else {
                 validateVersions(name, classes);
                 CustomResourceDefinition crd = buildCrd(classes);
@@ -65,32 +65,32 @@ final class CrdReader {
     }
 
     /** Returns the existing CRD, and checks that the classes address the resources that it defines. */
-    private CustomResourceDefinition readExisting(SourceCrd source, List<Class<?>> kinds) {
+    private CustomResourceDefinition readAndValidateSourceCrd(SourceCrd source, List<Class<?>> kinds) {
         CustomResourceDefinition crd = source.toCrd();
         CustomResourceDefinitionSpec spec = crd.getSpec();
         List<String> defined = spec.getVersions().stream()
                 .map(CustomResourceDefinitionVersion::getName)
                 .toList();
         for (Class<?> kind : kinds) {
-            requireMatch(
+            requireMatchesSourceCrd(
                     source,
                     kind,
                     "kind",
                     HasMetadata.getKind(kind),
                     List.of(spec.getNames().getKind()));
-            requireMatch(
+            requireMatchesSourceCrd(
                     source,
                     kind,
                     "plural",
                     HasMetadata.getPlural(kind),
                     List.of(String.valueOf(spec.getNames().getPlural())));
-            requireMatch(source, kind, "scope", scopeOf(kind), List.of(String.valueOf(spec.getScope())));
-            requireMatch(source, kind, "version", HasMetadata.getVersion(kind), defined);
+            requireMatchesSourceCrd(source, kind, "scope", scopeOf(kind), List.of(String.valueOf(spec.getScope())));
+            requireMatchesSourceCrd(source, kind, "version", HasMetadata.getVersion(kind), defined);
         }
         return crd;
     }
 
-    private void requireMatch(
+    private void requireMatchesSourceCrd(
             SourceCrd source, Class<?> kind, String description, String declared, List<String> defined) {
         if (!defined.contains(declared)) {
             errors.add("%s has the %s %s, but its CRD in %s has %s; correct or regenerate the class"
@@ -108,9 +108,9 @@ final class CrdReader {
     }
 
     private void validateVersions(String name, List<Class<?>> kinds) {
-        requireSame(name, kinds, "kind", HasMetadata::getKind);
-        requireSame(name, kinds, "singular", HasMetadata::getSingular);
-        requireSame(name, kinds, "scope", CrdReader::scopeOf);
+        requireSameAcrossVersions(name, kinds, "kind", HasMetadata::getKind);
+        requireSameAcrossVersions(name, kinds, "singular", HasMetadata::getSingular);
+        requireSameAcrossVersions(name, kinds, "scope", CrdReader::scopeOf);
         Map<String, List<Class<?>>> byName = kinds.stream().collect(Collectors.groupingBy(HasMetadata::getVersion));
         byName.forEach((version, classes) -> {
             if (classes.size() > 1) {
@@ -130,7 +130,7 @@ final class CrdReader {
         }
     }
 
-    private void requireSame(
+    private void requireSameAcrossVersions(
             String name, List<Class<?>> kinds, String description, Function<Class<?>, String> attribute) {
         Map<String, List<Class<?>>> values =
                 kinds.stream().collect(Collectors.groupingBy(attribute, TreeMap::new, Collectors.toList()));

@@ -29,7 +29,7 @@ public final class Descriptions {
 
     private final List<Path> sourceRoots;
     private final Map<Class<?>, Map<String, String>> descriptionsByTopLevelClass = new HashMap<>();
-    private final Map<ClassLoader, Map<String, String>> savedDescriptions = new HashMap<>();
+    private final Map<ClassLoader, Map<String, String>> descriptionsByClassLoader = new HashMap<>();
     private final Map<String, String> usedDescriptions = new TreeMap<>();
 
     public Descriptions(List<Path> sourceRoots) {
@@ -72,7 +72,7 @@ public final class Descriptions {
         }
         return type.getClassLoader() == null
                 ? Map.of()
-                : savedDescriptions.computeIfAbsent(type.getClassLoader(), Descriptions::loadFromClassPath);
+                : descriptionsByClassLoader.computeIfAbsent(type.getClassLoader(), Descriptions::loadFromClassPath);
     }
 
     private static Map<String, String> loadFromClassPath(ClassLoader loader) {

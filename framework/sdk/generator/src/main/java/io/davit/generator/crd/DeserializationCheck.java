@@ -50,7 +50,10 @@ final class DeserializationCheck {
                     schemaPath, type.getRawClass().getSimpleName());
             return;
         }
-        if (!schemaPath.isUserInput() || type.isEnumType() || type.isPrimitive() || isJdkValue(type.getRawClass())) {
+        if (!schemaPath.isNonStatusField()
+                || type.isEnumType()
+                || type.isPrimitive()
+                || isConcreteJdkType(type.getRawClass())) {
             return;
         }
         String name = type.getRawClass().getSimpleName();
@@ -107,7 +110,7 @@ final class DeserializationCheck {
                     "%s: a status may have only conditions, so make this property nullable or give it a default value",
                     schemaPath);
         }
-        if (!schemaPath.isUserInput()) {
+        if (!schemaPath.isNonStatusField()) {
             return;
         }
         JsonTypeInfo polymorphic = field.getAnnotation(JsonTypeInfo.class);
@@ -123,7 +126,7 @@ final class DeserializationCheck {
         while (value.getContentType() != null || value.hasRawClass(Optional.class)) {
             value = new DeclaredType(value, null).contentType().type();
         }
-        boolean parsed = KnownTypes.isParsedOnlyByJvm(value.getRawClass())
+        boolean parsed = KnownTypes.lacksSchemaValidation(value.getRawClass())
                 || hasDeserializer(field.getAnnotation(JsonDeserialize.class));
         if (parsed && !isConstrained(schema)) {
             diagnostics.warning(
@@ -187,7 +190,7 @@ final class DeserializationCheck {
     }
 
     /** Jackson has built-in deserializers for these types. */
-    private static boolean isJdkValue(Class<?> type) {
+    private static boolean isConcreteJdkType(Class<?> type) {
         return type.getName().startsWith("java.") && !type.isInterface();
     }
 

@@ -96,7 +96,7 @@ final class FieldReader {
                 .<Class<?>>map(SchemaFrom::type)
                 .orElse(null);
         if (swap.isPresent()) {
-            schemaPath = schemaPath.skipSwap(owner, name);
+            schemaPath = schemaPath.decrementSwapDepth(owner, name);
             other = swap.get().depth() > 0 ? null : swap.get().target();
         }
         if (other == void.class) {
@@ -147,7 +147,7 @@ final class FieldReader {
     /** Adds the constraint annotations to the schema of a field or of container elements. */
     void applyConstraints(JSONSchemaProps schema, Iterable<Annotation> annotations, SchemaPath schemaPath) {
         Constraints.of(annotations)
-                .applyTo(schema, !schemaPath.isRepeated())
+                .applyTo(schema, !schemaPath.isInsideCollection())
                 .forEach(reason -> diagnostics.warning(
                         "%s: the API server cannot enforce a constraint, because %s", schemaPath, reason));
     }

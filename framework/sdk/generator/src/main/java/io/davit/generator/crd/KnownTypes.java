@@ -68,7 +68,7 @@ final class KnownTypes {
             Map.entry(GenericKubernetesResource.class, Schemas::embeddedResource));
 
     /** The tree node types of Jackson 2 and 3, by name because Jackson 3 is optional. */
-    private static final Map<String, Supplier<JSONSchemaProps>> TREE_NODE_SCHEMAS = Map.of(
+    private static final Map<String, Supplier<JSONSchemaProps>> JSON_NODE_SCHEMAS = Map.of(
             "com.fasterxml.jackson.databind.JsonNode", Schemas::any,
             "com.fasterxml.jackson.databind.node.ObjectNode", KnownTypes::anyObjectSchema,
             "com.fasterxml.jackson.databind.node.ArrayNode", () -> Schemas.array(Schemas.any()),
@@ -77,7 +77,7 @@ final class KnownTypes {
             "tools.jackson.databind.node.ArrayNode", () -> Schemas.array(Schemas.any()));
 
     /** Types that are serialized as strings which only the JVM can validate. */
-    private static final Set<Class<?>> JVM_PARSED_TYPES = Set.of(
+    private static final Set<Class<?>> TYPES_WITHOUT_SCHEMA_VALIDATION = Set.of(
             URI.class,
             URL.class,
             ZoneId.class,
@@ -93,12 +93,12 @@ final class KnownTypes {
 
     private KnownTypes() {}
 
-    static boolean isParsedOnlyByJvm(Class<?> type) {
-        return JVM_PARSED_TYPES.contains(type);
+    static boolean lacksSchemaValidation(Class<?> type) {
+        return TYPES_WITHOUT_SCHEMA_VALIDATION.contains(type);
     }
 
     static Optional<JSONSchemaProps> findSchema(Class<?> type) {
-        Supplier<JSONSchemaProps> factory = SCHEMA_FACTORIES.getOrDefault(type, TREE_NODE_SCHEMAS.get(type.getName()));
+        Supplier<JSONSchemaProps> factory = SCHEMA_FACTORIES.getOrDefault(type, JSON_NODE_SCHEMAS.get(type.getName()));
         if (factory != null) {
             return Optional.of(factory.get());
         }

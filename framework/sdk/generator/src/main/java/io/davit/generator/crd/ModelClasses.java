@@ -38,7 +38,7 @@ final class ModelClasses {
         JSONSchemaProps schema = Schemas.object();
         Map<String, JSONSchemaProps> cached = propertiesByClass.get(type);
         if (cached == null) {
-            cached = readFields(type, schemaPath.enter(type));
+            cached = readFields(type, schemaPath.enterType(type));
             propertiesByClass.put(type, cached);
         }
         schema.setProperties(cached);

@@ -72,7 +72,7 @@ final class PolymorphicTypeReader {
         return subtype == base.getRawClass()
                 ? schemaReader.readBean(base, schemaPath)
                 : schemaReader.readBean(
-                        config.constructSpecializedType(base, subtype), schemaPath.enter(base.getRawClass()));
+                        config.constructSpecializedType(base, subtype), schemaPath.enterType(base.getRawClass()));
     }
 
     /** Returns the concrete subtypes, each with the names that select it. */

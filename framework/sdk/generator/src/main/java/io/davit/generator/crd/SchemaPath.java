@@ -23,7 +23,7 @@ record SchemaPath(Class<?> kind, String path, List<Class<?>> enclosingTypes, Sch
     }
 
     /** Returns whether users write the value and the operator reads it. */
-    boolean isUserInput() {
+    boolean isNonStatusField() {
         return !isRoot() && !path.equals(".status") && !path.startsWith(".status.");
     }
 
@@ -33,11 +33,11 @@ record SchemaPath(Class<?> kind, String path, List<Class<?>> enclosingTypes, Sch
     }
 
     /** Returns whether the value can occur more than once in a resource. */
-    boolean isRepeated() {
+    boolean isInsideCollection() {
         return path.contains("[");
     }
 
-    SchemaPath enter(Class<?> type) {
+    SchemaPath enterType(Class<?> type) {
         List<Class<?>> all = new ArrayList<>(enclosingTypes);
         all.add(type);
         return new SchemaPath(kind, path, List.copyOf(all), swaps.withSwapsOf(type), fieldIndex);
@@ -52,8 +52,8 @@ record SchemaPath(Class<?> kind, String path, List<Class<?>> enclosingTypes, Sch
     }
 
     /** Steps through a field that is swapped at a greater depth. Until that depth, its type may be recursive. */
-    SchemaPath skipSwap(Class<?> type, String name) {
-        return new SchemaPath(kind, path, List.of(), swaps.descend(type, name), fieldIndex);
+    SchemaPath decrementSwapDepth(Class<?> type, String name) {
+        return new SchemaPath(kind, path, List.of(), swaps.decrementDepth(type, name), fieldIndex);
     }
 
     /** Returns the path for messages, such as {@code WebPage.spec.html}. */

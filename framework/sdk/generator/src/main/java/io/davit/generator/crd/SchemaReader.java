@@ -86,7 +86,7 @@ final class SchemaReader {
         JSONSchemaProps values = readElement(declaredType.contentType(), schemaPath.elements());
         JSONSchemaProps schema = Schemas.map(values);
         JavaType key = declaredType.type().getKeyType();
-        if (!schemaPath.isUserInput() || key.isTypeOrSuperTypeOf(String.class)) {
+        if (!schemaPath.isNonStatusField() || key.isTypeOrSuperTypeOf(String.class)) {
             return schema;
         }
         if (key.isEnumType()) {
@@ -94,7 +94,8 @@ final class SchemaReader {
             readType(key, schemaPath).getEnum().forEach(constant -> constants.put(constant.asText(), values));
             schema.setAdditionalProperties(null);
             schema.setProperties(constants);
-        } else if ((key.hasRawClass(Integer.class) || key.hasRawClass(Long.class)) && !schemaPath.isRepeated()) {
+        } else if ((key.hasRawClass(Integer.class) || key.hasRawClass(Long.class))
+                && !schemaPath.isInsideCollection()) {
             int digits = key.hasRawClass(Integer.class) ? 9 : 18;
             schema.setXKubernetesValidations(List.of(new ValidationRuleBuilder()
                     .withRule("self.all(key, key.matches('^(0|-?[1-9][0-9]{0,%d})$'))".formatted(digits - 1))
@@ -159,7 +160,7 @@ final class SchemaReader {
         @Override
         public JsonObjectFormatVisitor expectObjectFormat(JavaType type) {
             result = Schemas.object();
-            SchemaPath inside = schemaPath.enter(type.getRawClass());
+            SchemaPath inside = schemaPath.enterType(type.getRawClass());
             deserializationCheck
                     .findAnySetterValueType(type)
                     .ifPresent(
@@ -178,7 +179,7 @@ final class SchemaReader {
                 result.setXKubernetesPreserveUnknownFields(true);
             } else if (result.getProperties().isEmpty()) {
                 result.setAdditionalProperties(Schemas.map(additionalProperties).getAdditionalProperties());
-            } else if (schemaPath.isUserInput()) {
+            } else if (schemaPath.isNonStatusField()) {
                 diagnostics.error(
                         "%s: a CRD cannot have both named fields and others of a given type; let @JsonAnySetter take Object, or use a Map field",
                         schemaPath);

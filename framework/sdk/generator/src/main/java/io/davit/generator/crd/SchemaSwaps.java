@@ -35,7 +35,7 @@ record SchemaSwaps(Map<Field, Swap> activeSwaps) {
     }
 
     /** Returns the swaps after descending through the field once more. */
-    SchemaSwaps descend(Class<?> type, String name) {
+    SchemaSwaps decrementDepth(Class<?> type, String name) {
         Map<Field, Swap> next = new HashMap<>(activeSwaps);
         next.computeIfPresent(new Field(type, name), (field, swap) -> new Swap(swap.target(), swap.depth() - 1));
         return new SchemaSwaps(Map.copyOf(next));

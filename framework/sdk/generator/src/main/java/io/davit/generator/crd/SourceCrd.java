@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class SourceCrd {
 
     /** The first line of the build's copy, which tests, development mode and dependent modules find on the class path. */
-    public static final String COPY_HEADER = "# Copied by Davit from the project's CRD sources: change those.\n";
+    public static final String COPIED_FILE_HEADER = "# Copied by Davit from the project's CRD sources: change those.\n";
 
     private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
@@ -64,7 +64,9 @@ public final class SourceCrd {
         String path = "META-INF/fabric8/" + CustomResource.getCRDName(kind) + "-v1.yml";
         try (InputStream in = kind.getClassLoader().getResourceAsStream(path)) {
             String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return text.startsWith(COPY_HEADER) ? parse(path, text).stream().findFirst() : Optional.empty();
+            return text.startsWith(COPIED_FILE_HEADER)
+                    ? parse(path, text).stream().findFirst()
+                    : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + path, e);
         }
@@ -87,7 +89,7 @@ public final class SourceCrd {
 
     /** Returns the text of the build's copy. */
     public String toYaml() {
-        return COPY_HEADER + Yaml.serialize(tree);
+        return COPIED_FILE_HEADER + Yaml.serialize(tree);
     }
 
     CustomResourceDefinition toCrd() {
@@ -99,7 +101,7 @@ public final class SourceCrd {
     }
 
     /** Returns the CRD with untyped schemas, for writing: fabric8's model rounds large limits and drops empty fields. */
-    public CustomResourceDefinition toVerbatimCrd() {
+    public CustomResourceDefinition toCrdWithRawSchemas() {
         CustomResourceDefinition crd = toCrd();
         int index = 0;
         for (CustomResourceDefinitionVersion version : crd.getSpec().getVersions()) {

@@ -41,14 +41,14 @@ final class StatusSchema {
         List<JSONSchemaProps> versions = crd.getSpec().getVersions().stream()
                 .map(version -> version.getSchema().getOpenAPIV3Schema())
                 .toList();
-        if (versions.stream().allMatch(StatusSchema::allowsDefault)) {
+        if (versions.stream().allMatch(StatusSchema::canDefaultStatus)) {
             versions.forEach(resource -> getOrCreateStatus(resource)
                     .setDefault(JsonNodeFactory.instance.objectNode().put("observedGeneration", -1)));
         }
     }
 
     /** Whether a status without the author's fields is certain to be valid, and to stay without them. */
-    private static boolean allowsDefault(JSONSchemaProps resource) {
+    private static boolean canDefaultStatus(JSONSchemaProps resource) {
         JSONSchemaProps status = getOrCreateStatus(resource);
         return status.getDefault() == null
                 && status.getRequired().isEmpty()

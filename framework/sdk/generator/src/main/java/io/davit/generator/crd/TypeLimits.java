@@ -23,8 +23,8 @@ import java.util.UUID;
 public final class TypeLimits {
 
     private static final String DIGITS_PATTERN = "[0-9]{1,12}";
-    private static final String GO_UNIT_PATTERN = "(ns|us|µs|μs|ms|s|m|h)";
-    private static final String WORD_UNIT_PATTERN =
+    private static final String GO_DURATION_UNIT_PATTERN = "(ns|us|µs|μs|ms|s|m|h)";
+    private static final String EXTENDED_DURATION_UNIT_PATTERN =
             "(ns|us|µs|ms|s|m|h|hr|d|w|wk|(nano|micro|milli)(second)?s?|(sec|second|min|minute|hour|day|week)s?)";
 
     /**
@@ -32,7 +32,7 @@ public final class TypeLimits {
      */
     static final String DURATION_PATTERN = "^(0|[-+]?((N(\\.[0-9]{0,9})?|\\.[0-9]{1,9})%s){1,8}|(N ?%s ?){1,8}"
                     .replace("N", DIGITS_PATTERN)
-                    .formatted(GO_UNIT_PATTERN, WORD_UNIT_PATTERN)
+                    .formatted(GO_DURATION_UNIT_PATTERN, EXTENDED_DURATION_UNIT_PATTERN)
             + "|[-+]?[Pp]([-+]?N[Dd])?([Tt]([-+]?N[Hh])?([-+]?N[Mm])?([-+]?N([.,][0-9]{1,9})?[Ss])?)?)$"
                     .replace("N", DIGITS_PATTERN);
 

@@ -42,7 +42,8 @@ record UnionSchema(
                     .toList());
         } else {
             union.setAllOf(variants.stream()
-                    .flatMap(variant -> buildImplication(variant, discriminator, variantConstraints(variant, fields)))
+                    .flatMap(variant ->
+                            buildVariantConditional(variant, discriminator, variantConstraints(variant, fields)))
                     .toList());
             fields.put(
                     discriminator,
@@ -61,8 +62,8 @@ record UnionSchema(
         }
         union.setProperties(fields);
         union.setXKubernetesValidations(variants.stream()
-                .flatMap(variant ->
-                        variant.schema().getXKubernetesValidations().stream().map(rule -> guardRule(rule, variant)))
+                .flatMap(variant -> variant.schema().getXKubernetesValidations().stream()
+                        .map(rule -> restrictRuleToVariant(rule, variant)))
                 .distinct()
                 .toList());
         for (Variant variant : variants) {
@@ -98,12 +99,12 @@ record UnionSchema(
         if (copy(one).equals(described)) {
             return one;
         }
-        if (!withoutLimits(one).equals(withoutLimits(described))) {
+        if (!withoutValueValidations(one).equals(withoutValueValidations(described))) {
             diagnostics.error(
                     "%s: the subtypes declare this field with different types, defaults or rules; give the fields different names",
                     schemaPath.field(name));
         }
-        return withoutLimits(one);
+        return withoutValueValidations(one);
     }
 
     private JSONSchemaProps variantConstraints(Variant variant, Map<String, JSONSchemaProps> fields) {
@@ -117,19 +118,19 @@ record UnionSchema(
                 if (common.getDefault() == null) {
                     forbiddenFields.add(name);
                 }
-            } else if (!extractLimits(variantProperty).equals(extractLimits(common))) {
-                limits.put(name, extractLimits(variantProperty));
+            } else if (!extractValueValidations(variantProperty).equals(extractValueValidations(common))) {
+                limits.put(name, extractValueValidations(variantProperty));
             }
         });
         JSONSchemaProps branch = new JSONSchemaProps();
         if (discriminator == null) {
-            branch.setAnyOf(toRequiredAlternatives(distinguishingFields(variant)));
+            branch.setAnyOf(toRequiredFieldSchemas(distinguishingFields(variant)));
         }
         branch.setProperties(limits);
         branch.setRequired(List.copyOf(required));
         if (!forbiddenFields.isEmpty()) {
             branch.setNot(new JSONSchemaPropsBuilder()
-                    .withAnyOf(toRequiredAlternatives(forbiddenFields))
+                    .withAnyOf(toRequiredFieldSchemas(forbiddenFields))
                     .build());
         }
         return branch;
@@ -139,13 +140,14 @@ record UnionSchema(
      * Builds an implication. With {@code oneOf}, the API server would report the errors of whichever subtype it found
      * closest.
      */
-    private static Stream<JSONSchemaProps> buildImplication(Variant variant, String property, JSONSchemaProps branch) {
+    private static Stream<JSONSchemaProps> buildVariantConditional(
+            Variant variant, String property, JSONSchemaProps branch) {
         if (branch.getProperties().isEmpty() && branch.getRequired().isEmpty() && branch.getNot() == null) {
             return Stream.empty();
         }
         JSONSchemaProps selected = new JSONSchemaProps();
         selected.setRequired(List.of(property));
-        selected.setProperties(Map.of(property, extractLimits(Schemas.stringEnum(variant.names()))));
+        selected.setProperties(Map.of(property, extractValueValidations(Schemas.stringEnum(variant.names()))));
         JSONSchemaProps other = new JSONSchemaProps();
         other.setNot(selected);
         JSONSchemaProps anyOf = new JSONSchemaProps();
@@ -177,7 +179,7 @@ record UnionSchema(
     }
 
     /** CEL rules are not allowed within {@code allOf}, so a subtype's rule tests for the subtype itself. */
-    private ValidationRule guardRule(ValidationRule rule, Variant variant) {
+    private ValidationRule restrictRuleToVariant(ValidationRule rule, Variant variant) {
         if (variants.stream()
                 .allMatch(each -> each.schema().getXKubernetesValidations().contains(rule))) {
             return rule;
@@ -196,26 +198,26 @@ record UnionSchema(
                 .build();
     }
 
-    private static List<JSONSchemaProps> toRequiredAlternatives(Collection<String> fields) {
+    private static List<JSONSchemaProps> toRequiredFieldSchemas(Collection<String> fields) {
         return fields.stream()
                 .map(field -> new JSONSchemaPropsBuilder().withRequired(field).build())
                 .toList();
     }
 
     /** Copies the keywords that are allowed within {@code allOf} and {@code oneOf}. */
-    private static JSONSchemaProps extractLimits(JSONSchemaProps from) {
-        return copyLimits(from, new JSONSchemaProps());
+    private static JSONSchemaProps extractValueValidations(JSONSchemaProps from) {
+        return copyValueValidations(from, new JSONSchemaProps());
     }
 
-    private static JSONSchemaProps withoutLimits(JSONSchemaProps schema) {
-        return copyLimits(new JSONSchemaProps(), copy(schema));
+    private static JSONSchemaProps withoutValueValidations(JSONSchemaProps schema) {
+        return copyValueValidations(new JSONSchemaProps(), copy(schema));
     }
 
     private static JSONSchemaProps copy(JSONSchemaProps schema) {
         return new JSONSchemaPropsBuilder(schema).build();
     }
 
-    private static JSONSchemaProps copyLimits(JSONSchemaProps from, JSONSchemaProps to) {
+    private static JSONSchemaProps copyValueValidations(JSONSchemaProps from, JSONSchemaProps to) {
         to.setEnum(from.getEnum());
         to.setPattern(from.getPattern());
         to.setAllOf(from.getAllOf());

@@ -35,7 +35,7 @@ public final class BundleExamples {
             }
         });
         for (JsonNode api : ownedCrds) {
-            if (examples.valueStream().noneMatch(example -> matchesApi(api, example))) {
+            if (examples.valueStream().noneMatch(example -> isInstanceOfCrd(api, example))) {
                 ObjectNode example =
                         examples.addObject().put("apiVersion", apiVersion(api)).put("kind", RenderedObjects.kind(api));
                 example.putObject("metadata").put("name", "example");
@@ -46,7 +46,7 @@ public final class BundleExamples {
     }
 
     private static JsonNode validateExample(String path, JsonNode example, JsonNode ownedCrds) {
-        if (ownedCrds.valueStream().noneMatch(api -> matchesApi(api, example))) {
+        if (ownedCrds.valueStream().noneMatch(api -> isInstanceOfCrd(api, example))) {
             throw new IllegalArgumentException("%s: no CRD of the bundle serves the kind '%s' in '%s'"
                     .formatted(
                             path,
@@ -59,7 +59,7 @@ public final class BundleExamples {
         return example;
     }
 
-    private static boolean matchesApi(JsonNode api, JsonNode example) {
+    private static boolean isInstanceOfCrd(JsonNode api, JsonNode example) {
         return RenderedObjects.kind(api).equals(RenderedObjects.kind(example))
                 && apiVersion(api).equals(example.path("apiVersion").asText());
     }

@@ -104,12 +104,12 @@ final class ClusterServiceVersion {
             }
         }
         if (crd.at("/spec/scope").asText().equals("Cluster")) {
-            requireAllNamespaces();
+            restrictToAllNamespacesMode();
         }
     }
 
     /** Several installations would compete for cluster-scoped resources, or for a CRD's conversion webhook. */
-    private void requireAllNamespaces() {
+    private void restrictToAllNamespacesMode() {
         spec.get("installModes")
                 .forEach(mode -> ((ObjectNode) mode)
                         .put("supported", mode.get("type").asText().equals("AllNamespaces")));
@@ -187,7 +187,7 @@ final class ClusterServiceVersion {
         variables.addObject().put("name", "DAVIT_WEBHOOK_CERTIFICATES").put("value", CERTIFICATE_DIRECTORY);
         for (JsonNode entry : admissionWebhooks) {
             JsonNode webhook = entry.get("webhook");
-            rejectStartupDeadlock(webhook);
+            rejectWebhookBlockingStartup(webhook);
             ObjectNode definition = addWebhook(
                     deployment,
                     entry.get("mutates").asBoolean() ? "MutatingAdmissionWebhook" : "ValidatingAdmissionWebhook",
@@ -203,7 +203,7 @@ final class ClusterServiceVersion {
                             "convert." + convertedCrdNames.get(0).asText(),
                             "/convert")
                     .set("conversionCRDs", convertedCrdNames);
-            requireAllNamespaces();
+            restrictToAllNamespacesMode();
         }
     }
 
@@ -224,7 +224,7 @@ final class ClusterServiceVersion {
         return definition;
     }
 
-    private static void rejectStartupDeadlock(JsonNode webhook) {
+    private static void rejectWebhookBlockingStartup(JsonNode webhook) {
         JsonNode rule = webhook.at("/rules/0");
         String resource = rule.at("/resources/0").asText();
         if (webhook.path("failurePolicy").asText().equals("Fail")

@@ -48,13 +48,13 @@ final class DeclaredPermissions {
             "volumeattachments",
             "volumeattributesclasses");
 
-    private static final String REASON_SUFFIX = ", @RbacRule";
+    private static final String RBAC_RULE_REASON_SUFFIX = ", @RbacRule";
 
     private DeclaredPermissions() {}
 
     /** Returns whether the reason denotes a declared rule rather than one derived from a method signature. */
     static boolean isRbacRuleReason(String reason) {
-        return reason.endsWith(REASON_SUFFIX);
+        return reason.endsWith(RBAC_RULE_REASON_SUFFIX);
     }
 
     static Stream<Permission> read(Class<?> type) {
@@ -74,7 +74,7 @@ final class DeclaredPermissions {
                                         resource,
                                         List.of(rule.resourceNames()),
                                         List.of(rule.verbs()),
-                                        Set.of(type.getSimpleName() + REASON_SUFFIX)))));
+                                        Set.of(type.getSimpleName() + RBAC_RULE_REASON_SUFFIX)))));
     }
 
     /** Returns whether a resource or subresource is built in and cluster-scoped. */

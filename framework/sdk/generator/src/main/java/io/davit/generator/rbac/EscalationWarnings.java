@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 final class EscalationWarnings {
 
     private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
-    private static final Map<String, String> VERB_BY_RESOURCE = Map.of(
+    private static final Map<String, String> ESCALATION_VERB_BY_RESOURCE = Map.of(
             "rolebindings", "bind",
             "clusterrolebindings", "bind",
             "roles", "escalate",
@@ -36,7 +36,7 @@ final class EscalationWarnings {
     }
 
     private static void warn(OperatorPlan plan, Step step, String resource, Consumer<String> warnings) {
-        String verb = VERB_BY_RESOURCE.getOrDefault(resource, "bind");
+        String verb = ESCALATION_VERB_BY_RESOURCE.getOrDefault(resource, "bind");
         boolean isDeclared = Arrays.stream(plan.type().getAnnotationsByType(RbacRule.class))
                 .flatMap(rule -> Arrays.stream(rule.verbs()))
                 .anyMatch(each -> each.equals(verb) || each.equals("*"));

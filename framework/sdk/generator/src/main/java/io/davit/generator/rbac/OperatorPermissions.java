@@ -26,16 +26,16 @@ final class OperatorPermissions {
 
     static Stream<Permission> infer(OperatorPlan plan) {
         OperatorPermissions permissions = new OperatorPermissions(plan);
-        permissions.addResourceRules();
-        permissions.addStateRules();
-        plan.steps(Role.DESIRED).forEach(permissions::addDesiredRules);
-        plan.steps(Role.PARTIAL).forEach(permissions::addPartialRules);
-        plan.steps(Role.RELATED).forEach(permissions::addRelatedRules);
-        plan.retired().forEach(permissions::addRetiredRules);
+        permissions.addPrimaryResourceRules();
+        permissions.addExternalStateRules();
+        plan.steps(Role.DESIRED).forEach(permissions::addDesiredObjectRules);
+        plan.steps(Role.PARTIAL).forEach(permissions::addPartialObjectRules);
+        plan.steps(Role.RELATED).forEach(permissions::addRelatedObjectRules);
+        plan.retired().forEach(permissions::addRetiredKindRules);
         return permissions.permissions.stream();
     }
 
-    private void addResourceRules() {
+    private void addPrimaryResourceRules() {
         Class<?> resource = plan.resource();
         add(Permission.forKind(resource, "", operatorName(), WATCH_VERBS));
         if (!plan.selector().isEmpty()) {
@@ -58,7 +58,7 @@ final class OperatorPermissions {
         add(Permission.forKind(Event.class, "", operatorName(), "create", "patch"));
     }
 
-    private void addStateRules() {
+    private void addExternalStateRules() {
         ExternalPlan external = new ExternalPlan(plan);
         if (!external.storesState()) {
             return;
@@ -68,12 +68,17 @@ final class OperatorPermissions {
         }
         Set<String> reason = Set.of(operatorName() + ", state key");
         permissions.add(new Permission(
-                PermissionScope.OWN, "", "secrets", List.of(external.keySecretName()), List.of("get"), reason));
+                PermissionScope.OWN,
+                "",
+                "secrets",
+                List.of(external.encryptionKeySecretName()),
+                List.of("get"),
+                reason));
         // RBAC cannot restrict create to a name.
         permissions.add(new Permission(PermissionScope.OWN, "", "secrets", List.of(), List.of("create"), reason));
     }
 
-    private void addDesiredRules(Step step) {
+    private void addDesiredObjectRules(Step step) {
         Desired desired = step.desiredAnnotation();
         for (Class<?> kind : step.kinds()) {
             add(Permission.forKind(kind, "", qualifiedStepName(step), WATCH_VERBS), desired.anyNamespace());
@@ -92,20 +97,20 @@ final class OperatorPermissions {
     }
 
     /** The objects are read through a {@code @Related} method. */
-    private void addPartialRules(Step step) {
+    private void addPartialObjectRules(Step step) {
         step.kinds()
                 .forEach(kind -> add(
                         Permission.forKind(kind, "", qualifiedStepName(step), "patch"),
                         step.desiredAnnotation().anyNamespace()));
     }
 
-    private void addRelatedRules(Step step) {
+    private void addRelatedObjectRules(Step step) {
         add(
                 Permission.forKind(step.resultShape().type(), "", qualifiedStepName(step), WATCH_VERBS),
                 step.relatedAnnotation().anyNamespace());
     }
 
-    private void addRetiredRules(Class<?> kind) {
+    private void addRetiredKindRules(Class<?> kind) {
         add(Permission.forKind(kind, "", operatorName() + ", retired", "list", "watch", "delete"));
     }
 

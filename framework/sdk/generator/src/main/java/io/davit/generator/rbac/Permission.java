@@ -55,7 +55,7 @@ public record Permission(
     }
 
     /** Returns whether the rule is declared with {@code @RbacRule} rather than derived from a method. */
-    public boolean isExplicit() {
+    public boolean isFromRbacRuleAnnotation() {
         return reasons.stream().allMatch(DeclaredPermissions::isRbacRuleReason);
     }
 

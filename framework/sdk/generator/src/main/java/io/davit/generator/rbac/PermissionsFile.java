@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import io.davit.generator.rbac.RecordedPermissions.Unneeded;
+import io.davit.generator.rbac.RecordedPermissions.UnusedPermission;
 import io.davit.generator.yaml.Yaml;
 import io.davit.model.text.YamlTabs;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -117,7 +117,7 @@ public final class PermissionsFile {
                     streamOrEmpty(content.unneeded())
                             .flatMap(entry -> entry.toPermissions(file)
                                     .map(permission ->
-                                            new Unneeded(permission, !Boolean.FALSE.equals(entry.granted()))))
+                                            new UnusedPermission(permission, !Boolean.FALSE.equals(entry.granted()))))
                             .toList());
         } catch (UnrecognizedPropertyException e) {
             throw new IllegalArgumentException(

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param needed permissions that requests used and no class declares
  * @param unneeded declared rules that no request used
  */
-public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneeded) {
+public record RecordedPermissions(List<Permission> needed, List<UnusedPermission> unneeded) {
 
     public static final RecordedPermissions NONE = new RecordedPermissions(List.of(), List.of());
 
@@ -29,14 +29,14 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
      *
      * @param granted whether the chart still grants it
      */
-    public record Unneeded(Permission permission, boolean granted) {}
+    public record UnusedPermission(Permission permission, boolean granted) {}
 
     /** Returns the permissions that the chart grants, given the declared ones. */
     public List<Permission> applyTo(Collection<Permission> declared) {
         List<Permission> result = new ArrayList<>();
         for (Permission permission : declared) {
             Permission rest = permission;
-            for (Unneeded each : unneeded) {
+            for (UnusedPermission each : unneeded) {
                 if (!each.granted() && each.permission().isSameRule(permission)) {
                     rest = rest.withoutVerbs(each.permission().verbs());
                 }
@@ -49,8 +49,8 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
     }
 
     /** Returns the permissions that classes declare but the chart omits. */
-    public Stream<Permission> withheldPermissions() {
-        return unneeded.stream().filter(each -> !each.granted()).map(Unneeded::permission);
+    public Stream<Permission> revokedPermissions() {
+        return unneeded.stream().filter(each -> !each.granted()).map(UnusedPermission::permission);
     }
 
     /**
@@ -67,15 +67,15 @@ public record RecordedPermissions(List<Permission> needed, List<Unneeded> unneed
                 .map(permission -> permission.withoutVerbs(grantedVerbs(permission, declared)))
                 .filter(permission -> !permission.verbs().isEmpty())
                 .toList();
-        List<Unneeded> remaining = new ArrayList<>(unneeded);
+        List<UnusedPermission> remaining = new ArrayList<>(unneeded);
         remaining.removeIf(each -> declared.stream().anyMatch(each.permission()::isSameRule));
         for (Permission permission : unused) {
-            Set<String> withheld = Set.copyOf(withheldPermissions()
+            Set<String> withheld = Set.copyOf(revokedPermissions()
                     .filter(permission::isSameRule)
                     .flatMap(each -> each.verbs().stream())
                     .toList());
-            remaining.add(new Unneeded(permission.withoutVerbs(withheld), true));
-            remaining.add(new Unneeded(permission.retainVerbs(withheld), false));
+            remaining.add(new UnusedPermission(permission.withoutVerbs(withheld), true));
+            remaining.add(new UnusedPermission(permission.retainVerbs(withheld), false));
         }
         remaining.removeIf(each -> each.permission().verbs().isEmpty());
         return new RecordedPermissions(mergeSameRules(missing), remaining);

@@ -21,21 +21,22 @@ final class Syntax {
     /** @param keyword {@code if}, {@code with} or {@code range} */
     record Block(String keyword, Pipeline pipeline, List<Node> body, List<Node> elseBody) implements Node {}
 
-    sealed interface Term {}
+    sealed interface Operand {}
 
-    record Literal(@Nullable Object value) implements Term {}
+    record Literal(@Nullable Object value) implements Operand {}
 
     /** @param name such as {@code $labels}, or {@code .} for the cursor */
-    record Variable(String name) implements Term {}
+    record Variable(String name) implements Operand {}
 
-    record Function(String name) implements Term {}
+    record Function(String name) implements Operand {}
 
-    record Field(Term owner, String name) implements Term {}
+    record Field(Operand owner, String name) implements Operand {}
 
     /**
      * @param variables those that receive the result
      * @param declaresVariables whether they are new
      * @param commands each a value, or a function with its arguments
      */
-    record Pipeline(List<String> variables, boolean declaresVariables, List<List<Term>> commands) implements Term {}
+    record Pipeline(List<String> variables, boolean declaresVariables, List<List<Operand>> commands)
+            implements Operand {}
 }

@@ -6,8 +6,8 @@ import io.davit.generator.template.Syntax.Field;
 import io.davit.generator.template.Syntax.Function;
 import io.davit.generator.template.Syntax.Literal;
 import io.davit.generator.template.Syntax.Node;
+import io.davit.generator.template.Syntax.Operand;
 import io.davit.generator.template.Syntax.Pipeline;
-import io.davit.generator.template.Syntax.Term;
 import io.davit.generator.template.Syntax.Text;
 import io.davit.generator.template.Syntax.Variable;
 import java.util.ArrayList;
@@ -124,17 +124,17 @@ final class TemplateEngine {
         }
     }
 
-    private @Nullable Object evaluate(Term term, Scope scope) {
+    private @Nullable Object evaluate(Operand term, Scope scope) {
         return switch (term) {
             case Literal(Object value) -> value;
             case Variable(String name) -> scope.findDeclaringScope(name).get(name);
             case Function(String name) -> call(name, List.of(), scope);
-            case Field(Term owner, String name) -> evaluateField(evaluate(owner, scope), name);
+            case Field(Operand owner, String name) -> evaluateField(evaluate(owner, scope), name);
             case Pipeline pipeline -> {
-                List<Term> piped = List.of();
+                List<Operand> piped = List.of();
                 Object result = null;
-                for (List<Term> command : pipeline.commands()) {
-                    List<Term> arguments = new ArrayList<>(command.subList(1, command.size()));
+                for (List<Operand> command : pipeline.commands()) {
+                    List<Operand> arguments = new ArrayList<>(command.subList(1, command.size()));
                     arguments.addAll(piped);
                     result = evaluateCommand(command.getFirst(), arguments, scope);
                     piped = List.of(new Literal(result));
@@ -158,7 +158,7 @@ final class TemplateEngine {
         return fields.get(name);
     }
 
-    private @Nullable Object evaluateCommand(Term head, List<Term> arguments, Scope scope) {
+    private @Nullable Object evaluateCommand(Operand head, List<Operand> arguments, Scope scope) {
         if (head instanceof Function(String name)) {
             return call(name, arguments, scope);
         }
@@ -172,10 +172,10 @@ final class TemplateEngine {
         return value;
     }
 
-    private @Nullable Object call(String name, List<Term> terms, Scope scope) {
+    private @Nullable Object call(String name, List<Operand> terms, Scope scope) {
         if (name.equals("and") || name.equals("or")) {
             Object value = null;
-            for (Term term : terms) {
+            for (Operand term : terms) {
                 value = evaluate(term, scope);
                 if (Arguments.isTrue(value) == name.equals("or")) {
                     break;
@@ -191,7 +191,7 @@ final class TemplateEngine {
         };
     }
 
-    private Arguments evaluateArguments(List<Term> terms, Scope scope) {
+    private Arguments evaluateArguments(List<Operand> terms, Scope scope) {
         List<@Nullable Object> values = new ArrayList<>();
         terms.forEach(term -> values.add(evaluate(term, scope)));
         return new Arguments(values);

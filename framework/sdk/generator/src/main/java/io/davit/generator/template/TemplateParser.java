@@ -6,8 +6,8 @@ import io.davit.generator.template.Syntax.Field;
 import io.davit.generator.template.Syntax.Function;
 import io.davit.generator.template.Syntax.Literal;
 import io.davit.generator.template.Syntax.Node;
+import io.davit.generator.template.Syntax.Operand;
 import io.davit.generator.template.Syntax.Pipeline;
-import io.davit.generator.template.Syntax.Term;
 import io.davit.generator.template.Syntax.Text;
 import io.davit.generator.template.Syntax.Variable;
 import java.util.ArrayDeque;
@@ -91,7 +91,7 @@ final class TemplateParser {
 
     private void parseDefine() {
         tokens.removeFirst();
-        if (tokens.size() != 1 || !(parseTerm() instanceof Literal(String name))) {
+        if (tokens.size() != 1 || !(parseOperand() instanceof Literal(String name))) {
             throw syntaxError("define needs a name");
         }
         namedTemplates.put(name, parseNodes());
@@ -129,14 +129,14 @@ final class TemplateParser {
         return pipeline;
     }
 
-    private List<List<Term>> parseCommands() {
-        List<List<Term>> commands = new ArrayList<>();
+    private List<List<Operand>> parseCommands() {
+        List<List<Operand>> commands = new ArrayList<>();
         do {
-            List<Term> command = new ArrayList<>();
+            List<Operand> command = new ArrayList<>();
             while (!tokens.isEmpty()
                     && !tokens.getFirst().equals("|")
                     && !tokens.getFirst().startsWith(")")) {
-                command.add(parseTerm());
+                command.add(parseOperand());
             }
             if (command.isEmpty()) {
                 throw syntaxError("missing value");
@@ -146,7 +146,7 @@ final class TemplateParser {
         return commands;
     }
 
-    private Term parseTerm() {
+    private Operand parseOperand() {
         String token = tokens.removeFirst();
         return switch (token.charAt(0)) {
             case '"' -> new Literal(unescape(token.substring(1, token.length() - 1)));
@@ -175,7 +175,7 @@ final class TemplateParser {
                 : escape.translateEscapes();
     }
 
-    private static Term parseWord(String token) {
+    private static Operand parseWord(String token) {
         if (token.matches("-?(0|[1-9]\\d{0,17})")) {
             return new Literal(Long.parseLong(token));
         }
@@ -188,8 +188,8 @@ final class TemplateParser {
     }
 
     /** Applies the fields that follow the token's first dot. */
-    private static Term parseFields(Term owner, String token) {
-        Term term = owner;
+    private static Operand parseFields(Operand owner, String token) {
+        Operand term = owner;
         String[] names = token.split("\\.");
         for (int index = 1; index < names.length; index++) {
             term = new Field(term, names[index]);

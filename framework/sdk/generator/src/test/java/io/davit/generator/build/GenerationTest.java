@@ -156,7 +156,7 @@ class GenerationTest {
     }
 
     @Test
-    void generatesCrdsOnlyForKindsThatLibraryOperatorsReconcile() throws IOException {
+    void generatesLibraryCrdsOnlyForReconciledKinds() throws IOException {
         copyClasses(Schema.class.getName());
         settings.put("libraries", settings.put("classes", ""));
 
@@ -494,7 +494,7 @@ class GenerationTest {
     }
 
     @Test
-    void failsOnRenderErrorOnlyIfFormatIsConfigured() throws IOException {
+    void manifestRenderErrorOnlyWarnsUnlessConfigured() throws IOException {
         generate();
         writeProjectFile("additions/templates/extra.yaml", "{{ randAlpha 8 }}");
 
@@ -518,7 +518,7 @@ class GenerationTest {
     }
 
     @Test
-    void bundlesANamespacedOperatorForEveryInstallMode() throws IOException {
+    void namespacedOperatorSupportsAllOlmInstallModes() throws IOException {
         writeProjectFile("bundleFiles/clusterserviceversion.yaml", "spec: {provider: {name: Acme}}");
         writeProjectFile(
                 "bundleFiles/metadata/annotations.yaml",
@@ -546,7 +546,7 @@ class GenerationTest {
     }
 
     @Test
-    void bundlesAnExampleOfEachKind() throws IOException {
+    void olmBundleHasAnExampleOfEachKind() throws IOException {
         copyClasses("io.davit.generator.samples.tenant.Tenants");
         writeProjectFile(
                 "bundleFiles/examples/page.yaml",
@@ -569,7 +569,7 @@ class GenerationTest {
     }
 
     @Test
-    void bundlesAClusterScopedKindForAllNamespacesOnly() throws IOException {
+    void clusterScopedKindLimitsOlmBundleToAllNamespaces() throws IOException {
         copyClasses("io.davit.generator.samples.tenant.Tenants");
 
         generate();

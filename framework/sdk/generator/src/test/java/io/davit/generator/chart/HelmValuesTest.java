@@ -84,7 +84,7 @@ class HelmValuesTest {
     }
 
     @Test
-    void envReplacesAProxyVariable() throws Exception {
+    void explicitEnvOverridesEgressProxyVariable() throws Exception {
         JsonNode env = renderFirstOfKind("Deployment", """
                 global: {egressProxy: {url: "http://proxy:3128", noProxy: [10.0.0.0/8]}}
                 env: [{name: HTTP_PROXY, value: ""}]
@@ -179,7 +179,7 @@ class HelmValuesTest {
     }
 
     @Test
-    void doesNotEvaluateExtraObjects() throws Exception {
+    void doesNotExpandTemplatesInExtraObjects() throws Exception {
         assertThat(Helm.filterByKind("ConfigMap", render("""
                         extraObjects:
                         - {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {rule: "{{ $labels.pod }}\\n---\\n"}}
@@ -206,7 +206,7 @@ class HelmValuesTest {
     }
 
     @Test
-    void aggregatesWriteAccessOnlyWhenConfigured() throws Exception {
+    void aggregatedRolesAreReadOnlyByDefault() throws Exception {
         assertThat(renderAggregatedRoles("{}"))
                 .singleElement()
                 .asString()
@@ -226,7 +226,7 @@ class HelmValuesTest {
 
     /** As helm upgrade --reuse-values leaves them out. */
     @Test
-    void rendersDefaultsWhenNewerValuesAreMissing() throws Exception {
+    void rendersDefaultsForValuesOmittedByReuseValues() throws Exception {
         assertThat(render("""
                         {global: null, strategy: null, podDisruptionBudget: null, metrics: null, topologySpreadConstraints: null,
                          priorityClassName: null, commonLabels: null, extraObjects: null, image: {digest: null}, rbac: {aggregate: null}}
@@ -234,7 +234,7 @@ class HelmValuesTest {
     }
 
     @Test
-    void replacesLegacyHeapPercentageOnlyAtDefaultMemoryLimit() throws Exception {
+    void lowersLegacyMaxRamPercentageAtDefaultMemoryLimit() throws Exception {
         String former = "javaOptions: -XX:MaxRAMPercentage=70\n";
         String options = POD_SPEC_POINTER + "/containers/0/env/0/value";
 
@@ -277,7 +277,7 @@ class HelmValuesTest {
     }
 
     @Test
-    void acceptsVendorKubeVersionsAndReportsTheMinimum() throws Exception {
+    void kubeVersionCheckAllowsVendorSuffixButNotOldVersion() throws Exception {
         assertThat(helm.template(chartDirectory, "{}", "--kube-version", "v1.25.0-eks-123"))
                 .isNotEmpty();
         assertThat(helm.runExpectingFailure("template", chartDirectory.toString(), "--kube-version", "v1.24.9"))

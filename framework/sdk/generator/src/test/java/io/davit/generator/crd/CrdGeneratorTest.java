@@ -50,7 +50,7 @@ class CrdGeneratorTest {
     }
 
     @Test
-    void aKindWithoutNamespacedIsClusterScoped() {
+    void kindIsClusterScopedUnlessItImplementsNamespaced() {
         assertThat(CrdGenerator.of(List.of(Tenant.class)).getFirst().getSpec().getScope())
                 .isEqualTo("Cluster");
         assertThat(CrdGenerator.of(List.of(WebPage.class)).getFirst().getSpec().getScope())

@@ -70,7 +70,7 @@ class RbacGeneratorTest {
     }
 
     @Test
-    void grantsVerbsForDeclaredKindsAndOnlyPatchForPartialObjects() {
+    void partialObjectsGetPatchButNotCreateOrDelete() {
         assertThat(grantedVerbs(Rendering.class))
                 .contains(
                         "configmaps [get, list, watch, create, patch, delete]",
@@ -141,7 +141,7 @@ class RbacGeneratorTest {
     static class MonitoredReconciler extends WorkflowReconciler {}
 
     @Test
-    void grantsOnlyCrdGetForConditionalGenericDependent() {
+    void crdPresentConditionGrantsGetOnCrds() {
         assertThat(grantedVerbs(MonitoredReconciler.class))
                 .containsExactlyInAnyOrder(
                         "customresourcedefinitions [get]",

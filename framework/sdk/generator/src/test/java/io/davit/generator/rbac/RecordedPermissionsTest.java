@@ -3,7 +3,7 @@ package io.davit.generator.rbac;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.generator.rbac.RecordedPermissions.Unneeded;
+import io.davit.generator.rbac.RecordedPermissions.UnusedPermission;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ class RecordedPermissionsTest {
                 List.of(POD_LOG_PERMISSION));
 
         assertThat(permissions.unneeded())
-                .containsExactly(new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("list")), true));
+                .containsExactly(new UnusedPermission(SECRETS_PERMISSION.retainVerbs(Set.of("list")), true));
         assertThat(permissions.applyTo(List.of(SECRETS_PERMISSION)))
                 .containsExactly(SECRETS_PERMISSION, POD_LOG_PERMISSION);
     }
@@ -37,7 +37,7 @@ class RecordedPermissionsTest {
     @Test
     void revokedPermissionsAreRestoredWhenATestNeedsThem() {
         RecordedPermissions withWithheldVerb = new RecordedPermissions(
-                List.of(), List.of(new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("list")), false)));
+                List.of(), List.of(new UnusedPermission(SECRETS_PERMISSION.retainVerbs(Set.of("list")), false)));
         assertThat(withWithheldVerb.applyTo(List.of(SECRETS_PERMISSION)))
                 .containsExactly(SECRETS_PERMISSION.retainVerbs(Set.of("get")));
 
@@ -45,22 +45,22 @@ class RecordedPermissionsTest {
                         .update(List.of(SECRETS_PERMISSION), List.of(SECRETS_PERMISSION), List.of())
                         .unneeded())
                 .containsExactly(
-                        new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("get")), true),
-                        new Unneeded(SECRETS_PERMISSION.retainVerbs(Set.of("list")), false));
+                        new UnusedPermission(SECRETS_PERMISSION.retainVerbs(Set.of("get")), true),
+                        new UnusedPermission(SECRETS_PERMISSION.retainVerbs(Set.of("list")), false));
         assertThat(withWithheldVerb.update(List.of(SECRETS_PERMISSION), List.of(), List.of()))
                 .isEqualTo(RecordedPermissions.NONE);
     }
 
     @Test
     void keepsEntriesOfUntestedOperators() {
-        RecordedPermissions before =
-                new RecordedPermissions(List.of(POD_LOG_PERMISSION), List.of(new Unneeded(SECRETS_PERMISSION, false)));
+        RecordedPermissions before = new RecordedPermissions(
+                List.of(POD_LOG_PERMISSION), List.of(new UnusedPermission(SECRETS_PERMISSION, false)));
 
         assertThat(before.update(List.of(), List.of(), List.of())).isEqualTo(before);
     }
 
     @Test
-    void dropsEntriesThatClassesNowDeclare() {
+    void dropsEntryOnceAnRbacRuleDeclaresIt() {
         RecordedPermissions before = new RecordedPermissions(List.of(POD_LOG_PERMISSION), List.of());
 
         assertThat(before.update(List.of(permission("pods/log", "Logs, @RbacRule", "get")), List.of(), List.of()))
@@ -68,7 +68,7 @@ class RecordedPermissionsTest {
     }
 
     @Test
-    void acceptsDeclaredRulesWithMoreResourceNames() {
+    void dropsEntryCoveredByRuleWithMoreResourceNames() {
         RecordedPermissions before = new RecordedPermissions(List.of(bindPermission("view")), List.of());
 
         assertThat(before.update(List.of(bindPermission("edit", "view")), List.of(), List.of()))
@@ -93,7 +93,7 @@ class RecordedPermissionsTest {
         Permission everywhere = new Permission(
                 PermissionScope.CLUSTER, "apps", "deployments", List.of("web"), List.of("get"), Set.of("Web.of"));
         RecordedPermissions permissions = new RecordedPermissions(
-                List.of(POD_LOG_PERMISSION, everywhere), List.of(new Unneeded(SECRETS_PERMISSION, false)));
+                List.of(POD_LOG_PERMISSION, everywhere), List.of(new UnusedPermission(SECRETS_PERMISSION, false)));
 
         PermissionsFile.write(file, permissions);
         assertThat(PermissionsFile.read(file)).isEqualTo(permissions);

@@ -10,7 +10,7 @@ class SelectorKeysTest {
     private static final Map<String, String> LABELS = Map.of("app", "web", "tier", "front");
 
     @Test
-    void labelKeysContainKeysOfMatchingSelectors() {
+    void labelsShareIndexKeyWithMatchingSelector() {
         assertThat(SelectorKeys.ofLabels("shop", LABELS))
                 .contains(
                         SelectorKeys.ofSelector("shop", Map.of("app", "web")),
@@ -20,7 +20,7 @@ class SelectorKeysTest {
     }
 
     @Test
-    void labelKeysExcludeSelectorsOfOtherLabelsOrNamespaces() {
+    void labelsShareNoIndexKeyWithNonMatchingSelector() {
         assertThat(SelectorKeys.ofLabels("shop", LABELS))
                 .doesNotContain(
                         SelectorKeys.ofSelector("shop", Map.of("app", "api")),

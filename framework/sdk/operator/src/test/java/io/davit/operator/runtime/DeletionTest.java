@@ -218,7 +218,7 @@ class DeletionTest {
     }
 
     @Test
-    void adoptsRestoredObjectWithOnlyComponentLabel() {
+    void adoptsRestoredObjectByItsLabel() {
         server.client()
                 .resource(secret(Items.metadataBuilder("restored-admin").addToLabels("logins/part", "admin")))
                 .create();
@@ -246,7 +246,7 @@ class DeletionTest {
     }
 
     @Test
-    void prunesUndesiredDependentButNotRenamedCopy() {
+    void doesNotPruneUserCopyOfDependent() {
         items.applyAndAwaitReconciled("named", "copied", "original");
         Secret copy = items.get(Secret.class, "original")
                 .edit()
@@ -265,7 +265,7 @@ class DeletionTest {
     }
 
     @Test
-    void deletesObjectsOfRetiredKindsUnlessPossiblyRetained() throws Exception {
+    void prunesOnlyOwnedObjectsOfKindsNoLongerManaged() throws Exception {
         Item item = items.applyAndAwaitReconciled("named", "upgraded", "current");
         for (ObjectMetaBuilder metadata : List.of(
                 Items.metadataBuilder("unrecorded").addToAnnotations("named/resource", "default/upgraded"),
@@ -335,7 +335,7 @@ class DeletionTest {
     }
 
     @Test
-    void deletesOnlyAppliedLeftoversOfDeletedResource() throws Exception {
+    void deletesOnlyOrphansThatTheOperatorApplied() throws Exception {
         Function<String, ConfigMap> leftoverOf = resource -> new ConfigMapBuilder()
                 .withMetadata(Items.metadataBuilder(resource.replace('/', '-'))
                         .addToLabels("keeper/part", "far")

@@ -162,7 +162,7 @@ class ExternalCallsTest {
     }
 
     @Test
-    void comparesArgumentsByContentAndCallsAgainAfterARevert() {
+    void repeatsCallOnlyWhenArgumentValuesChange() {
         Item item = items.applyAndAwaitReconciled("sizes", "sizes", "1");
         application.getBean(Sizes.class).desiredSize = "huge";
         advanceClock(Duration.ofMinutes(1));
@@ -208,7 +208,7 @@ class ExternalCallsTest {
     }
 
     @Test
-    void clearsReadyForOutdatedResultButNotOnRestart() {
+    void isNotReadyWhileExternalResultIsStale() {
         items.awaitReadyReason(items.apply("slow", "slow", "1"), "Progressing");
         Item item = items.apply("slow", "slow", "2");
         items.awaitReadyReason(item, "Progressing");
@@ -232,7 +232,7 @@ class ExternalCallsTest {
     }
 
     @Test
-    void clearsReadyOnChangeDuringFirstCallAfterRestart() {
+    void becomesNotReadyWhenEditedRightAfterRestart() {
         BACKGROUND_CALL_PERMITS.release();
         Item item = items.applyAndAwaitReconciled("slow", "relabeled", "1");
         operators().stop();

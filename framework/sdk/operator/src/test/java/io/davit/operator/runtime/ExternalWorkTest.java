@@ -357,7 +357,7 @@ class ExternalWorkTest {
     }
 
     @Test
-    void cleansUpWithCredentialsThatWereDeletedFirst() {
+    void cleanupUsesSavedCopyOfDeletedSecret() {
         Secret login = login("deleted");
         Item item = items.applyAndAwaitReconciled("topics", "orphaned", "deleted");
         runWhileOperatorsStopped(() -> server.client().resource(login).delete());
@@ -380,7 +380,7 @@ class ExternalWorkTest {
     }
 
     @Test
-    void releasesAResourceThatLeavesTheSelectorIfConfigured() {
+    void canSkipCleanupWhenResourceLeavesSelector() {
         login("kept");
         for (String operator : List.of("topics", "migrated")) {
             Item item = items.applyAndAwaitReconciled(operator, "released-" + operator, "kept");
@@ -390,7 +390,7 @@ class ExternalWorkTest {
     }
 
     @Test
-    void doesNotFinalizeResourcesOfTheFormerOperator() {
+    void doesNotFinalizeResourcesOfAnotherOperator() {
         Item item = items.apply("former", "unmigrated", "1");
         ConfigurableApplicationContext former = server.startApplication(List.of(Former.class));
         try (former) {

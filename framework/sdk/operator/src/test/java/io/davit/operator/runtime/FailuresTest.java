@@ -394,7 +394,7 @@ class FailuresTest {
     }
 
     @Test
-    void switchesTheUpdateStrategyInBothDirections() {
+    void switchesWorkloadsToAndFromRollingUpdate() {
         items.applyAndAwaitReconciled("workloads", "store", "memory");
 
         items.applyAndAwaitReconciled("workloads", "store", "disk");

@@ -285,7 +285,7 @@ class LifecycleTest {
     }
 
     @Test
-    void reportsReadyWhileEndlessCallRuns() {
+    void reportsReadyWhileBackgroundCallKeepsRunning() {
         Lookout lookout = new Lookout();
         lookout.getMetadata().setName("rhodes");
         lookout.getMetadata().setNamespace("default");
@@ -340,7 +340,7 @@ class LifecycleTest {
     }
 
     @Test
-    void releasesAResourceThatNoLongerMatchesTheSelector() throws Exception {
+    void finalizesResourceThatNoLongerMatchesSelector() throws Exception {
         apply(newTool("file", "rough", "a"));
         server.awaitObject(
                 Tool.class, "file", each -> readyStatusAndReason(each).equals("True Reconciled"));
@@ -436,7 +436,7 @@ class LifecycleTest {
     }
 
     @Test
-    void recordsAnEventWhenStatusIsUnavailable() throws Exception {
+    void reportsErrorAsEventForKindWithoutStatus() throws Exception {
         server.client()
                 .resource(new ConfigMapBuilder()
                         .withNewMetadata()

@@ -60,7 +60,7 @@ class ShardedOperatorTest {
     private static void awaitShards(int count, ConfigurableApplicationContext replica) {
         TestServer.await(
                 count + " shards",
-                () -> clusterOf(replica).sharding().orElseThrow().shards().openShardCount() == count
+                () -> clusterOf(replica).sharding().orElseThrow().shards().activeShardCount() == count
                         && clusterOf(replica).isIdle());
     }
 

@@ -127,7 +127,7 @@ class TasksTest {
     }
 
     @Test
-    void resumesFromACheckpointAfterAShutdownWithoutUsingAnAttempt() {
+    void resumesSameAttemptFromCheckpointAfterShutdown() {
         startTaskAndAwaitCheckpoint("resumed", "blocks");
         assertThat(statusNote("resumed")).isEqualTo("half");
         operators().stop();
@@ -155,7 +155,7 @@ class TasksTest {
     }
 
     @Test
-    void doesNotCountCrashWhileQueuedAsAttempt() {
+    void crashOfQueuedTaskDoesNotConsumeAnAttempt() {
         Item item = items.apply("exports", "queued", "queues");
         server.awaitObject(
                 Item.class,

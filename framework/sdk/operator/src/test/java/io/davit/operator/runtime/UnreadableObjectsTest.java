@@ -249,7 +249,7 @@ class UnreadableObjectsTest {
     }
 
     @Test
-    void repairsUnreadableOwnedFieldsAndStallsOnUnownedOnes() throws Exception {
+    void repairsUnreadableFieldsOnlyIfItOwnsThem() throws Exception {
         apply(Note.class, "owner", READABLE_SPEC);
         awaitCondition("owner", "Ready", "");
         String uid = readJson(Copy.class, "owner").at("/metadata/uid").asText();

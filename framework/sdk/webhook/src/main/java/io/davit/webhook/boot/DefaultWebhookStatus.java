@@ -26,7 +26,7 @@ record DefaultWebhookStatus(
 
     @Override
     public Optional<Instant> lastUnregistered() {
-        return webhooks.get().lastUnregistered();
+        return webhooks.get().lastUnregisteredAt();
     }
 
     @Override

@@ -70,7 +70,7 @@ record WebhookFactory(
         AdmissionReviews reviews = properties.register()
                 ? new AdmissionReviews(mapper, constraints)
                 : new AdmissionReviews(
-                        mapper, constraints, DeclaredWebhooks.exemptRequests(properties.excludedNamespaces()));
+                        mapper, constraints, DeclaredWebhooks.exemptRequestPredicate(properties.excludedNamespaces()));
         Webhooks created = new Webhooks(
                 new Webhooks.Settings(
                         shouldStart(!webhooks.isEmpty()

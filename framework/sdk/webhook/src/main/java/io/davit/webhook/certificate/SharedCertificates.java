@@ -4,7 +4,7 @@ import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
 import io.davit.pki.PkiException;
 import io.davit.pki.ServerIdentity;
-import io.davit.webhook.registration.InstallationRole;
+import io.davit.webhook.registration.ClusterRoleOwnership;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -42,7 +42,7 @@ public final class SharedCertificates implements Certificates {
     private volatile @Nullable ServerIdentity identity;
 
     /**
-     * @param secretName the name of the Secret and of the {@link InstallationRole}
+     * @param secretName the name of the Secret and of the {@link ClusterRoleOwnership}
      * @param rotationOverlap the time within which a rotation step reaches every replica and API server
      */
     public SharedCertificates(
@@ -129,7 +129,7 @@ public final class SharedCertificates implements Certificates {
         Secret desired = secret.withData(null).withStringData(next.toPem()).build();
         try {
             if (before == null) {
-                InstallationRole.setAsOwner(client, secretName, desired);
+                ClusterRoleOwnership.setAsOwner(client, secretName, desired);
                 client.resource(desired).create();
             } else {
                 client.resource(desired).update();

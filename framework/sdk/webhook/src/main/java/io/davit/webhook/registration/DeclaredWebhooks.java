@@ -57,7 +57,7 @@ public final class DeclaredWebhooks {
      * Selects the requests that the entries' namespace selector and match condition skip. Operator Lifecycle Manager registers
      * neither, so the server has to admit these requests itself.
      */
-    public static Predicate<JsonNode> exemptRequests(Set<String> excludedNamespaces) {
+    public static Predicate<JsonNode> exemptRequestPredicate(Set<String> excludedNamespaces) {
         Set<String> namespaces = NamespaceScope.of(Set.of(), excludedNamespaces).excluded();
         return request -> namespaces.contains(request.path("namespace").asText())
                 || request.at("/object/metadata").hasNonNull("deletionTimestamp");

@@ -33,7 +33,7 @@ public final class Registration {
     private final WebhookConfigurations configurations;
     private final ConversionRegistration conversionRegistration;
     private final Probe probe;
-    private volatile Optional<Instant> lastUnregistered = Optional.empty();
+    private volatile Optional<Instant> lastUnregisteredAt = Optional.empty();
     private boolean initiallyRegistered;
     private List<WebhookEntry> previousEntries = List.of();
 
@@ -95,9 +95,9 @@ public final class Registration {
                 .encodeToString(Pem.certificates(caCertificates).getBytes(StandardCharsets.US_ASCII));
         List<WebhookEntry> entries = desiredEntries.get();
         WebhookConfigurations.LiveState existing = configurations.read();
-        lastUnregistered = existing.unregisteredAt();
-        if (!existing.bothExist()) {
-            configurations.createMissing(webhookLocation);
+        lastUnregisteredAt = existing.unregisteredAt();
+        if (!existing.configurationsExist()) {
+            configurations.createIfAbsent(webhookLocation);
         }
         if (!initiallyRegistered || (existing.isUnregistered() && !entries.isEmpty())) {
             connectivityCheck.run(caBundle);
@@ -114,7 +114,8 @@ public final class Registration {
         // A replica that agreed with the writer need not wait for it when the entries change.
         if (!existing.usesCaBundle(caBundle)
                 || (!existing.hasEntries(entries)
-                        && (existing.hasEntries(previousEntries) || !isAnotherReplica(existing.writerPodName())))) {
+                        && (existing.hasEntries(previousEntries)
+                                || !isOtherReadyReplica(existing.registeredByPod())))) {
             configurations.write(entries, webhookLocation, caBundle);
         }
         previousEntries = entries;
@@ -128,12 +129,12 @@ public final class Registration {
     }
 
     /** Returns when a {@link Watchdog} last unregistered the webhooks. */
-    public Optional<Instant> lastUnregistered() {
-        return lastUnregistered;
+    public Optional<Instant> lastUnregisteredAt() {
+        return lastUnregisteredAt;
     }
 
     /** During an upgrade the newest replica has written the entries, and an older one must not revert them. */
-    private boolean isAnotherReplica(String pod) {
+    private boolean isOtherReadyReplica(String pod) {
         return webhookLocation instanceof WebhookLocation.InCluster inCluster
                 && Replicas.otherReadyPods(inCluster, client).contains(pod);
     }

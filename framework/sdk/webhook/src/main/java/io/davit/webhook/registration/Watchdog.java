@@ -28,7 +28,7 @@ public final class Watchdog {
     private final Probe probe;
     private final Duration unreachableTimeout;
     private final Clock clock;
-    private Consumer<String> listener = message -> {};
+    private Consumer<String> messageListener = message -> {};
     private @Nullable Instant unreachableSince;
 
     /**
@@ -46,7 +46,7 @@ public final class Watchdog {
 
     /** Sets the listener that receives a message each time the webhooks have been unregistered. */
     public void onUnregistered(Consumer<String> listener) {
-        this.listener = listener;
+        this.messageListener = listener;
     }
 
     /**
@@ -87,7 +87,7 @@ public final class Watchdog {
             String message = "Unregistered the webhooks of %s, which have not responded since %s: %s"
                     .formatted(configurations.name(), since, reason);
             LOG.warn("{}", message);
-            listener.accept(message);
+            messageListener.accept(message);
         }
     }
 }

@@ -28,7 +28,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
     private static final String FIELD_MANAGER = "davit-webhook";
 
     /** Names the replica that wrote the entries. */
-    private static final String WRITER_ANNOTATION = "webhook.davit.io/registered-by";
+    private static final String REGISTERED_BY_ANNOTATION = "webhook.davit.io/registered-by";
 
     /** The time at which a watchdog last removed the entries. */
     private static final String UNREGISTERED_ANNOTATION = "webhook.davit.io/unregistered-at";
@@ -36,13 +36,13 @@ record WebhookConfigurations(KubernetesClient client, String name) {
     /**
      * The live state of the configurations.
      *
-     * @param bothExist whether both configurations exist
-     * @param writerPodName the pod that wrote the entries, or empty if it was not a pod
+     * @param configurationsExist whether both configurations exist
+     * @param registeredByPod the pod that wrote the entries, or empty if it was not a pod
      * @param validating the validating entries, excluding that of a connectivity check
      */
     record LiveState(
-            boolean bothExist,
-            String writerPodName,
+            boolean configurationsExist,
+            String registeredByPod,
             Optional<Instant> unregisteredAt,
             List<ValidatingWebhook> mutating,
             List<ValidatingWebhook> validating) {
@@ -93,7 +93,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                 mutating != null && validating != null,
                 validating == null
                         ? ""
-                        : validating.getMetadata().getAnnotations().getOrDefault(WRITER_ANNOTATION, ""),
+                        : validating.getMetadata().getAnnotations().getOrDefault(REGISTERED_BY_ANNOTATION, ""),
                 Optional.ofNullable(validating).flatMap(WebhookConfigurations::unregisteredAt),
                 mutating == null
                         ? List.of()
@@ -129,7 +129,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                 .map(entry -> entry.toWebhook(webhookLocation, caBundle))
                 .toList());
         if (webhookLocation instanceof WebhookLocation.InCluster inCluster) {
-            validating.getMetadata().setAnnotations(Map.of(WRITER_ANNOTATION, inCluster.pod()));
+            validating.getMetadata().setAnnotations(Map.of(REGISTERED_BY_ANNOTATION, inCluster.pod()));
         }
         apply(validating, FIELD_MANAGER);
     }
@@ -150,16 +150,16 @@ record WebhookConfigurations(KubernetesClient client, String name) {
      * cover only them.
      */
     void removeAllEntries() {
-        patchBoth("{\"webhooks\":null}");
+        patchConfigurations("{\"webhooks\":null}");
     }
 
     /** Also records the time, which the replicas report when they are back. */
     void removeAllEntries(Instant now) {
-        patchBoth("{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}},\"webhooks\":null}"
+        patchConfigurations("{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}},\"webhooks\":null}"
                 .formatted(UNREGISTERED_ANNOTATION, now));
     }
 
-    private void patchBoth(String patch) {
+    private void patchConfigurations(String patch) {
         for (HasMetadata each :
                 List.<HasMetadata>of(mutatingConfiguration(List.of()), validatingConfiguration(List.of()))) {
             try {
@@ -177,12 +177,12 @@ record WebhookConfigurations(KubernetesClient client, String name) {
         client.resource(validatingConfiguration(List.of())).delete();
     }
 
-    void createMissing(WebhookLocation webhookLocation) {
+    void createIfAbsent(WebhookLocation webhookLocation) {
         for (HasMetadata each :
                 List.<HasMetadata>of(mutatingConfiguration(List.of()), validatingConfiguration(List.of()))) {
             if (client.resource(each).get() == null) {
                 if (webhookLocation instanceof WebhookLocation.InCluster) {
-                    InstallationRole.setAsOwner(client, name + "-webhook", each);
+                    ClusterRoleOwnership.setAsOwner(client, name + "-webhook", each);
                 }
                 client.resource(each).fieldManager(FIELD_MANAGER + "-owner").serverSideApply();
             }

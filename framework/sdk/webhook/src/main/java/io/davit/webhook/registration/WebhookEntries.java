@@ -39,10 +39,10 @@ public final class WebhookEntries {
     /** Returns the entries for {@code @Check} and {@code @Defaults} methods. */
     public static List<WebhookEntry> create(AdmissionWebhook webhook, NamespaceScope scope) {
         ValidatingWebhook entry = withScope(webhookBuilder(webhook), scope, NOT_TERMINATING_CEL);
-        WebhookEntry check = new WebhookEntry(false, WebhookPaths.CHECK_PATH_PREFIX + webhook.name(), entry);
+        WebhookEntry check = new WebhookEntry(false, WebhookPaths.VALIDATE_PATH_PREFIX + webhook.name(), entry);
         return webhook.defaults().isEmpty()
                 ? List.of(check)
-                : List.of(new WebhookEntry(true, WebhookPaths.DEFAULTS_PATH_PREFIX + webhook.name(), entry), check);
+                : List.of(new WebhookEntry(true, WebhookPaths.MUTATE_PATH_PREFIX + webhook.name(), entry), check);
     }
 
     public static List<WebhookEntry> create(ReviewEndpoint endpoint, NamespaceScope scope) {

@@ -79,7 +79,7 @@ public final class AdmissionReviews {
         ObjectNode response = newResponse(true);
         try {
             JsonNode after = mapper.valueToTree(applyDefaults(webhook, object));
-            ArrayNode patch = FieldPatch.compute(request.path("object"), before, after);
+            ArrayNode patch = JsonPatchGenerator.compute(request.path("object"), before, after);
             if (!patch.isEmpty()) {
                 response.put("patchType", "JSONPatch").put("patch", mapper.writeValueAsBytes(patch));
             }
@@ -187,7 +187,7 @@ public final class AdmissionReviews {
         private static final long serialVersionUID = 1;
 
         UnreadableObjectException(JsonProcessingException cause) {
-            super(UnreadableField.describe(cause), cause);
+            super(DeserializationErrors.describe(cause), cause);
         }
     }
 

@@ -164,7 +164,7 @@ public final class ConversionReviews {
 
     private static String failureMessage(Exception problem) {
         return problem instanceof JsonProcessingException unreadable
-                ? UnreadableField.describe(unreadable)
+                ? DeserializationErrors.describe(unreadable)
                 : problem.getMessage() == null ? problem.getClass().getSimpleName() : problem.getMessage();
     }
 }

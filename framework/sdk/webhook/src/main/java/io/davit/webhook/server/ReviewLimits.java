@@ -15,20 +15,20 @@ public record ReviewLimits(int maxBodyBytes, long maxInFlightBytes, Duration def
      * Request bodies may use one eighth of the heap. Parsed and with its response, a request needs several times its
      * size.
      */
-    private static final int HEAP_DIVISOR = 8;
+    private static final int HEAP_TO_IN_FLIGHT_BYTES_RATIO = 8;
 
     /**
      * The default limits. An AdmissionReview has at most two objects of 3 MiB each, but a ConversionReview for a list
      * page is larger.
      */
-    public static final ReviewLimits DEFAULT =
-            new ReviewLimits(64 << 20, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, Duration.ofSeconds(10));
+    public static final ReviewLimits DEFAULT = new ReviewLimits(
+            64 << 20, Runtime.getRuntime().maxMemory() / HEAP_TO_IN_FLIGHT_BYTES_RATIO, Duration.ofSeconds(10));
 
     /**
      * The share of the timeout reserved for the response, which must arrive before the API server gives up or the cause
      * is lost.
      */
-    private static final int TIMEOUT_MARGIN_DIVISOR = 10;
+    private static final int TIMEOUT_TO_MARGIN_RATIO = 10;
 
     private static final long MIN_TIMEOUT_MILLIS = 100;
 
@@ -49,8 +49,9 @@ public record ReviewLimits(int maxBodyBytes, long maxInFlightBytes, Duration def
                 // A malformed timeout falls back to the default.
             }
         }
-        return total.minus(total.dividedBy(TIMEOUT_MARGIN_DIVISOR)).compareTo(Duration.ofMillis(MIN_TIMEOUT_MILLIS)) > 0
-                ? total.minus(total.dividedBy(TIMEOUT_MARGIN_DIVISOR))
+        return total.minus(total.dividedBy(TIMEOUT_TO_MARGIN_RATIO)).compareTo(Duration.ofMillis(MIN_TIMEOUT_MILLIS))
+                        > 0
+                ? total.minus(total.dividedBy(TIMEOUT_TO_MARGIN_RATIO))
                 : Duration.ofMillis(MIN_TIMEOUT_MILLIS);
     }
 }

@@ -38,7 +38,7 @@ public final class ReviewServer implements AutoCloseable {
     private final HttpServer server;
     private final ReviewLimits limits;
     private final Function<WebhookRequest, WebhookResponse> handler;
-    private final InFlightBytes inFlightBytes;
+    private final RequestMemoryLimiter inFlightBytes;
     private final AtomicInteger inFlightRequestCount = new AtomicInteger();
     private volatile boolean draining;
     private volatile long lastRequestNanos = System.nanoTime();
@@ -51,7 +51,7 @@ public final class ReviewServer implements AutoCloseable {
             Function<WebhookRequest, WebhookResponse> handler) {
         this.limits = limits;
         this.handler = handler;
-        this.inFlightBytes = new InFlightBytes(limits.maxInFlightBytes());
+        this.inFlightBytes = new RequestMemoryLimiter(limits.maxInFlightBytes());
         this.vertx = Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(EVENT_LOOP_COUNT)
                 .setWorkerPoolSize(1)
@@ -111,7 +111,7 @@ public final class ReviewServer implements AutoCloseable {
             request.response().putHeader("Connection", "close");
         }
         Buffer body = Buffer.buffer();
-        InFlightBytes.Reservation reservation = inFlightBytes.new Reservation();
+        RequestMemoryLimiter.Reservation reservation = inFlightBytes.new Reservation();
         request.exceptionHandler(error -> reservation.close());
         request.handler(part -> {
             if (body.length() + part.length() > limits.maxBodyBytes()) {
@@ -143,7 +143,7 @@ public final class ReviewServer implements AutoCloseable {
 
     /** Rejects the request without reading the rest of its body. */
     private static void reject(
-            HttpServerRequest request, InFlightBytes.Reservation reservation, WebhookResponse webhookResponse) {
+            HttpServerRequest request, RequestMemoryLimiter.Reservation reservation, WebhookResponse webhookResponse) {
         request.handler(null);
         reservation.close();
         HttpServerResponse response = request.response();
@@ -154,7 +154,7 @@ public final class ReviewServer implements AutoCloseable {
     }
 
     private void respond(
-            HttpServerRequest request, WebhookRequest webhookRequest, InFlightBytes.Reservation reservation) {
+            HttpServerRequest request, WebhookRequest webhookRequest, RequestMemoryLimiter.Reservation reservation) {
         Duration time = limits.handlerTimeout(Objects.requireNonNullElse(request.getParam("timeout"), ""));
         HttpServerResponse response = request.response();
         AtomicReference<@Nullable Thread> handlerThread = new AtomicReference<>();

@@ -74,7 +74,7 @@ class ApplicationTest {
     }
 
     @Test
-    void validatesDefaultsAndConverts() {
+    void servesValidatingMutatingAndConversionWebhooks() {
         KubernetesClient client = server.client();
         try (ConfigurableApplicationContext application = startApplication(Boats.class, BoatVersions.class)) {
             client.resource(newBoat("ada", 9)).create();
@@ -149,7 +149,7 @@ class ApplicationTest {
     }
 
     @Test
-    void rejectsWebhooksForAuthenticationReviews() {
+    void failsStartupForWebhookOnTokenReview() {
         assertThatThrownBy(() -> startApplication(Logins.class).close())
                 .hasRootCauseInstanceOf(io.davit.operator.runtime.boot.StartFailure.class)
                 .rootCause()

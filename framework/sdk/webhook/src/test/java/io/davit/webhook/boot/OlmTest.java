@@ -72,7 +72,7 @@ class OlmTest {
     }
 
     @Test
-    void declaresConversionForAllNamespacesOnly() throws IOException {
+    void conversionWebhookRequiresAllNamespacesInstallMode() throws IOException {
         JsonNode spec = YAML_MAPPER
                 .readTree(generateBundle(Boats.class, BoatVersions.class).toFile())
                 .get("spec");

@@ -42,7 +42,7 @@ class ReplicasTest {
         registration = new Registration(
                 client, server.json().mapper(), "pages", "default", SERVICE_LOCATION, ENTRIES, Set.of());
         WebhookConfigurations configurations = new WebhookConfigurations(client, "pages");
-        configurations.createMissing(SERVICE_LOCATION);
+        configurations.createIfAbsent(SERVICE_LOCATION);
         configurations.write(ENTRIES, SERVICE_LOCATION, "bm9uZQ==");
     }
 

@@ -49,7 +49,7 @@ class AdmissionReviewsTest {
 
     /** Clients show the message of a refusal without details, and of one with details the causes. */
     @Test
-    void omitsFieldsFromObjectLevelViolations() throws Exception {
+    void omitsStatusDetailsWhenDenialNamesNoField() throws Exception {
         byte[] rejection =
                 reviews.reject(reviewJson("joe", "null", "{}"), "not today").body();
         assertThat(mapper.readTree(rejection).path("response").path("status"))
@@ -65,7 +65,7 @@ class AdmissionReviewsTest {
     }
 
     @Test
-    void reportsWaitingAsAWarning() throws Exception {
+    void admitsWithWarningWhenCheckThrowsWaiting() throws Exception {
         JsonNode response = validationResponse("joe", "null", "{\"name\":\"Ada\",\"colour\":\"ice\"}");
         assertThat(response.path("allowed").asBoolean()).isTrue();
         assertThat(response.path("warnings")).singleElement().hasToString("\"the harbour is frozen\"");

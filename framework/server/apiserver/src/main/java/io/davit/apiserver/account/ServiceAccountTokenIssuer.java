@@ -48,7 +48,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     /** The issuer URL, which is also this server's audience. */
     static final String ISSUER_URL = TokenSubresource.API_SERVER_AUDIENCE;
 
-    private static final String EXTRA_PREFIX = "authentication.kubernetes.io/";
+    private static final String USER_EXTRA_KEY_PREFIX = "authentication.kubernetes.io/";
     private static final Map<String, String> RESOURCES_BY_KIND =
             Map.of("pod", "pods", "secret", "secrets", "node", "nodes");
 
@@ -58,7 +58,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     /* Clocks differ, and what is being deleted may still have to end its work. */
     private static final Duration CLOCK_SKEW_LEEWAY = Duration.ofMinutes(1);
 
-    private static final Function<ObjectNode, Lifetime> LIFETIME_READER = Lifetime::of;
+    private static final Function<ObjectNode, BoundObjectState> BOUND_OBJECT_STATE_READER = BoundObjectState::of;
 
     private final AccountKeys signingKeys;
     private final Catalog catalog;
@@ -158,7 +158,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
 
     private Optional<String> validateServiceAccount(ServiceAccountToken token, Instant now) {
         BoundObject account = token.serviceAccount();
-        Lifetime lifetime = findLifetime("serviceaccounts", token.namespace(), account);
+        BoundObjectState lifetime = findBoundObjectState("serviceaccounts", token.namespace(), account);
         if (lifetime == null) {
             return Optional.of("serviceaccounts " + Json.quote(account.name()) + " not found");
         }
@@ -179,7 +179,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
                 continue; // A pod's node is named for information only.
             }
             String claimed = bound.getValue().uid();
-            Lifetime lifetime = findLifetime(
+            BoundObjectState lifetime = findBoundObjectState(
                     RESOURCES_BY_KIND.getOrDefault(kind, ""), node ? "" : token.namespace(), bound.getValue());
             if (lifetime != null && !lifetime.uid().equals(claimed)) {
                 return Optional.of("%s UID (%s) does not match service account %s ref claim (%s)"
@@ -192,9 +192,9 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
         return Optional.empty();
     }
 
-    private @Nullable Lifetime findLifetime(String resource, String namespace, BoundObject object) {
+    private @Nullable BoundObjectState findBoundObjectState(String resource, String namespace, BoundObject object) {
         CachedObject cached = catalog.get(new GroupVersionResource("", "v1", resource), namespace, object.name());
-        return cached == null ? null : cached.readMemoized(LIFETIME_READER);
+        return cached == null ? null : cached.readMemoized(BOUND_OBJECT_STATE_READER);
     }
 
     private static String formatAudiences(Collection<String> audiences) {
@@ -203,13 +203,13 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
 
     private static Map<String, List<String>> userExtra(ServiceAccountToken token) {
         Map<String, List<String>> extra = new TreeMap<>();
-        extra.put(EXTRA_PREFIX + "credential-id", List.of("JTI=" + token.id()));
+        extra.put(USER_EXTRA_KEY_PREFIX + "credential-id", List.of("JTI=" + token.id()));
         for (String kind : List.of("pod", "node")) {
             BoundObject object = token.boundObjects().get(kind);
             if (object != null) {
-                extra.put(EXTRA_PREFIX + kind + "-name", List.of(object.name()));
+                extra.put(USER_EXTRA_KEY_PREFIX + kind + "-name", List.of(object.name()));
                 if (!object.uid().isEmpty()) {
-                    extra.put(EXTRA_PREFIX + kind + "-uid", List.of(object.uid()));
+                    extra.put(USER_EXTRA_KEY_PREFIX + kind + "-uid", List.of(object.uid()));
                 }
             }
         }
@@ -217,14 +217,14 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
     }
 
     /** The UID of a named object, and when tokens bound to it stop being valid. */
-    private record Lifetime(String uid, Instant expiresAt) {
+    private record BoundObjectState(String uid, Instant expiresAt) {
 
-        static Lifetime of(ObjectNode object) {
+        static BoundObjectState of(ObjectNode object) {
             Meta meta = Meta.of(object);
             if (meta.labels().containsKey(INVALID_SINCE_LABEL)) {
-                return new Lifetime(meta.uid(), Instant.EPOCH);
+                return new BoundObjectState(meta.uid(), Instant.EPOCH);
             }
-            return new Lifetime(
+            return new BoundObjectState(
                     meta.uid(), meta.isTerminating() ? Instant.parse(meta.deletionTimestamp()) : Instant.MAX);
         }
 

@@ -120,13 +120,13 @@ public final class AdmissionConfiguration {
         for (String name : List.of(MUTATING_WEBHOOK_PLUGIN, VALIDATING_WEBHOOK_PLUGIN)) {
             Section configuration = configsByPlugin.get(name);
             if (configuration != null) {
-                users.put(name, readUsers(configuration));
+                users.put(name, readWebhookKubeconfigUsers(configuration));
             }
         }
         return users;
     }
 
-    private WebhookUsers readUsers(Section configuration) {
+    private WebhookUsers readWebhookKubeconfigUsers(Section configuration) {
         if (configuration.text("kind").equals("WebhookAdmission")) {
             configuration.requireKind("WebhookAdmission", API_GROUP_PREFIX + "v1alpha1");
         } else {

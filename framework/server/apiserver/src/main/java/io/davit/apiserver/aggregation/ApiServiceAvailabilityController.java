@@ -14,7 +14,7 @@ import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.retry.RetryLoop;
 import io.davit.registry.watchcache.CachedObject;
-import io.davit.registry.watchcache.ChangeSignal;
+import io.davit.registry.watchcache.ChangeNotifier;
 import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
@@ -64,7 +64,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     private final Writer writer;
     private final ExtensionClient client;
     private final Clock clock;
-    private final ChangeSignal changeSignal;
+    private final ChangeNotifier changeSignal;
     private final RetryLoop retryLoop =
             new RetryLoop("extension-servers", this::runOnce, MIN_RETRY_DELAY, MAX_RETRY_DELAY);
     private volatile Map<GroupVersion, ExtensionServerState> statesByGroupVersion = Map.of();
@@ -76,14 +76,14 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         this.writer = writer;
         this.client = client;
         this.clock = clock;
-        this.changeSignal = new ChangeSignal(apiServices.storage().cache(), retryLoop::trigger);
+        this.changeSignal = new ChangeNotifier(apiServices.storage().cache(), retryLoop::trigger);
     }
 
     public static ApiServiceAvailabilityController start(
             Catalog catalog, Writer writer, ExtensionClient client, Clock clock) {
         ApiServiceAvailabilityController controller =
                 new ApiServiceAvailabilityController(catalog, writer, client, clock);
-        controller.changeSignal.acknowledge();
+        controller.changeSignal.acknowledgeChanges();
         controller.sync();
         if (!controller.statesByGroupVersion.isEmpty()) {
             controller.retryLoop.trigger();
@@ -160,7 +160,7 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
     }
 
     private boolean runOnce() {
-        changeSignal.acknowledge();
+        changeSignal.acknowledgeChanges();
         sync();
         Instant now = clock.instant();
         List<ExtensionServerState> due = statesByGroupVersion.values().stream()

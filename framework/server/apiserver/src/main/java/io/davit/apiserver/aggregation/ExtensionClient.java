@@ -215,7 +215,7 @@ public final class ExtensionClient implements AutoCloseable {
         if (clients.size() >= MAX_CLIENTS) {
             clients.clear();
         }
-        HttpClient created = ServiceTls.secure(
+        HttpClient created = ServiceTls.configureTls(
                 HttpClients.withPool(connectionProvider)
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis()),
                 createSslContext(server, credential),

@@ -77,7 +77,7 @@ public final class Audit implements AutoCloseable {
         if (this == NONE) {
             return AuditContext.NONE;
         }
-        RequestAuditConfig config = SensitiveRequests.capLevel(policy.evaluate(user, request), request);
+        RequestAuditConfig config = SensitiveRequests.capAuditLevel(policy.evaluate(user, request), request);
         AuditMetrics.LEVEL_TOTAL.withLabels(config.level().toString()).increment();
         if (config.level() == AuditLevel.NONE) {
             return AuditContext.NONE;

@@ -36,7 +36,7 @@ public final class AuditContext {
     private volatile @Nullable AuditBody requestBody;
     private volatile @Nullable AuditBody responseBody;
     private volatile boolean responseStarted;
-    private volatile boolean panicked;
+    private volatile boolean unexpectedErrorRecorded;
     private volatile boolean finished;
 
     private AuditContext() {
@@ -114,9 +114,9 @@ public final class AuditContext {
     }
 
     /** Records an unexpected server error. */
-    public void recordPanic(Throwable failure) {
+    public void recordUnexpectedError(Throwable failure) {
         if (request != null) {
-            panicked = true;
+            unexpectedErrorRecorded = true;
             status = emptyStatus()
                     .put("status", "Failure")
                     .put("message", "APIServer panic'd: " + failure)
@@ -175,7 +175,7 @@ public final class AuditContext {
             onResponseStarted(code);
         }
         setStatusCode(code);
-        emitEvent(panicked ? AuditStage.PANIC : AuditStage.COMPLETE, clock.instant());
+        emitEvent(unexpectedErrorRecorded ? AuditStage.PANIC : AuditStage.COMPLETE, clock.instant());
         onComplete.run();
     }
 

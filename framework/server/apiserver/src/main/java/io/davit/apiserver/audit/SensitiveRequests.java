@@ -14,7 +14,7 @@ final class SensitiveRequests {
     private SensitiveRequests() {}
 
     /** Caps the audit level at {@code Metadata} for requests whose bodies contain secrets. */
-    static RequestAuditConfig capLevel(RequestAuditConfig config, RequestInfo request) {
+    static RequestAuditConfig capAuditLevel(RequestAuditConfig config, RequestInfo request) {
         return config.level().includes(AuditLevel.REQUEST) && isSensitive(request)
                 ? new RequestAuditConfig(AuditLevel.METADATA, config.omitStages(), config.omitManagedFields())
                 : config;

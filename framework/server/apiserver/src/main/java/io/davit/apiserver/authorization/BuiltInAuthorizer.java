@@ -12,8 +12,8 @@ import java.util.List;
 enum BuiltInAuthorizer implements ChainedAuthorizer {
     ALWAYS_ALLOW {
         @Override
-        public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
-            return new Opinion.Decided(new Decision.Allow(""));
+        public AuthorizerResult authorize(NodeAuthorizer delegate, User user, Action action) {
+            return new AuthorizerResult.FinalDecision(new Decision.Allow(""));
         }
 
         @Override
@@ -28,8 +28,8 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
 
     ALWAYS_DENY {
         @Override
-        public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
-            return new Opinion.NoOpinion("Everything is forbidden.", "");
+        public AuthorizerResult authorize(NodeAuthorizer delegate, User user, Action action) {
+            return new AuthorizerResult.NoOpinion("Everything is forbidden.", "");
         }
 
         @Override
@@ -40,9 +40,9 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
 
     NODE {
         @Override
-        public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
+        public AuthorizerResult authorize(NodeAuthorizer delegate, User user, Action action) {
             Decision decision = delegate.authorizeNode(user, action);
-            return decision == null ? new Opinion.NoOpinion("", "") : Opinion.of(decision);
+            return decision == null ? new AuthorizerResult.NoOpinion("", "") : AuthorizerResult.of(decision);
         }
 
         @Override
@@ -55,8 +55,8 @@ enum BuiltInAuthorizer implements ChainedAuthorizer {
 
     RBAC {
         @Override
-        public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
-            return Opinion.of(delegate.rbacAuthorizer().decide(user, action));
+        public AuthorizerResult authorize(NodeAuthorizer delegate, User user, Action action) {
+            return AuthorizerResult.of(delegate.rbacAuthorizer().decide(user, action));
         }
 
         @Override

@@ -9,11 +9,11 @@ import io.davit.registry.rbac.nodes.NodeAuthorizer;
 interface ChainedAuthorizer {
 
     /**
-     * @param delegate the Node and RBAC authorizer
+     * @param nodeAndRbac the Node and RBAC authorizer
      */
-    Opinion authorize(NodeAuthorizer delegate, User user, Action action);
+    AuthorizerResult authorize(NodeAuthorizer nodeAndRbac, User user, Action action);
 
-    Rights resolveRules(NodeAuthorizer delegate, User user, String namespace);
+    Rights resolveRules(NodeAuthorizer nodeAndRbac, User user, String namespace);
 
     default void close() {}
 }

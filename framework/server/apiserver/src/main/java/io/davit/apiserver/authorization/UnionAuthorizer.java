@@ -16,11 +16,11 @@ import java.util.function.Supplier;
 final class UnionAuthorizer implements Authorizer {
 
     private final Supplier<List<ChainedAuthorizer>> authorizers;
-    private final NodeAuthorizer delegate;
+    private final NodeAuthorizer nodeAndRbacAuthorizer;
 
-    UnionAuthorizer(Supplier<List<ChainedAuthorizer>> authorizers, NodeAuthorizer delegate) {
+    UnionAuthorizer(Supplier<List<ChainedAuthorizer>> authorizers, NodeAuthorizer nodeAndRbacAuthorizer) {
         this.authorizers = authorizers;
-        this.delegate = delegate;
+        this.nodeAndRbacAuthorizer = nodeAndRbacAuthorizer;
     }
 
     @Override
@@ -31,11 +31,11 @@ final class UnionAuthorizer implements Authorizer {
         List<String> reasons = new ArrayList<>();
         List<String> failures = new ArrayList<>();
         for (ChainedAuthorizer each : authorizers.get()) {
-            switch (each.authorize(delegate, user, action)) {
-                case Opinion.Decided(Decision decision) -> {
+            switch (each.authorize(nodeAndRbacAuthorizer, user, action)) {
+                case AuthorizerResult.FinalDecision(Decision decision) -> {
                     return decision;
                 }
-                case Opinion.NoOpinion(String reason, String failure) -> {
+                case AuthorizerResult.NoOpinion(String reason, String failure) -> {
                     reasons.add(reason);
                     failures.add(failure);
                 }
@@ -51,7 +51,7 @@ final class UnionAuthorizer implements Authorizer {
         List<String> problems = new ArrayList<>();
         boolean complete = true;
         for (ChainedAuthorizer each : authorizers.get()) {
-            Rights granted = each.resolveRules(delegate, user, namespace);
+            Rights granted = each.resolveRules(nodeAndRbacAuthorizer, user, namespace);
             rules.addAll(granted.rules());
             problems.add(granted.problem());
             complete &= granted.complete();

@@ -35,7 +35,7 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
     private final String name;
     private final WebhookSettings settings;
     private final ReviewClient client;
-    private final ResponseCache<String, Opinion> cache;
+    private final ResponseCache<String, AuthorizerResult> cache;
 
     WebhookAuthorizer(String name, WebhookSettings settings, Clock clock) {
         this.name = name;
@@ -45,18 +45,18 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
     }
 
     @Override
-    public Opinion authorize(NodeAuthorizer delegate, User user, Action action) {
+    public AuthorizerResult authorize(NodeAuthorizer delegate, User user, Action action) {
         ObjectNode spec = AccessReview.buildSpec(user, action);
         return switch (MatchCondition.evaluateAll(settings.matchConditions(), spec)) {
             case MatchConditionResult.Matched ignored -> sendReview(spec);
-            case MatchConditionResult.NotMatched ignored -> new Opinion.NoOpinion("", "");
+            case MatchConditionResult.NotMatched ignored -> new AuthorizerResult.NoOpinion("", "");
             case MatchConditionResult.Failed fail -> onFailure(fail.reason());
         };
     }
 
-    private Opinion sendReview(ObjectNode spec) {
+    private AuthorizerResult sendReview(ObjectNode spec) {
         String request = Json.text(spec);
-        Opinion response = cache.get(request);
+        AuthorizerResult response = cache.get(request);
         if (response != null) {
             return response;
         }
@@ -71,7 +71,7 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
         } finally {
             Metrics.AUTHORIZATION_WEBHOOK_DURATION.withLabels(name, result).observe(System.nanoTime() - startTime);
         }
-        response = toOpinion(status);
+        response = toAuthorizerResult(status);
         if (request.length() < MAX_CACHED_REVIEW_LENGTH) {
             cache.put(
                     request,
@@ -81,21 +81,23 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
         return response;
     }
 
-    private static Opinion toOpinion(JsonNode status) {
+    private static AuthorizerResult toAuthorizerResult(JsonNode status) {
         boolean allowed = status.path("allowed").asBoolean(false);
         String reason = status.path("reason").asString("");
         if (status.path("denied").asBoolean(false)) {
             String conflictError = allowed ? "webhook subject access review returned both allow and deny response" : "";
-            return new Opinion.Decided(new Decision.Deny(reason, conflictError));
+            return new AuthorizerResult.FinalDecision(new Decision.Deny(reason, conflictError));
         }
-        return allowed ? new Opinion.Decided(new Decision.Allow(reason)) : new Opinion.NoOpinion(reason, "");
+        return allowed
+                ? new AuthorizerResult.FinalDecision(new Decision.Allow(reason))
+                : new AuthorizerResult.NoOpinion(reason, "");
     }
 
-    private Opinion onFailure(String reason) {
+    private AuthorizerResult onFailure(String reason) {
         LOG.warn("authorization webhook failed name={} reason={}", name, reason);
         return settings.denyOnFailure()
-                ? new Opinion.Decided(new Decision.Deny("", reason))
-                : new Opinion.NoOpinion("", reason);
+                ? new AuthorizerResult.FinalDecision(new Decision.Deny("", reason))
+                : new AuthorizerResult.NoOpinion("", reason);
     }
 
     @Override

@@ -29,8 +29,8 @@ public final class DiscoveryHandler {
 
     private final Discovery discovery;
     private final Collection<String> additionalRootPaths;
-    private volatile byte @Nullable [] cachedCoreJson;
-    private volatile byte @Nullable [] cachedGroupsJson;
+    private volatile byte @Nullable [] cachedAggregatedCoreJson;
+    private volatile byte @Nullable [] cachedAggregatedGroupsJson;
 
     /**
      * @param additionalRootPaths the paths that the root lists in addition to discovery
@@ -64,7 +64,7 @@ public final class DiscoveryHandler {
         }
         if (path.equals("/api") || path.equals("/api/")) {
             requireGet(method);
-            negotiation.requireAcceptable(MediaTypes.OBJECT_TYPES);
+            negotiation.requireAcceptable(MediaTypes.OBJECT_MEDIA_TYPES);
             return aggregatedResponse(
                     negotiation,
                     ifNoneMatch,
@@ -115,7 +115,7 @@ public final class DiscoveryHandler {
     private void checkBuiltInRoute(String method, ContentNegotiator negotiation, String group) {
         if (!discovery.isCustomGroup(group)) {
             requireGet(method);
-            negotiation.requireAcceptable(MediaTypes.OBJECT_TYPES);
+            negotiation.requireAcceptable(MediaTypes.OBJECT_MEDIA_TYPES);
         }
     }
 
@@ -152,19 +152,19 @@ public final class DiscoveryHandler {
     }
 
     private byte[] aggregatedCoreJson() {
-        byte[] bytes = cachedCoreJson;
+        byte[] bytes = cachedAggregatedCoreJson;
         if (bytes == null) {
             bytes = Json.bytes(discovery.aggregatedCoreDocument());
-            cachedCoreJson = bytes;
+            cachedAggregatedCoreJson = bytes;
         }
         return bytes;
     }
 
     private byte[] aggregatedGroupsJson() {
-        byte[] bytes = cachedGroupsJson;
+        byte[] bytes = cachedAggregatedGroupsJson;
         if (bytes == null) {
             bytes = Json.bytes(discovery.aggregatedGroupsDocument());
-            cachedGroupsJson = bytes;
+            cachedAggregatedGroupsJson = bytes;
         }
         return bytes;
     }

@@ -105,7 +105,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     }
 
     /** Returns whether requests for this path may be proxied to an extension server, a node or a pod. */
-    public boolean mayProxy(String path) {
+    public boolean isProxiedPath(String path) {
         try {
             RequestInfo info = RequestInfo.parse("GET", path, Query.EMPTY);
             return apiServiceController.findServerForPath(info.path()) != null
@@ -187,7 +187,8 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         if (path.subresource() == null || !ConnectEndpoint.SUBRESOURCES.contains(path.subresource())) {
             boolean list =
                     path.watch() || (path.name() == null && request.method().equals("GET"));
-            request.negotiation().requireAcceptable(list ? MediaTypes.COLLECTION_TYPES : MediaTypes.OBJECT_TYPES);
+            request.negotiation()
+                    .requireAcceptable(list ? MediaTypes.COLLECTION_MEDIA_TYPES : MediaTypes.OBJECT_MEDIA_TYPES);
         }
         return true;
     }
@@ -210,16 +211,16 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         }
         ApiException rejection = Statuses.toApiException(failure);
         boolean expected = failure instanceof ApiException || failure instanceof StoreException;
-        recordTermination(request, rejection, failure instanceof StoreException);
+        recordLimitRejection(request, rejection, failure instanceof StoreException);
         Mono<Void> rejected = Responses.writeError(request, rejection);
         if (!expected) {
-            request.auditContext().recordPanic(failure);
+            request.auditContext().recordUnexpectedError(failure);
         }
         return rejected;
     }
 
     /** Records a write that was rejected by the body size limit or a limit of the store. */
-    private static void recordTermination(ApiRequest request, ApiException rejection, boolean byStore) {
+    private static void recordLimitRejection(ApiRequest request, ApiException rejection, boolean byStore) {
         boolean tooLarge = rejection.reason() == Reason.REQUEST_ENTITY_TOO_LARGE;
         if (tooLarge) {
             LOG.warn(

@@ -32,7 +32,7 @@ public record ApiRequest(
         Deadline deadline) {
 
     /** The internal header that carries the raw request target. */
-    public static final String TARGET_HEADER = "davit-request-target";
+    public static final String RAW_REQUEST_URI_HEADER = "davit-request-target";
 
     static final String EXCHANGE_ATTRIBUTE = ApiRequest.class.getName();
 
@@ -43,7 +43,7 @@ public record ApiRequest(
      */
     public static ApiRequest parse(ServerWebExchange exchange, Duration timeout) {
         HttpHeaders headers = exchange.getRequest().getHeaders();
-        String target = nullToEmpty(headers.getFirst(TARGET_HEADER));
+        String target = nullToEmpty(headers.getFirst(RAW_REQUEST_URI_HEADER));
         int queryStart = target.indexOf('?');
         Query query = Query.parse(queryStart < 0 ? "" : target.substring(queryStart + 1));
         String method = exchange.getRequest().getMethod().name();

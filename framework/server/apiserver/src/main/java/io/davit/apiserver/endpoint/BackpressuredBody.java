@@ -22,7 +22,7 @@ import reactor.netty.http.server.HttpServerResponse;
  * Sends a response body with byte-based backpressure. Reactor Netty prefetches about a hundred chunks regardless of
  * their size, and holds them in memory for a stalled client.
  *
- * <p>At most {@link #WINDOW_BYTES} bytes are in flight, and the next chunk is requested only after the previous one is
+ * <p>At most {@link #MAX_IN_FLIGHT_BYTES} bytes are in flight, and the next chunk is requested only after the previous one is
  * written. After each window the event loop yields to its other connections. If a client reads nothing for too long,
  * its connection or HTTP/2 stream is closed.
  */
@@ -30,8 +30,8 @@ final class BackpressuredBody extends Mono<Void> {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackpressuredBody.class);
 
-    private static final int WINDOW_BYTES = 128 * 1024;
-    private static final int SLICE_BYTES = 64 * 1024;
+    private static final int MAX_IN_FLIGHT_BYTES = 128 * 1024;
+    private static final int MAX_WRITE_BYTES = 64 * 1024;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(60);
 
@@ -140,7 +140,7 @@ final class BackpressuredBody extends Mono<Void> {
             for (int available = availableWindow();
                     chunkOffset < bytes.length && available > 0;
                     available = availableWindow()) {
-                int length = Math.min(Math.min(SLICE_BYTES, available), bytes.length - chunkOffset);
+                int length = Math.min(Math.min(MAX_WRITE_BYTES, available), bytes.length - chunkOffset);
                 inFlightBytes += length;
                 channel.write(Unpooled.wrappedBuffer(bytes, chunkOffset, length))
                         .addListener(written -> onWritten(length, written));
@@ -156,7 +156,9 @@ final class BackpressuredBody extends Mono<Void> {
 
         /** Returns how many more bytes may be in flight. */
         private int availableWindow() {
-            return (streamQuota == null ? WINDOW_BYTES : Math.min(WINDOW_BYTES, streamQuota.availableBytes()))
+            return (streamQuota == null
+                            ? MAX_IN_FLIGHT_BYTES
+                            : Math.min(MAX_IN_FLIGHT_BYTES, streamQuota.availableBytes()))
                     - inFlightBytes;
         }
 
@@ -184,7 +186,7 @@ final class BackpressuredBody extends Mono<Void> {
                 } else {
                     startStallCheck();
                 }
-            } else if (inFlightBytes >= WINDOW_BYTES) {
+            } else if (inFlightBytes >= MAX_IN_FLIGHT_BYTES) {
                 startStallCheck();
             } else if (!chunkRequested) {
                 chunkRequested = true;
@@ -232,7 +234,7 @@ final class BackpressuredBody extends Mono<Void> {
 
         private void abortIfStalled() {
             boolean blocked = chunk == null
-                    ? inFlightBytes >= WINDOW_BYTES || (sourceCompleted && inFlightBytes > 0)
+                    ? inFlightBytes >= MAX_IN_FLIGHT_BYTES || (sourceCompleted && inFlightBytes > 0)
                     : availableWindow() <= 0;
             if (finished || !blocked) {
                 stallCheckScheduled = false;

@@ -4,7 +4,7 @@ import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.negotiation.Transform;
 import io.davit.apiserver.request.GetOptions;
 import io.davit.apiserver.request.ListOptions;
-import io.davit.apiserver.transform.ObjectVersions;
+import io.davit.apiserver.transform.ServedAndStoredObject;
 import io.davit.model.GroupResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
@@ -44,10 +44,10 @@ final class ComponentStatusEndpoint {
                     new GroupResource("", servedVersion.definition().singular()),
                     request.info().name());
         }
-        return Responses.writeTree(
+        return Responses.writeNegotiated(
                 request,
                 200,
-                transforms.transformObject(request, servedVersion, Json.bytes(buildStoreStatus()), format),
+                transforms.transformObject(request, servedVersion, Json.bytes(buildEtcdComponentStatus()), format),
                 format);
     }
 
@@ -55,24 +55,25 @@ final class ComponentStatusEndpoint {
         NegotiatedFormat format = request.negotiation().resourceFormat();
         ListOptions.parse(request.query(), false);
         if (!(format.transform() instanceof Transform.None)) {
-            ObjectVersions only = new ObjectVersions(buildStoreStatus(), buildStoreStatus());
+            ServedAndStoredObject only =
+                    new ServedAndStoredObject(buildEtcdComponentStatus(), buildEtcdComponentStatus());
             ObjectNode table = transforms
                     .transformerFor(request, servedVersion, format.transform())
                     .transformList(Json.object(), List.of(only));
-            return Responses.writeTree(request, 200, table, format);
+            return Responses.writeNegotiated(request, 200, table, format);
         }
         ObjectNode list =
                 Json.object().put("kind", servedVersion.definition().listKind()).put("apiVersion", "v1");
         list.putObject("metadata");
         ArrayNode items = list.putArray("items");
-        ObjectNode item = buildStoreStatus();
+        ObjectNode item = buildEtcdComponentStatus();
         item.remove("kind");
         item.remove("apiVersion");
         items.add(item);
-        return Responses.writeTree(request, 200, list, format);
+        return Responses.writeNegotiated(request, 200, list, format);
     }
 
-    private ObjectNode buildStoreStatus() {
+    private ObjectNode buildEtcdComponentStatus() {
         ObjectNode status = Json.object().put("kind", "ComponentStatus").put("apiVersion", "v1");
         status.putObject("metadata").put("name", ETCD_COMPONENT_NAME);
         ObjectNode condition = status.putArray("conditions").addObject().put("type", "Healthy");

@@ -149,7 +149,7 @@ final class ConnectEndpoint {
 
     /** Returns the raw path after the {@code proxy} segment, with the query. */
     static String proxyTarget(ApiRequest request) {
-        return proxyPath(request.info(), request.header(ApiRequest.TARGET_HEADER));
+        return proxyPath(request.info(), request.header(ApiRequest.RAW_REQUEST_URI_HEADER));
     }
 
     private static void putIfNotEmpty(ObjectNode options, String name, String value) {

@@ -42,7 +42,7 @@ record ContinueToken(long revision, String lastKey) {
         } catch (IllegalArgumentException e) {
             throw invalidTokenError("illegal base64 data at input byte " + firstInvalidOffset(token));
         }
-        String problem = GoJson.validateObject(new String(bytes, StandardCharsets.UTF_8));
+        String problem = GoJson.findJsonObjectError(new String(bytes, StandardCharsets.UTF_8));
         if (!problem.isEmpty()) {
             throw invalidTokenError(problem);
         }

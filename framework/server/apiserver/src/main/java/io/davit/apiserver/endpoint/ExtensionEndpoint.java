@@ -34,14 +34,14 @@ final class ExtensionEndpoint {
     }
 
     Mono<Void> forward(ApiRequest request, ExtensionServer server) {
-        request.observation().begin(RequestMeters.ofUnserved(RequestMetricLabels.verbLabel(request)));
+        request.observation().begin(RequestMeters.ofUnknownResource(RequestMetricLabels.verbLabel(request)));
         String unavailableReason = apiServiceController.unavailableReason(server);
         if (!unavailableReason.isEmpty()) {
             throw unavailableError(server, unavailableReason);
         }
         HttpServerRequest received =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
-        HttpHeaders headers = received.requestHeaders().copy().remove(ApiRequest.TARGET_HEADER);
+        HttpHeaders headers = received.requestHeaders().copy().remove(ApiRequest.RAW_REQUEST_URI_HEADER);
         try {
             if (headers.contains(HttpHeaderNames.UPGRADE) && received.version().equals(HttpVersion.HTTP_1_1)) {
                 return upgrade(request, server, headers, ((Connection) received).channel());
@@ -77,7 +77,7 @@ final class ExtensionEndpoint {
 
     /** Rebuilds the target from the authorized path, so that the extension server cannot interpret it differently. */
     private static String buildRequestTarget(ApiRequest request) {
-        String rawTarget = request.header(ApiRequest.TARGET_HEADER);
+        String rawTarget = request.header(ApiRequest.RAW_REQUEST_URI_HEADER);
         int query = rawTarget.indexOf('?');
         return UriUtils.encodePath(request.info().path(), StandardCharsets.UTF_8)
                 + (query < 0 ? "" : rawTarget.substring(query));

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Http2StreamQuota {
 
-    private static final int MARGIN_BYTES = 64 * 1024;
+    private static final int WINDOW_UPDATE_MARGIN_BYTES = 64 * 1024;
 
     private final Http2Connection connection;
     private final int streamId;
@@ -44,6 +44,8 @@ final class Http2StreamQuota {
         }
         Http2RemoteFlowController windows = connection.remote().flowController();
         int windowSize = windows.initialWindowSize();
-        return windowSize / 2 + Math.min(MARGIN_BYTES, windowSize / 8) - (windowSize - windows.windowSize(stream));
+        return windowSize / 2
+                + Math.min(WINDOW_UPDATE_MARGIN_BYTES, windowSize / 8)
+                - (windowSize - windows.windowSize(stream));
     }
 }

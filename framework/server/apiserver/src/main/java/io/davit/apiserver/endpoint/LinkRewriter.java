@@ -29,7 +29,7 @@ final class LinkRewriter {
     private char previousChar;
 
     /** The text that ends the open comment or raw text element; empty outside of them. */
-    private String terminator = "";
+    private String closingDelimiter = "";
 
     private final StringBuilder recentChars = new StringBuilder();
 
@@ -50,9 +50,9 @@ final class LinkRewriter {
         StringBuilder out = new StringBuilder();
         for (byte each : part) {
             char c = (char) Byte.toUnsignedInt(each);
-            if (!terminator.isEmpty()) {
+            if (!closingDelimiter.isEmpty()) {
                 out.append(c);
-                skipUntilTerminator(c);
+                skipUntilClosingDelimiter(c);
             } else if (tagBuffer.isEmpty() && c != '<') {
                 out.append(c);
             } else {
@@ -67,10 +67,12 @@ final class LinkRewriter {
         return tagBuffer.toString().getBytes(ISO_8859_1);
     }
 
-    private void skipUntilTerminator(char c) {
-        recentChars.append(Character.toLowerCase(c)).delete(0, Math.max(0, recentChars.length() - terminator.length()));
-        if (terminator.contentEquals(recentChars)) {
-            terminator = "";
+    private void skipUntilClosingDelimiter(char c) {
+        recentChars
+                .append(Character.toLowerCase(c))
+                .delete(0, Math.max(0, recentChars.length() - closingDelimiter.length()));
+        if (closingDelimiter.contentEquals(recentChars)) {
+            closingDelimiter = "";
         }
     }
 
@@ -83,7 +85,7 @@ final class LinkRewriter {
         }
         previousChar = Character.isWhitespace(c) ? previousChar : c;
         if ("<!--".contentEquals(tagBuffer)) {
-            terminator = "-->";
+            closingDelimiter = "-->";
             out.append(tagBuffer);
         } else if (tagBuffer.length() > MAX_TAG_LENGTH
                 || (tagBuffer.length() == 2 && c != '!' && !Character.isLetter(c))) {
@@ -102,7 +104,7 @@ final class LinkRewriter {
         for (Matcher attribute = ATTRIBUTE_PATTERN.matcher(tagBuffer); attribute.find(); ) {
             String name = attribute.group(1).toLowerCase(Locale.ROOT);
             if (attribute.start() == 1 && RAW_TEXT_ELEMENTS.contains(name)) {
-                terminator = "</" + name;
+                closingDelimiter = "</" + name;
             }
             for (int value = 2; value <= attribute.groupCount(); value++) {
                 if (LINK_ATTRIBUTES.contains(name) && attribute.group(value) != null) {

@@ -16,18 +16,18 @@ final class ListBody {
     private static final byte[] LIST_SUFFIX = {']', '}', '\n'};
     private static final int CHUNK_SIZE_BYTES = 256 * 1024;
 
-    private final byte[] head;
+    private final byte[] listPrefix;
     private final ServedObjects items;
     private final boolean omitItemTypeMeta;
     private final long length;
 
-    private ListBody(boolean omitItemTypeMeta, byte[] head, ServedObjects items) {
-        this.head = head;
+    private ListBody(boolean omitItemTypeMeta, byte[] listPrefix, ServedObjects items) {
+        this.listPrefix = listPrefix;
         this.items = items;
         this.omitItemTypeMeta = omitItemTypeMeta;
-        long sum = head.length + LIST_SUFFIX.length + Math.max(0, items.size() - 1);
+        long sum = listPrefix.length + LIST_SUFFIX.length + Math.max(0, items.size() - 1);
         for (int i = 0; i < items.size(); i++) {
-            sum += items.length(i) - skippedBytes(i);
+            sum += items.length(i) - omittedTypeMetaLength(i);
         }
         this.length = sum;
     }
@@ -35,7 +35,7 @@ final class ListBody {
     static ListBody of(ServedVersion servedVersion, ListMeta meta, List<CachedObject> objects) {
         return new ListBody(
                 !servedVersion.definition().isCustomResource(),
-                encodeHead(servedVersion.definition(), meta),
+                encodeListPrefix(servedVersion.definition(), meta),
                 servedVersion.render(objects));
     }
 
@@ -47,15 +47,15 @@ final class ListBody {
     Flux<byte[]> chunks() {
         return Flux.generate(() -> 0, (from, sink) -> {
             int to = from;
-            int size = from == 0 ? head.length : 0;
+            int size = from == 0 ? listPrefix.length : 0;
             while (to < items.size() && size < CHUNK_SIZE_BYTES) {
-                size += (to > 0 ? 1 : 0) + items.length(to) - skippedBytes(to);
+                size += (to > 0 ? 1 : 0) + items.length(to) - omittedTypeMetaLength(to);
                 to++;
             }
             boolean last = to == items.size();
             ByteBuffer chunk = ByteBuffer.allocate(size + (last ? LIST_SUFFIX.length : 0));
             if (from == 0) {
-                chunk.put(head);
+                chunk.put(listPrefix);
             }
             for (int i = from; i < to; i++) {
                 if (i > 0) {
@@ -76,7 +76,7 @@ final class ListBody {
 
     private void appendItem(ByteBuffer chunk, int index) {
         byte[] item = items.get(index);
-        int skip = skippedBytes(index);
+        int skip = omittedTypeMetaLength(index);
         if (skip == 0) {
             chunk.put(item);
         } else {
@@ -85,11 +85,11 @@ final class ListBody {
     }
 
     /** Returns how many leading bytes (apiVersion and kind) of an item are omitted. */
-    private int skippedBytes(int index) {
+    private int omittedTypeMetaLength(int index) {
         return omitItemTypeMeta ? items.metadataOffset(index) - 1 : 0;
     }
 
-    private static byte[] encodeHead(ResourceDefinition definition, ListMeta meta) {
+    private static byte[] encodeListPrefix(ResourceDefinition definition, ListMeta meta) {
         StringBuilder head = new StringBuilder(256)
                 .append("{\"kind\":")
                 .append(Json.quote(definition.listKind()))

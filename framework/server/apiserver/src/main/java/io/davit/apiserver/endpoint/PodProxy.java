@@ -164,7 +164,7 @@ final class PodProxy {
     }
 
     private Mono<Void> send(ApiRequest request, PodPort backend, boolean secure) {
-        String rawTarget = request.header(ApiRequest.TARGET_HEADER);
+        String rawTarget = request.header(ApiRequest.RAW_REQUEST_URI_HEADER);
         String target = ConnectEndpoint.proxyTarget(request);
         boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
         if (!target.startsWith("/") && isRead) {
@@ -206,7 +206,7 @@ final class PodProxy {
                 to.add(header.getKey(), header.getValue());
             }
         });
-        to.remove(ApiRequest.TARGET_HEADER);
+        to.remove(ApiRequest.RAW_REQUEST_URI_HEADER);
         to.remove(HttpHeaderNames.ACCEPT_ENCODING); // links are rewritten only in uncompressed pages
         to.set("X-Forwarded-Host", from.get(HttpHeaderNames.HOST, ""));
         to.set("X-Forwarded-Proto", HTTPS_SCHEME);

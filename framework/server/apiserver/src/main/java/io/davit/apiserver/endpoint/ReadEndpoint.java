@@ -38,13 +38,13 @@ final class ReadEndpoint {
     private static final Duration REVISION_WAIT_TIMEOUT = Duration.ofSeconds(3);
 
     /** The maximum number of objects that a list may scan on the event loop. */
-    private static final int MAX_INLINE_OBJECTS = 200;
+    private static final int MAX_OBJECTS_ON_EVENT_LOOP = 200;
 
     /** The number of conversions above which a list counts as slow. */
     private static final int LARGE_LIST_THRESHOLD = 1_000;
 
     /** The maximum size of an object that is converted on the event loop. */
-    private static final int MAX_INLINE_BYTES = 8 * 1024;
+    private static final int MAX_BYTES_ON_EVENT_LOOP = 8 * 1024;
 
     /** The approximate memory overhead of an object that is also in the cache. */
     private static final int OBJECT_OVERHEAD_BYTES = 200;
@@ -101,7 +101,7 @@ final class ReadEndpoint {
             });
         }
         CachedObject cached = requireFound(target, cache.get(target.key()));
-        boolean ready = cached.size() <= MAX_INLINE_BYTES
+        boolean ready = cached.size() <= MAX_BYTES_ON_EVENT_LOOP
                 || (servesStoredBytes(target.servedVersion())
                         && request.negotiation().resourceFormat().matchesStorageFormat());
         return ready ? response.apply(cached) : runOn(request, shortTaskScheduler, () -> response.apply(cached));
@@ -137,14 +137,14 @@ final class ReadEndpoint {
         ListOptions options = ListOptions.parse(request.query(), false);
         SelectionPredicate selection =
                 SelectionPredicate.of(servedVersion, request.info().namespace(), options);
-        ListPlan plan = ListPlan.of(options);
+        ResolvedListOptions plan = ResolvedListOptions.of(options);
         boolean asStored = format.matchesStorageFormat() && servesStoredBytes(servedVersion);
         Scheduler scheduler = longTaskScheduler;
         if (servedVersion.storage().isCached()) {
             WatchCache cache = servedVersion.storage().cache();
             int size = cache.countWithPrefix(selection.keyPrefix());
             if (plan.canServeFromCache(cache) && !servedVersion.mayBlock()) {
-                if (asStored && size <= MAX_INLINE_OBJECTS) {
+                if (asStored && size <= MAX_OBJECTS_ON_EVENT_LOOP) {
                     return sendList(request, servedVersion, format, selection, plan, plan.read(cache, selection));
                 }
                 scheduler = asStored || size <= LARGE_LIST_THRESHOLD ? shortTaskScheduler : longTaskScheduler;
@@ -173,7 +173,7 @@ final class ReadEndpoint {
         if (format.matchesStorageFormat()) {
             return Responses.writeJson(request, 200, json);
         }
-        return Responses.writeTree(
+        return Responses.writeNegotiated(
                 request, 200, transforms.transformObject(request, servedVersion, json, format), format);
     }
 
@@ -182,7 +182,7 @@ final class ReadEndpoint {
             ServedVersion servedVersion,
             NegotiatedFormat format,
             SelectionPredicate selection,
-            ListPlan plan,
+            ResolvedListOptions plan,
             Snapshot page) {
         ListMeta meta = plan.buildListMeta(page, selection);
         if (request.auditContext().needsResponseBody()) {
@@ -226,14 +226,14 @@ final class ReadEndpoint {
     }
 
     /** The revision, start position and limit of a list. */
-    record ListPlan(
+    record ResolvedListOptions(
             long revision,
             boolean exactRevision,
             int limit,
             @Nullable ContinueToken continueToken,
             boolean anyRevision) {
 
-        static ListPlan of(ListOptions options) {
+        static ResolvedListOptions of(ListOptions options) {
             return of(options, options.limit() > 0);
         }
 
@@ -241,11 +241,11 @@ final class ReadEndpoint {
          * Plans a deletecollection. It is always paginated, even without a limit, so a requested resourceVersion is an
          * exact match.
          */
-        static ListPlan forDeleteCollection(ListOptions options) {
+        static ResolvedListOptions forDeleteCollection(ListOptions options) {
             return of(options, true);
         }
 
-        private static ListPlan of(ListOptions options, boolean paginated) {
+        private static ResolvedListOptions of(ListOptions options, boolean paginated) {
             int limit = (int) Math.min(Math.max(options.limit(), 0), Integer.MAX_VALUE);
             if (!options.continueToken().isEmpty()) {
                 ContinueToken token = ContinueToken.parse(options.continueToken());
@@ -256,15 +256,16 @@ final class ReadEndpoint {
                 if (options.resourceVersion().equals("0")) {
                     limit = 0;
                 }
-                return new ListPlan(Math.max(token.revision(), 0), token.revision() > 0, limit, token, false);
+                return new ResolvedListOptions(
+                        Math.max(token.revision(), 0), token.revision() > 0, limit, token, false);
             }
-            long revision = options.listRevision();
+            long revision = options.parseListRevision();
             boolean isAnyRevision = options.resourceVersion().equals("0");
             boolean exact = options.isExactMatch()
                     || (paginated
                             && revision > 0
                             && options.resourceVersionMatch().isEmpty());
-            return new ListPlan(revision, exact, isAnyRevision ? 0 : limit, null, isAnyRevision);
+            return new ResolvedListOptions(revision, exact, isAnyRevision ? 0 : limit, null, isAnyRevision);
         }
 
         boolean canServeFromCache(WatchCache cache) {
@@ -304,7 +305,7 @@ final class ReadEndpoint {
         ListMeta buildListMeta(Snapshot page, SelectionPredicate selection) {
             String next = "";
             Long remaining = null;
-            if (page.hasMore() && !selection.matchesSingle()) {
+            if (page.hasMore() && !selection.selectsSingleObject()) {
                 String last = page.objects().getLast().key();
                 next = new ContinueToken(
                                 page.revision(),

@@ -46,7 +46,7 @@ public final class RequestAuditing {
         }
         return new RequestOrigin(
                 request.header("Audit-ID"),
-                request.header(ApiRequest.TARGET_HEADER),
+                request.header(ApiRequest.RAW_REQUEST_URI_HEADER),
                 addresses,
                 request.header("User-Agent"));
     }

@@ -29,7 +29,7 @@ public final class RequestMetricLabels {
         request.observation()
                 .begin(
                         servedVersion == null || !hasSubresource(servedVersion, info.subresource())
-                                ? RequestMeters.ofUnserved(verbLabel(request))
+                                ? RequestMeters.ofUnknownResource(verbLabel(request))
                                 : metersFor(request, servedVersion));
     }
 

@@ -5,7 +5,7 @@ import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.negotiation.ResponseSerializer;
 import io.davit.apiserver.negotiation.Transform;
 import io.davit.apiserver.threads.WorkerPools;
-import io.davit.apiserver.transform.ObjectVersions;
+import io.davit.apiserver.transform.ServedAndStoredObject;
 import io.davit.apiserver.transform.Transformer;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.protobuf.ProtobufListEncoder;
@@ -33,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ResponseTransforms {
 
     /** Larger JSON and YAML lists are streamed as they are encoded, without a {@code Content-Length}. */
-    private static final int STREAMING_THRESHOLD = 1_000;
+    private static final int STREAMING_THRESHOLD_ITEMS = 1_000;
 
     private static final int PREFETCH_CHUNKS = 4;
     private static final Scheduler LONG_TASK_SCHEDULER = Schedulers.fromExecutor(WorkerPools.LONG_TASK_EXECUTOR);
@@ -55,7 +55,7 @@ final class ResponseTransforms {
                 ? rendered
                 : servedVersion.codec().workingToStored(servedVersion.codec().servedToWorking(Json.parseObject(json)));
         return transformerFor(request, servedVersion, format.transform())
-                .transformObject(new ObjectVersions(rendered, printed));
+                .transformObject(new ServedAndStoredObject(rendered, printed));
     }
 
     /** Sends a list. Objects are converted one at a time, because all their trees together may not fit in memory. */
@@ -85,7 +85,7 @@ final class ResponseTransforms {
             }
             ChunkedListEncoder list = new ChunkedListEncoder(
                     frame, objects.size(), createElementRenderer(servedVersion, objects, transformer, format), format);
-            if (objects.size() > STREAMING_THRESHOLD) {
+            if (objects.size() > STREAMING_THRESHOLD_ITEMS) {
                 return streamList(request, format, list);
             }
             IntStream.range(0, list.chunkCount()).mapToObj(list::encodeChunk).forEach(body::append);
@@ -97,7 +97,7 @@ final class ResponseTransforms {
     private static Mono<Void> sendProtobuf(ApiRequest request, NegotiatedFormat format, ProtobufListEncoder list) {
         Flux<byte[]> parts = list.isFullyEncoded()
                 ? Flux.range(0, list.chunkCount()).map(list::chunk)
-                : encodeAhead(list.chunkCount(), list::chunk);
+                : encodeChunksInParallel(list.chunkCount(), list::chunk);
         return parts.reduce(0L, (sum, part) -> sum + part.length).flatMap(itemBytes -> {
             byte[] head = list.encodeHead(itemBytes);
             byte[] tail = list.encodeTail();
@@ -111,13 +111,13 @@ final class ResponseTransforms {
 
     private static Mono<Void> streamList(ApiRequest request, NegotiatedFormat format, ChunkedListEncoder list) {
         AtomicLong length = new AtomicLong();
-        Flux<byte[]> created = encodeAhead(list.chunkCount(), list::encodeChunk)
+        Flux<byte[]> created = encodeChunksInParallel(list.chunkCount(), list::encodeChunk)
                 .doOnNext(part -> request.observation().recordResponseSize(length.addAndGet(part.length)));
         return Responses.stream(request, format.contentType(), created);
     }
 
     /** Encodes the next chunks in parallel while the client reads the current one. */
-    private static Flux<byte[]> encodeAhead(int parts, IntFunction<byte[]> part) {
+    private static Flux<byte[]> encodeChunksInParallel(int parts, IntFunction<byte[]> part) {
         return Flux.range(0, parts)
                 .flatMapSequential(
                         number -> Mono.fromSupplier(() -> part.apply(number)).subscribeOn(LONG_TASK_SCHEDULER),
@@ -136,8 +136,8 @@ final class ResponseTransforms {
         List<byte[]> rendered = servedVersion.render(objects);
         return index -> transformer.toListElement(
                 metadataOnly
-                        ? ObjectVersions.ofMetadata(servedVersion, objects.get(index), rendered.get(index))
-                        : ObjectVersions.of(servedVersion, objects.get(index), rendered.get(index)));
+                        ? ServedAndStoredObject.ofMetadata(servedVersion, objects.get(index), rendered.get(index))
+                        : ServedAndStoredObject.of(servedVersion, objects.get(index), rendered.get(index)));
     }
 
     /** Returns an untransformed list without its items. */
@@ -159,7 +159,7 @@ final class ResponseTransforms {
         ResourceDefinition definition = servedVersion.definition();
         if (!(format.transform() instanceof Transform.None)) {
             return transformerFor(request, servedVersion, format.transform())
-                    .transformList(buildListMetadata(meta, false), toObjectVersions(servedVersion, objects));
+                    .transformList(buildListMetadata(meta, false), toServedAndStoredObjects(servedVersion, objects));
         }
         ObjectNode list = emptyList(definition, meta);
         ArrayNode items = list.withArrayProperty("items");
@@ -180,11 +180,12 @@ final class ResponseTransforms {
         return Transformer.of(transform, request.query(), definition.kind().kind(), definition.tablePrinter(), clock);
     }
 
-    private static List<ObjectVersions> toObjectVersions(ServedVersion servedVersion, List<CachedObject> objects) {
+    private static List<ServedAndStoredObject> toServedAndStoredObjects(
+            ServedVersion servedVersion, List<CachedObject> objects) {
         List<byte[]> all = servedVersion.render(objects);
-        List<ObjectVersions> versions = new ArrayList<>(objects.size());
+        List<ServedAndStoredObject> versions = new ArrayList<>(objects.size());
         for (int i = 0; i < objects.size(); i++) {
-            versions.add(ObjectVersions.of(servedVersion, objects.get(i), all.get(i)));
+            versions.add(ServedAndStoredObject.of(servedVersion, objects.get(i), all.get(i)));
         }
         return versions;
     }

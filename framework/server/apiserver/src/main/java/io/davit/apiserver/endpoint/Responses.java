@@ -36,7 +36,7 @@ public final class Responses {
     private Responses() {}
 
     /** Writes a JSON tree in the negotiated format. */
-    static Mono<Void> writeTree(ApiRequest request, int code, JsonNode tree, NegotiatedFormat format) {
+    static Mono<Void> writeNegotiated(ApiRequest request, int code, JsonNode tree, NegotiatedFormat format) {
         byte[] body = ResponseSerializer.serialize(tree, format);
         request.auditContext().recordResponse(tree, body.length);
         return writeBytes(request, code, format.contentType(), body);
@@ -152,7 +152,7 @@ public final class Responses {
                             HttpHeaders.RETRY_AFTER,
                             Integer.toString(rejection.details().retryAfterSeconds()));
         }
-        return writeTree(request, rejection.code(), Statuses.fromException(rejection), format);
+        return writeNegotiated(request, rejection.code(), Statuses.fromException(rejection), format);
     }
 
     /** Writes an error for a request that could not be parsed. */

@@ -56,7 +56,7 @@ public final class SelectionPredicate implements Predicate<CachedObject> {
     }
 
     /** Returns whether the selection identifies a single key, in which case the list is not paginated. */
-    boolean matchesSingle() {
+    boolean selectsSingleObject() {
         return (!servedVersion.storage().namespaced() || !namespace.isEmpty())
                 && fieldSelector.terms().stream()
                         .anyMatch(term -> term.field().equals("metadata.name") && term.equal());

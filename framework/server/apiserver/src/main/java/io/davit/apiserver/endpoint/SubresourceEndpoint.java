@@ -8,7 +8,7 @@ import io.davit.apiserver.request.CreateOptions;
 import io.davit.apiserver.request.PatchOptions;
 import io.davit.apiserver.request.UpdateOptions;
 import io.davit.apiserver.status.Statuses;
-import io.davit.apiserver.transform.ObjectVersions;
+import io.davit.apiserver.transform.ServedAndStoredObject;
 import io.davit.apiserver.transform.Transformer;
 import io.davit.kinds.table.TablePrinters;
 import io.davit.model.json.Json;
@@ -79,7 +79,7 @@ final class SubresourceEndpoint {
         switch (target.subresource()) {
             case "token" -> {
                 NegotiatedFormat format = request.negotiation().untransformedFormat();
-                return Responses.writeTree(
+                return Responses.writeNegotiated(
                         request,
                         201,
                         tokenSubresource.create(target, WriteRequests.toBody(request, target, body), options),
@@ -104,7 +104,8 @@ final class SubresourceEndpoint {
 
     private static Mono<Void> respondCreated(ApiRequest request) {
         ObjectNode status = Statuses.success(null).put("code", 201);
-        return Responses.writeTree(request, 201, status, request.negotiation().resourceFormat());
+        return Responses.writeNegotiated(
+                request, 201, status, request.negotiation().resourceFormat());
     }
 
     private Mono<Void> respondWithScale(ApiRequest request, int code, byte[] json) {
@@ -113,7 +114,8 @@ final class SubresourceEndpoint {
         if (!(format.transform() instanceof Transform.None)) {
             Transformer transformer =
                     Transformer.of(format.transform(), request.query(), "Scale", TablePrinters.scalePrinter(), clock);
-            scale = transformer.transformObject(new ObjectVersions(Json.parseObject(json), Json.parseObject(json)));
+            scale = transformer.transformObject(
+                    new ServedAndStoredObject(Json.parseObject(json), Json.parseObject(json)));
         }
         return Responses.writeBytes(request, code, format.contentType(), ResponseSerializer.serialize(scale, format));
     }

@@ -86,7 +86,7 @@ final class WatchEndpoint {
         if (!name.isEmpty()) {
             selection = selection.withName(name);
         }
-        long revision = options.watchRevision(
+        long revision = options.parseWatchRevision(
                 servedVersion.groupResource().group(),
                 servedVersion.groupResource().resource());
         if (format.transform() instanceof Transform.MetadataList) {

@@ -44,16 +44,16 @@ final class WriteEndpoint {
     private final ResponseTransforms transforms;
     private final SubresourceEndpoint subresourceEndpoint;
 
-    private final ReviewEvaluator reviews;
+    private final ReviewEvaluator reviewEvaluator;
 
     WriteEndpoint(
             Registry registry,
             Scheduler blockingScheduler,
             SubresourceEndpoint subresourceEndpoint,
-            ReviewEvaluator reviews,
+            ReviewEvaluator reviewEvaluator,
             Clock clock) {
         this.subresourceEndpoint = subresourceEndpoint;
-        this.reviews = reviews;
+        this.reviewEvaluator = reviewEvaluator;
         this.registry = registry;
         this.blockingScheduler = blockingScheduler;
         this.transforms = new ResponseTransforms(clock);
@@ -63,7 +63,7 @@ final class WriteEndpoint {
         return RequestBodies.read(request)
                 .doOnNext(body -> RequestAuditing.recordBody(request, servedVersion, body))
                 .publishOn(blockingScheduler)
-                .flatMap(body -> dispatchWithStackGuard(
+                .flatMap(body -> dispatchCatchingStackOverflow(
                         request, servedVersion, WriteRequests.isJson(request) ? Unicode.json(body) : body));
     }
 
@@ -71,7 +71,7 @@ final class WriteEndpoint {
      * Treats a stack overflow from deeply nested input as a client error. Reactor would treat it as fatal and send no
      * response.
      */
-    private Mono<Void> dispatchWithStackGuard(ApiRequest request, ServedVersion servedVersion, byte[] body) {
+    private Mono<Void> dispatchCatchingStackOverflow(ApiRequest request, ServedVersion servedVersion, byte[] body) {
         try {
             return request.observation().span().runInScope(() -> dispatch(request, servedVersion, body));
         } catch (StackOverflowError e) {
@@ -99,8 +99,8 @@ final class WriteEndpoint {
                 WriteRequests.toWriteOptions(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         ObjectNode review =
                 registry.writer().decodeAndAdmit(target, WriteRequests.toBody(request, target, bytes), options);
-        return Responses.writeTree(
-                request, 201, reviews.evaluate(review, request.caller(), target.namespace()), format);
+        return Responses.writeNegotiated(
+                request, 201, reviewEvaluator.evaluate(review, request.caller(), target.namespace()), format);
     }
 
     private Mono<Void> create(ApiRequest request, ResourceTarget target, byte[] bytes) {
@@ -110,7 +110,7 @@ final class WriteEndpoint {
         }
         ReadEndpoint.requireVerb(target.servedVersion(), "create");
         if (target.servedVersion().definition().plural().equals("bindings")) {
-            return subresourceEndpoint.bind(request, target, podsTarget(target), bytes);
+            return subresourceEndpoint.bind(request, target, podsTargetForBinding(target), bytes);
         }
         if (ReviewEvaluator.isReview(target.servedVersion().definition())) {
             return createReview(request, target, bytes);
@@ -126,7 +126,7 @@ final class WriteEndpoint {
     }
 
     /** Returns the pods resource that a namespace's {@code bindings} refer to. */
-    private ResourceTarget podsTarget(ResourceTarget bindings) {
+    private ResourceTarget podsTargetForBinding(ResourceTarget bindings) {
         ServedVersion pods = registry.catalog().find(new GroupVersionResource("", "v1", "pods"));
         if (pods == null) {
             throw Statuses.pathNotFound();
@@ -203,7 +203,7 @@ final class WriteEndpoint {
                         target.groupResource().group(),
                         target.groupResource().resource())
                 .withUid(deleteResult.uid());
-        return Responses.writeTree(request, 200, Statuses.success(details), format);
+        return Responses.writeNegotiated(request, 200, Statuses.success(details), format);
     }
 
     /** Deletes an unreadable object. This needs a separate permission, because the lost content is unknown. */
@@ -234,7 +234,7 @@ final class WriteEndpoint {
         SelectionPredicate selection = SelectionPredicate.of(servedVersion, target.namespace(), list);
         DeleteOptions query = WriteRequests.parseDeleteOptions(request, bytes).validateForCollection();
         // with a limit or a continue token, only one page is deleted
-        ReadEndpoint.ListPlan plan = ReadEndpoint.ListPlan.forDeleteCollection(list);
+        ReadEndpoint.ResolvedListOptions plan = ReadEndpoint.ResolvedListOptions.forDeleteCollection(list);
         ReadEndpoint.awaitRevision(request, servedVersion.storage().cache(), plan.revision());
         Snapshot snapshot = plan.read(servedVersion.storage().cache(), selection);
         registry.deleter()
@@ -244,7 +244,7 @@ final class WriteEndpoint {
             ListBody body = ListBody.of(servedVersion, meta, snapshot.objects());
             return Responses.writeChunks(request, format.contentType(), body.length(), body.chunks());
         }
-        return Responses.writeTree(
+        return Responses.writeNegotiated(
                 request,
                 200,
                 transforms.transformList(request, servedVersion, meta, snapshot.objects(), format),
@@ -262,7 +262,7 @@ final class WriteEndpoint {
         if (format.matchesStorageFormat()) {
             return Responses.writeJson(request, code, json);
         }
-        return Responses.writeTree(
+        return Responses.writeNegotiated(
                 request, code, transforms.transformObject(request, servedVersion, json, format), format);
     }
 

@@ -2,7 +2,7 @@ package io.davit.apiserver.flowcontrol;
 
 import io.davit.apiserver.request.RequestInfo;
 import io.davit.model.GroupVersionResource;
-import io.davit.registry.metrics.FlowMetrics;
+import io.davit.registry.metrics.FlowControlMetrics;
 import io.davit.registry.metrics.Gauge;
 import io.davit.registry.request.Caller;
 import io.davit.registry.resource.Catalog;
@@ -28,7 +28,7 @@ public final class FlowController implements AutoCloseable {
     private static final String API_GROUP = "flowcontrol.apiserver.k8s.io";
 
     /** The minimum interval between borrowing adjustments. */
-    private static final Duration BORROWING_PERIOD = Duration.ofSeconds(10);
+    private static final Duration BORROWING_ADJUSTMENT_PERIOD = Duration.ofSeconds(10);
 
     private static final int OBJECTS_PER_SEAT = 100;
     private static final int MAX_SEATS_PER_REQUEST = 10;
@@ -161,7 +161,7 @@ public final class FlowController implements AutoCloseable {
 
     /** Redistributes the seats. Runs only when a request finds no free seat. */
     private void redistributeSeatsIfDue() {
-        if (System.nanoTime() - lastRedistributionNanos >= BORROWING_PERIOD.toNanos()) {
+        if (System.nanoTime() - lastRedistributionNanos >= BORROWING_ADJUSTMENT_PERIOD.toNanos()) {
             allocateSeats();
         }
     }
@@ -169,10 +169,12 @@ public final class FlowController implements AutoCloseable {
     private synchronized void allocateSeats() {
         lastRedistributionNanos = System.nanoTime();
         List<PriorityLevel> limitedLevels = config.limitedLevels();
-        int[] peaks =
-                limitedLevels.stream().mapToInt(PriorityLevel::pollPeakDemand).toArray();
-        double[] demands =
-                limitedLevels.stream().mapToDouble(PriorityLevel::seatDemand).toArray();
+        int[] peaks = limitedLevels.stream()
+                .mapToInt(PriorityLevel::getAndResetPeakDemand)
+                .toArray();
+        double[] demands = limitedLevels.stream()
+                .mapToDouble(PriorityLevel::smoothedSeatDemand)
+                .toArray();
         int[] allocation = SeatLimits.allocate(config.seatLimits(), peaks, demands);
         for (int i = 0; i < allocation.length; i++) {
             limitedLevels.get(i).setSeatLimit(allocation[i]);
@@ -188,9 +190,9 @@ public final class FlowController implements AutoCloseable {
     private static void updateGauges(List<PriorityLevel> limitedLevels, List<SeatLimits> limits) {
         for (int i = 0; i < limits.size(); i++) {
             String name = limitedLevels.get(i).spec().name();
-            setGauge(FlowMetrics.NOMINAL_SEATS, name, limits.get(i).nominal());
-            setGauge(FlowMetrics.MIN_SEATS, name, limits.get(i).min());
-            setGauge(FlowMetrics.MAX_SEATS, name, limits.get(i).max());
+            setGauge(FlowControlMetrics.NOMINAL_LIMIT_SEATS, name, limits.get(i).nominal());
+            setGauge(FlowControlMetrics.LOWER_LIMIT_SEATS, name, limits.get(i).min());
+            setGauge(FlowControlMetrics.UPPER_LIMIT_SEATS, name, limits.get(i).max());
         }
     }
 

@@ -1,7 +1,7 @@
 package io.davit.apiserver.flowcontrol;
 
 import io.davit.registry.metrics.Distribution;
-import io.davit.registry.metrics.FlowMetrics;
+import io.davit.registry.metrics.FlowControlMetrics;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The metrics of one FlowSchema in one priority level. */
@@ -21,13 +21,13 @@ final class FlowMeters {
     FlowMeters(String priorityLevel, String flowSchema) {
         this.priorityLevel = priorityLevel;
         this.flowSchema = flowSchema;
-        this.dispatchedRequests = FlowMetrics.DISPATCHED_REQUESTS.withLabels(priorityLevel, flowSchema);
-        this.waitingRequests = FlowMetrics.WAITING_REQUESTS.withLabels(priorityLevel, flowSchema);
-        this.waitDuration = FlowMetrics.WAIT_DURATION.withLabels(priorityLevel, flowSchema, "true");
-        this.rejectedWaitDuration = FlowMetrics.WAIT_DURATION.withLabels(priorityLevel, flowSchema, "false");
-        this.executingRequests = FlowMetrics.EXECUTING_REQUESTS.withLabels(priorityLevel, flowSchema);
-        this.executingSeats = FlowMetrics.EXECUTING_SEATS.withLabels(priorityLevel, flowSchema);
-        this.executionDuration = FlowMetrics.EXECUTION_DURATION.withLabels(priorityLevel, flowSchema, "regular");
+        this.dispatchedRequests = FlowControlMetrics.DISPATCHED_REQUESTS.withLabels(priorityLevel, flowSchema);
+        this.waitingRequests = FlowControlMetrics.INQUEUE_REQUESTS.withLabels(priorityLevel, flowSchema);
+        this.waitDuration = FlowControlMetrics.WAIT_DURATION.withLabels(priorityLevel, flowSchema, "true");
+        this.rejectedWaitDuration = FlowControlMetrics.WAIT_DURATION.withLabels(priorityLevel, flowSchema, "false");
+        this.executingRequests = FlowControlMetrics.EXECUTING_REQUESTS.withLabels(priorityLevel, flowSchema);
+        this.executingSeats = FlowControlMetrics.EXECUTING_SEATS.withLabels(priorityLevel, flowSchema);
+        this.executionDuration = FlowControlMetrics.EXECUTION_DURATION.withLabels(priorityLevel, flowSchema, "regular");
     }
 
     void recordStart(int width) {
@@ -43,7 +43,7 @@ final class FlowMeters {
     }
 
     void recordRejection(String reason) {
-        FlowMetrics.REJECTED_REQUESTS
+        FlowControlMetrics.REJECTED_REQUESTS
                 .withLabels(priorityLevel, flowSchema, reason)
                 .increment();
     }

@@ -1,6 +1,6 @@
 package io.davit.apiserver.flowcontrol;
 
-import io.davit.registry.metrics.FlowMetrics;
+import io.davit.registry.metrics.FlowControlMetrics;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ final class PriorityLevel {
     private int seatsInUse;
     private int seatsWaiting;
     private int peakDemand;
-    private double seatDemand;
+    private double smoothedSeatDemand;
     private double currentVirtualTime;
     private double averageExecutionNanos = 1e6;
 
@@ -58,7 +58,7 @@ final class PriorityLevel {
 
     PriorityLevel(PriorityLevelSpec spec) {
         this.spec = spec;
-        this.seatLimitGauge = FlowMetrics.CURRENT_LIMIT_SEATS.withLabels(spec.name());
+        this.seatLimitGauge = FlowControlMetrics.CURRENT_LIMIT_SEATS.withLabels(spec.name());
     }
 
     synchronized PriorityLevelSpec spec() {
@@ -211,15 +211,15 @@ final class PriorityLevel {
     }
 
     /** Returns the peak seat demand since the previous call. */
-    synchronized int pollPeakDemand() {
+    synchronized int getAndResetPeakDemand() {
         int max = peakDemand;
         peakDemand = seatsInUse + seatsWaiting;
-        seatDemand = Math.max(max, DEMAND_DECAY * seatDemand + (1 - DEMAND_DECAY) * max);
+        smoothedSeatDemand = Math.max(max, DEMAND_DECAY * smoothedSeatDemand + (1 - DEMAND_DECAY) * max);
         return max;
     }
 
-    synchronized double seatDemand() {
-        return seatDemand;
+    synchronized double smoothedSeatDemand() {
+        return smoothedSeatDemand;
     }
 
     /** Sets the current concurrency limit. */

@@ -47,7 +47,7 @@ record SeatLimits(int nominal, int min, int max) {
         double high = seats + 1.0;
         for (int i = 0; i < 50; i++) {
             double middle = (low + high) / 2;
-            if (totalSeatsAt(limits, peaks, demands, middle) < seats) {
+            if (totalFairShareSeats(limits, peaks, demands, middle) < seats) {
                 low = middle;
             } else {
                 high = middle;
@@ -55,23 +55,24 @@ record SeatLimits(int nominal, int min, int max) {
         }
         int[] allocation = new int[limits.size()];
         for (int i = 0; i < allocation.length; i++) {
-            allocation[i] = (int) Math.round(limits.get(i).seatsAt(high, peaks[i], demands[i]));
+            allocation[i] = (int) Math.round(limits.get(i).fairShareSeats(high, peaks[i], demands[i]));
         }
         return allocation;
     }
 
-    private static double totalSeatsAt(List<SeatLimits> limits, int[] peaks, double[] demands, double multiple) {
+    private static double totalFairShareSeats(
+            List<SeatLimits> limits, int[] peaks, double[] demands, double fairProportion) {
         double sum = 0;
         for (int i = 0; i < limits.size(); i++) {
-            sum += limits.get(i).seatsAt(multiple, peaks[i], demands[i]);
+            sum += limits.get(i).fairShareSeats(fairProportion, peaks[i], demands[i]);
         }
         return sum;
     }
 
-    private double seatsAt(double multiple, int peak, double demand) {
+    private double fairShareSeats(double fairProportion, int peak, double demand) {
         int floor = Math.max(min, Math.min(nominal, peak));
         // a level without demand gets the leftover seats
-        double desired = multiple * Math.max(Math.max(demand, floor), 0.001);
+        double desired = fairProportion * Math.max(Math.max(demand, floor), 0.001);
         return Math.clamp(desired, floor, Math.max(floor, max));
     }
 }

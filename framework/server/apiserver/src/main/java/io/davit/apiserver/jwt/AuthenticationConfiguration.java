@@ -119,12 +119,12 @@ final class AuthenticationConfiguration implements Authenticator {
 
     @Override
     public boolean waits(Credentials credentials) {
-        return withIssuer(credentials, (authenticator, token) -> true) != null;
+        return callAuthenticatorForIssuer(credentials, (authenticator, token) -> true) != null;
     }
 
     @Override
     public @Nullable Identity identify(Credentials credentials) {
-        return withIssuer(credentials, this::toIdentity);
+        return callAuthenticatorForIssuer(credentials, this::toIdentity);
     }
 
     private interface IssuerCall<T> {
@@ -133,7 +133,7 @@ final class AuthenticationConfiguration implements Authenticator {
     }
 
     /** Selects the issuer by the token's unverified claims. Returns null if the issuer is unknown. */
-    private <T> @Nullable T withIssuer(Credentials credentials, IssuerCall<T> call) {
+    private <T> @Nullable T callAuthenticatorForIssuer(Credentials credentials, IssuerCall<T> call) {
         if (authenticatorsByIssuer.isEmpty() || credentials.token().indexOf('.') < 0) {
             return null;
         }

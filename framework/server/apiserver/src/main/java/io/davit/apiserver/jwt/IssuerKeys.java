@@ -8,7 +8,7 @@ import com.nimbusds.jose.jwk.source.JWKSetSource;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.SecurityContext;
-import io.davit.apiserver.webhook.BoundedCall;
+import io.davit.apiserver.webhook.BoundedHttpCall;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.model.proxy.EnvironmentProxy;
@@ -46,7 +46,7 @@ record IssuerKeys(String issuer, URI discoveryUrl, List<X509Certificate> caCerti
     private static final Duration MIN_REFRESH_INTERVAL = Duration.ofSeconds(10);
 
     /** How long cached keys are used while the issuer is unavailable. */
-    private static final Duration OUTAGE_TTL = Duration.ofHours(1);
+    private static final Duration STALE_KEYS_TTL = Duration.ofHours(1);
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
@@ -56,7 +56,7 @@ record IssuerKeys(String issuer, URI discoveryUrl, List<X509Certificate> caCerti
                 .cache(CACHE_TTL.toMillis(), 2 * REQUEST_TIMEOUT.toMillis())
                 .refreshAheadCache(false)
                 .rateLimited(MIN_REFRESH_INTERVAL.toMillis())
-                .outageTolerant(OUTAGE_TTL.toMillis())
+                .outageTolerant(STALE_KEYS_TTL.toMillis())
                 .build();
     }
 
@@ -125,6 +125,6 @@ record IssuerKeys(String issuer, URI discoveryUrl, List<X509Certificate> caCerti
     private static byte[] download(HttpClient client, URI uri) throws IOException {
         HttpRequest request =
                 HttpRequest.newBuilder(uri).header("Accept", "application/json").build();
-        return BoundedCall.send(client, request, REQUEST_TIMEOUT);
+        return BoundedHttpCall.send(client, request, REQUEST_TIMEOUT);
     }
 }

@@ -3,7 +3,7 @@ package io.davit.apiserver.metrics;
 import io.davit.apiserver.discovery.DocumentResponse;
 import io.davit.apiserver.discovery.Health;
 import io.davit.registry.metrics.AuditMetrics;
-import io.davit.registry.metrics.FlowMetrics;
+import io.davit.registry.metrics.FlowControlMetrics;
 import io.davit.registry.metrics.Metrics;
 import io.davit.registry.resource.Catalog;
 import io.prometheus.metrics.config.EscapingScheme;
@@ -48,7 +48,7 @@ public final class Exposition {
             cached = new PrometheusRegistry();
             cached.register(new ServerMetricsCollector(Metrics.ALL));
             cached.register(new ServerMetricsCollector(AuditMetrics.ALL));
-            cached.register(new ServerMetricsCollector(FlowMetrics.ALL));
+            cached.register(new ServerMetricsCollector(FlowControlMetrics.ALL));
             cached.register(new StoredObjectsCollector(catalog));
             ProcessMetrics.builder().register(cached);
             JvmMemoryMetrics.builder().register(cached);

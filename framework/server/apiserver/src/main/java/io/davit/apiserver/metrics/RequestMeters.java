@@ -93,7 +93,7 @@ public final class RequestMeters {
     }
 
     /** Returns the meters for resources that are not served. */
-    public static RequestMeters ofUnserved(String verb) {
+    public static RequestMeters ofUnknownResource(String verb) {
         return of(new RequestLabels(verb, NO_RESOURCE, "", "", "apiserver", ""));
     }
 

@@ -137,14 +137,14 @@ public record ContentNegotiator(String accept, String userAgent, Query query, bo
                         : null;
             case RESOURCE -> {
                 if (requestsTransform) {
-                    yield metaTransform(kind, group, version, encoding);
+                    yield metaGroupTransform(kind, group, version, encoding);
                 }
                 yield encoding == Encoding.PROTOBUF && !supportsProtobuf ? null : Transform.NONE;
             }
         };
     }
 
-    private static @Nullable Transform metaTransform(
+    private static @Nullable Transform metaGroupTransform(
             @Nullable String kind, String group, String version, Encoding encoding) {
         if (kind == null || !group.equals("meta.k8s.io") || !version.equals("v1") && !version.equals("v1beta1")) {
             return null;
@@ -171,6 +171,6 @@ public record ContentNegotiator(String accept, String userAgent, Query query, bo
     }
 
     private static ApiException notAcceptable() {
-        return new ApiException(Reason.NOT_ACCEPTABLE, NOT_ACCEPTABLE_PREFIX + MediaTypes.JOINED_OBJECT_TYPES);
+        return new ApiException(Reason.NOT_ACCEPTABLE, NOT_ACCEPTABLE_PREFIX + MediaTypes.OBJECT_MEDIA_TYPES_CSV);
     }
 }

@@ -17,14 +17,14 @@ public final class MediaTypes {
     public static final Details EMPTY_DETAILS = Details.of("", "", "");
 
     /** The response types of built-in objects and discovery. */
-    public static final List<String> OBJECT_TYPES =
+    public static final List<String> OBJECT_MEDIA_TYPES =
             Arrays.stream(Encoding.values()).map(Encoding::mediaType).toList();
 
     /** The response types of built-in collections. */
-    public static final List<String> COLLECTION_TYPES;
+    public static final List<String> COLLECTION_MEDIA_TYPES;
 
     /** The request body types of custom resources. */
-    public static final List<String> CUSTOM_RESOURCE_BODY_TYPES = OBJECT_TYPES.subList(0, 2);
+    public static final List<String> CUSTOM_RESOURCE_BODY_TYPES = OBJECT_MEDIA_TYPES.subList(0, 2);
 
     /** The body of a server-side apply. */
     public static final String APPLY_PATCH = "application/apply-patch+yaml";
@@ -36,13 +36,13 @@ public final class MediaTypes {
             "application/strategic-merge-patch+json",
             APPLY_PATCH);
 
-    static final String JOINED_OBJECT_TYPES = String.join(", ", OBJECT_TYPES);
+    static final String OBJECT_MEDIA_TYPES_CSV = String.join(", ", OBJECT_MEDIA_TYPES);
 
     static {
-        List<String> types = new ArrayList<>(OBJECT_TYPES);
+        List<String> types = new ArrayList<>(OBJECT_MEDIA_TYPES);
         types.add("application/json;stream=watch");
         types.add("application/vnd.kubernetes.protobuf;stream=watch");
-        COLLECTION_TYPES = List.copyOf(types);
+        COLLECTION_MEDIA_TYPES = List.copyOf(types);
     }
 
     private MediaTypes() {}
@@ -61,7 +61,7 @@ public final class MediaTypes {
                 return encoding;
             }
         }
-        throw unsupportedMediaType(OBJECT_TYPES);
+        throw unsupportedMediaType(OBJECT_MEDIA_TYPES);
     }
 
     /** Rejects an unknown patch type for a built-in resource, as upstream's router does. */
@@ -69,7 +69,7 @@ public final class MediaTypes {
         int semicolon = contentType.indexOf(';');
         String type = (semicolon < 0 ? contentType : contentType.substring(0, semicolon)).strip();
         if (!PATCH_TYPES.contains(type)) {
-            throw routerUnsupportedMediaType();
+            throw genericUnsupportedMediaType();
         }
     }
 
@@ -82,7 +82,7 @@ public final class MediaTypes {
     }
 
     /** Returns the short 415 error of upstream's router. */
-    public static ApiException routerUnsupportedMediaType() {
+    public static ApiException genericUnsupportedMediaType() {
         return new ApiException(
                 Reason.UNSUPPORTED_MEDIA_TYPE,
                 Reason.UNSUPPORTED_MEDIA_TYPE.code(),

@@ -51,12 +51,13 @@ public final class ClusterAuthenticationTrust {
             X509Certificate frontProxyCa,
             @Nullable TrustedProxies proxies) {
         try {
-            new PublishedObject(registry, CONFIG_MAPS_RESOURCE, "kube-system", CONFIG_MAP_NAME).createOrUpdate(map -> {
-                ObjectNode data = map.withObjectProperty("data");
-                data.put(CLIENT_CA_KEY, Pem.certificates(List.of(clientCa)));
-                putRequestHeaderConfig(data, TrustedProxies.with(frontProxyCa, proxies));
-                return map;
-            });
+            new ServerManagedObject(registry, CONFIG_MAPS_RESOURCE, "kube-system", CONFIG_MAP_NAME)
+                    .createOrUpdate(map -> {
+                        ObjectNode data = map.withObjectProperty("data");
+                        data.put(CLIENT_CA_KEY, Pem.certificates(List.of(clientCa)));
+                        putRequestHeaderConfig(data, TrustedProxies.with(frontProxyCa, proxies));
+                        return map;
+                    });
         } catch (ApiException e) {
             LOG.warn("failed to publish the authentication ConfigMap for extension API servers reason={}", e.message());
         }

@@ -45,7 +45,7 @@ public final class KubernetesEndpoints {
      * @param servers empty if no server has an advertised address
      */
     public static void publish(Registry registry, Collection<Address> servers) {
-        PublishedObject endpoints = new PublishedObject(registry, ENDPOINTS_RESOURCE, "default", SERVICE_NAME);
+        ServerManagedObject endpoints = new ServerManagedObject(registry, ENDPOINTS_RESOURCE, "default", SERVICE_NAME);
         try {
             if (servers.isEmpty()) {
                 endpoints.delete();
@@ -89,10 +89,10 @@ public final class KubernetesEndpoints {
                         group));
         for (String old : listSliceNames(registry)) {
             if (!byName.containsKey(old)) {
-                new PublishedObject(registry, ENDPOINT_SLICES_RESOURCE, "default", old).delete();
+                new ServerManagedObject(registry, ENDPOINT_SLICES_RESOURCE, "default", old).delete();
             }
         }
-        byName.forEach((name, group) -> new PublishedObject(registry, ENDPOINT_SLICES_RESOURCE, "default", name)
+        byName.forEach((name, group) -> new ServerManagedObject(registry, ENDPOINT_SLICES_RESOURCE, "default", name)
                 .createOrUpdate(object -> populateSlice(object, group)));
     }
 

@@ -44,7 +44,7 @@ public final class LegacyTokenTracker {
     /** Records in a ConfigMap when tracking began. */
     public void startTracking() {
         try {
-            new PublishedObject(registry, CONFIG_MAPS_RESOURCE, "kube-system", TRACKING_CONFIG_MAP)
+            new ServerManagedObject(registry, CONFIG_MAPS_RESOURCE, "kube-system", TRACKING_CONFIG_MAP)
                     .createOrUpdate(map -> {
                         ObjectNode data = map.withObjectProperty("data");
                         return data.has(SINCE_KEY) ? map : withCurrentDate(map, data, SINCE_KEY);
@@ -64,7 +64,7 @@ public final class LegacyTokenTracker {
 
     private void updateLastUsedLabel(String namespace, String secret) {
         try {
-            new PublishedObject(registry, SECRETS_RESOURCE, namespace, secret)
+            new ServerManagedObject(registry, SECRETS_RESOURCE, namespace, secret)
                     .update(object -> withCurrentDate(
                             object,
                             object.withObjectProperty("metadata").withObjectProperty("labels"),

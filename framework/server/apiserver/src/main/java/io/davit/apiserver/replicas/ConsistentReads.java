@@ -22,7 +22,7 @@ public final class ConsistentReads {
     private final boolean sharedStore;
 
     /** Completes for requests that arrive while a call to the store is in flight. */
-    private @Nullable CompletableFuture<Void> nextBatch;
+    private @Nullable CompletableFuture<Void> pendingSync;
 
     private boolean syncing;
 
@@ -34,7 +34,7 @@ public final class ConsistentReads {
     /**
      * Returns whether the request must observe other servers' latest writes. A read with a resourceVersion need not.
      */
-    public boolean mustCatchUp(RequestInfo info, Query query) {
+    public boolean requiresCacheSync(RequestInfo info, Query query) {
         if (!sharedStore || !(info.path().startsWith("/api") || info.path().startsWith("/openapi"))) {
             return false;
         }
@@ -44,19 +44,19 @@ public final class ConsistentReads {
     }
 
     /** Completes when this server has caught up, or exceptionally if it cannot. */
-    public synchronized CompletableFuture<Void> whenCaughtUp() {
-        if (nextBatch == null) {
-            nextBatch = new CompletableFuture<>();
+    public synchronized CompletableFuture<Void> whenCacheSynced() {
+        if (pendingSync == null) {
+            pendingSync = new CompletableFuture<>();
         }
         if (!syncing) {
             syncing = true;
-            Thread.ofVirtual().name("catch-up").start(this::syncBatches);
+            Thread.ofVirtual().name("catch-up").start(this::runPendingSyncs);
         }
-        return nextBatch;
+        return pendingSync;
     }
 
-    private void syncBatches() {
-        for (CompletableFuture<Void> batch = takeNextBatch(); batch != null; batch = takeNextBatch()) {
+    private void runPendingSyncs() {
+        for (CompletableFuture<Void> batch = takePendingSync(); batch != null; batch = takePendingSync()) {
             try {
                 registry.catchUp();
                 batch.complete(null);
@@ -66,9 +66,9 @@ public final class ConsistentReads {
         }
     }
 
-    private synchronized @Nullable CompletableFuture<Void> takeNextBatch() {
-        CompletableFuture<Void> batch = nextBatch;
-        nextBatch = null;
+    private synchronized @Nullable CompletableFuture<Void> takePendingSync() {
+        CompletableFuture<Void> batch = pendingSync;
+        pendingSync = null;
         syncing = batch != null;
         return batch;
     }

@@ -2,7 +2,7 @@ package io.davit.apiserver.replicas;
 
 import io.davit.apiserver.published.KubernetesEndpoints;
 import io.davit.apiserver.published.KubernetesEndpoints.Address;
-import io.davit.apiserver.published.PublishedObject;
+import io.davit.apiserver.published.ServerManagedObject;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.meta.Meta;
@@ -43,7 +43,7 @@ public final class ServerLease implements AutoCloseable {
     private static final String LEASE_NAMESPACE = "kube-system";
     private static final String IDENTITY_LABEL = "apiserver.kubernetes.io/identity";
     private static final String ADDRESS_ANNOTATION = "davit.io/address";
-    private static final String ACCOUNT_KEY_ANNOTATION = "davit.io/account-key";
+    private static final String SIGNING_KEY_ID_ANNOTATION = "davit.io/account-key";
 
     private static final Duration RENEW_INTERVAL = Duration.ofSeconds(5);
     private static final Duration LEASE_DURATION = Duration.ofSeconds(15);
@@ -88,7 +88,7 @@ public final class ServerLease implements AutoCloseable {
     static List<String> listSigningKeyIds(Registry registry, Instant now) {
         return listLeases(registry)
                 .filter(lease -> isHeld(lease, now))
-                .map(lease -> annotation(lease, ACCOUNT_KEY_ANNOTATION))
+                .map(lease -> annotation(lease, SIGNING_KEY_ID_ANNOTATION))
                 .toList();
     }
 
@@ -206,7 +206,7 @@ public final class ServerLease implements AutoCloseable {
         Meta meta = Meta.of(lease);
         meta.label(IDENTITY_LABEL, "kube-apiserver");
         ObjectNode annotations = meta.node().withObjectProperty("annotations");
-        annotations.put(ACCOUNT_KEY_ANNOTATION, accountKeys.fingerprint());
+        annotations.put(SIGNING_KEY_ID_ANNOTATION, accountKeys.fingerprint());
         if (!address.isEmpty()) {
             annotations.put(ADDRESS_ANNOTATION, address);
         }
@@ -217,7 +217,7 @@ public final class ServerLease implements AutoCloseable {
         return lease;
     }
 
-    private PublishedObject identityLease() {
-        return new PublishedObject(registry, LEASES_RESOURCE, LEASE_NAMESPACE, leaseName);
+    private ServerManagedObject identityLease() {
+        return new ServerManagedObject(registry, LEASES_RESOURCE, LEASE_NAMESPACE, leaseName);
     }
 }

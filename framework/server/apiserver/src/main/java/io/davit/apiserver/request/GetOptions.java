@@ -37,11 +37,11 @@ public record GetOptions(String resourceVersion, String resourceVersionMatch) {
 
     /** Returns the resourceVersion as a number, or 0 if it is unset. */
     public long revision() {
-        String problem = resourceVersion.isEmpty() ? "" : GoNumber.validateUnsigned(resourceVersion);
+        String problem = resourceVersion.isEmpty() ? "" : GoNumberParser.validateUnsigned(resourceVersion);
         if (!problem.isEmpty()) {
             throw ApiException.badRequest("invalid resource version: resourceVersion: Invalid value: "
                     + Json.quote(resourceVersion) + ": " + problem);
         }
-        return GoNumber.parseClamped(resourceVersion);
+        return GoNumberParser.parseClamped(resourceVersion);
     }
 }

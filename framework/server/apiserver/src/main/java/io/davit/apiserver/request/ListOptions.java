@@ -78,7 +78,7 @@ public record ListOptions(
     /**
      * Returns the resourceVersion as a number, or 0 if it is unset. An invalid value fails with the error of a list.
      */
-    public long listRevision() {
+    public long parseListRevision() {
         String problem = resourceVersionError();
         if (!problem.isEmpty()) {
             throw ApiException.badRequest("invalid resource version: resourceVersion: Invalid value: "
@@ -90,7 +90,7 @@ public record ListOptions(
     /**
      * Returns the resourceVersion as a number, or 0 if it is unset. An invalid value fails with the error of a watch.
      */
-    public long watchRevision(String group, String resource) {
+    public long parseWatchRevision(String group, String resource) {
         String problem = resourceVersionError();
         if (!problem.isEmpty()) {
             FieldErrors errors = new FieldErrors();
@@ -101,12 +101,12 @@ public record ListOptions(
     }
 
     private String resourceVersionError() {
-        return resourceVersion.isEmpty() ? "" : GoNumber.validateUnsigned(resourceVersion);
+        return resourceVersion.isEmpty() ? "" : GoNumberParser.validateUnsigned(resourceVersion);
     }
 
     /** Clamps numbers beyond 63 bits, which no store will ever reach. */
     private long revision() {
-        return GoNumber.parseClamped(resourceVersion);
+        return GoNumberParser.parseClamped(resourceVersion);
     }
 
     private void validateList(FieldErrors errors) {

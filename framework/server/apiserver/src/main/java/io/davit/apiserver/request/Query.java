@@ -79,6 +79,6 @@ public record Query(Map<String, List<String>> parameters) {
      * message of Go's {@code strconv}.
      */
     public @Nullable Long longValue(String name) {
-        return has(name) ? (Long) GoNumber.parseInt(firstValue(name)) : null;
+        return has(name) ? (Long) GoNumberParser.parseInt(firstValue(name)) : null;
     }
 }

@@ -95,7 +95,7 @@ public record RequestInfo(
         boolean hasSelectors = false;
         if (name.isEmpty() && verb.equals("get")) {
             verb = query.booleanValue("watch") ? "watch" : "list";
-            name = SelectedName.fromQuery(query);
+            name = NameFieldSelector.extractName(query);
             hasSelectors = true;
         } else if (name.isEmpty() && verb.equals("delete")) {
             verb = "deletecollection";

@@ -62,26 +62,26 @@ public final class ReviewEvaluator {
         String kind = review.path("kind").asString("");
         JsonNode spec = review.path("spec");
         return switch (kind) {
-            case "SelfSubjectReview" -> reviewSelf(review, caller);
-            case "TokenReview" -> review.set("status", reviewToken(spec));
+            case "SelfSubjectReview" -> evaluateSelfSubjectReview(review, caller);
+            case "TokenReview" -> review.set("status", evaluateTokenReview(spec));
             case "SelfSubjectAccessReview" -> {
                 validateReview(review, false, null);
-                yield review.set("status", reviewAccess(spec, caller));
+                yield review.set("status", evaluateAccessReview(spec, caller));
             }
             case "SubjectAccessReview" -> {
                 validateReview(review, true, null);
-                yield review.set("status", reviewAccess(spec, toCaller(spec)));
+                yield review.set("status", evaluateAccessReview(spec, toCaller(spec)));
             }
             case "LocalSubjectAccessReview" -> {
                 validateReview(review, true, namespace);
-                yield review.set("status", reviewAccess(spec, toCaller(spec)));
+                yield review.set("status", evaluateAccessReview(spec, toCaller(spec)));
             }
-            case "SelfSubjectRulesReview" -> reviewRules(review, spec, caller);
+            case "SelfSubjectRulesReview" -> evaluateRulesReview(review, spec, caller);
             default -> throw new IllegalArgumentException(kind + " is not a review kind");
         };
     }
 
-    private ObjectNode reviewSelf(ObjectNode review, Caller caller) {
+    private ObjectNode evaluateSelfSubjectReview(ObjectNode review, Caller caller) {
         ObjectNode response = Json.object();
         response.set("kind", review.path("kind"));
         response.set("apiVersion", review.path("apiVersion"));
@@ -93,7 +93,7 @@ public final class ReviewEvaluator {
         return response;
     }
 
-    private ObjectNode reviewToken(JsonNode spec) {
+    private ObjectNode evaluateTokenReview(JsonNode spec) {
         String token = spec.path("token").asString("");
         if (token.isEmpty()) {
             throw ApiException.badRequest("token is required for TokenReview in authentication");
@@ -111,7 +111,7 @@ public final class ReviewEvaluator {
         return status;
     }
 
-    private ObjectNode reviewRules(ObjectNode review, JsonNode spec, Caller caller) {
+    private ObjectNode evaluateRulesReview(ObjectNode review, JsonNode spec, Caller caller) {
         String namespace = stringField(spec, "namespace");
         if (namespace.isEmpty()) {
             throw ApiException.badRequest("no namespace on request");
@@ -149,7 +149,7 @@ public final class ReviewEvaluator {
         }
     }
 
-    private ObjectNode reviewAccess(JsonNode spec, Caller subject) {
+    private ObjectNode evaluateAccessReview(JsonNode spec, Caller subject) {
         Decision decision = authorizer.decide(subject, toAction(spec));
         ObjectNode status = Json.object().put("allowed", decision.allowed());
         String reason = decision.reason();
@@ -197,7 +197,7 @@ public final class ReviewEvaluator {
         if (resource.isObject() && path.isObject()) {
             errors.invalid(
                     SPEC_PATH.child("nonResourceAttributes"),
-                    toErrorValue(path),
+                    nonResourceAttributesForError(path),
                     "cannot be specified in combination with resourceAttributes");
         } else if (!resource.isObject() && !path.isObject()) {
             errors.invalid(
@@ -229,14 +229,16 @@ public final class ReviewEvaluator {
         }
         if (namespace != null && path.isObject()) {
             errors.invalid(
-                    SPEC_PATH.child("nonResourceAttributes"), toErrorValue(path), "disallowed on this kind of request");
+                    SPEC_PATH.child("nonResourceAttributes"),
+                    nonResourceAttributesForError(path),
+                    "disallowed on this kind of request");
         }
         if (!errors.isEmpty()) {
             throw ApiException.invalid(AUTHORIZATION_GROUP, "", "", errors.causes());
         }
     }
 
-    private static ObjectNode toErrorValue(JsonNode path) {
+    private static ObjectNode nonResourceAttributesForError(JsonNode path) {
         return Json.object().put("Path", stringField(path, "path")).put("Verb", stringField(path, "verb"));
     }
 

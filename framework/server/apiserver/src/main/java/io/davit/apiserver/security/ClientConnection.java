@@ -43,9 +43,9 @@ final class ClientConnection {
     private final long certificateExpiryMillis;
     private String lastToken = "";
     private String lastTokenDigest = "";
-    private String verifiedToken = "";
+    private String lastServiceAccountJwt = "";
     private @Nullable ServiceAccountToken serviceAccountToken;
-    private final Map<List<X509Certificate>, Boolean> verifiedChains = new HashMap<>();
+    private final Map<List<X509Certificate>, Boolean> chainValidByCaBundle = new HashMap<>();
 
     private ClientConnection(@Nullable SSLSession session) {
         this.session = session;
@@ -112,7 +112,7 @@ final class ClientConnection {
 
     /** Returns whether one of the CAs signed the certificate for client authentication. */
     synchronized boolean isSignedBy(List<X509Certificate> caCertificates) {
-        return !certificateChain.isEmpty() && verifiedChains.computeIfAbsent(caCertificates, this::verifyChain);
+        return !certificateChain.isEmpty() && chainValidByCaBundle.computeIfAbsent(caCertificates, this::verifyChain);
     }
 
     private boolean verifyChain(List<X509Certificate> caCertificates) {
@@ -139,9 +139,9 @@ final class ClientConnection {
     /** Returns the claims of a service account token, verifying its signature only once. */
     synchronized @Nullable ServiceAccountToken parseServiceAccountToken(
             String presented, Function<String, @Nullable ServiceAccountToken> reader) {
-        if (!presented.equals(verifiedToken)) {
+        if (!presented.equals(lastServiceAccountJwt)) {
             serviceAccountToken = reader.apply(presented);
-            verifiedToken = presented;
+            lastServiceAccountJwt = presented;
         }
         return serviceAccountToken;
     }

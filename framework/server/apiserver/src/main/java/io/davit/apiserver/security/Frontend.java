@@ -22,7 +22,7 @@ public interface Frontend {
      * Returns work to finish before the API sees a request that {@link #answer} passed on, or null if there is none. Its
      * failure rejects the request. Called on the event loop.
      */
-    default @Nullable Mono<Void> prepare(Visit exchange) {
+    default @Nullable Mono<Void> beforeApiRequest(Visit exchange) {
         return null;
     }
 

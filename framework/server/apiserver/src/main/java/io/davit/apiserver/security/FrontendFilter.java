@@ -42,7 +42,7 @@ public final class FrontendFilter implements WebFilter {
         }
         HttpServerRequest request = ServerHttpRequestDecorator.getNativeRequest(exchange.getRequest());
         Visit frontendExchange = new Visit(
-                request.requestHeaders().get(ApiRequest.TARGET_HEADER, ""),
+                request.requestHeaders().get(ApiRequest.RAW_REQUEST_URI_HEADER, ""),
                 request,
                 ServerHttpResponseDecorator.getNativeResponse(exchange.getResponse()),
                 Mono.defer(() -> authenticate(exchange)));
@@ -50,7 +50,7 @@ public final class FrontendFilter implements WebFilter {
         if (response != null) {
             return response;
         }
-        Mono<Void> preparation = frontend.prepare(frontendExchange);
+        Mono<Void> preparation = frontend.beforeApiRequest(frontendExchange);
         if (preparation == null) {
             return chain.filter(exchange);
         }

@@ -130,15 +130,15 @@ final class Impersonation {
      * impersonate the user name and lacks only another attribute.
      */
     private Caller authorize(Caller requester, Caller target, Action action) {
-        List<Action> attributes = attributeActions(target, "", "impersonate");
+        List<Action> attributes = impersonateAttributeActions(target, "", "impersonate");
         Denial reported = findFirstDenial(requester, attributes);
         if (reported == null) {
             return target;
         }
-        for (String mode : applicableModes(requester, target)) {
-            Denial denial = findFirstDenial(requester, constrainedActions(mode, target, action));
+        for (String mode : applicableConstrainedModes(requester, target)) {
+            Denial denial = findFirstDenial(requester, constrainedModeActions(mode, target, action));
             if (denial == null) {
-                requireUnprivileged(target);
+                rejectSystemMasters(target);
                 return isNode(target.name()) ? Caller.of(target.name(), "system:nodes") : target;
             }
             if (reported.action().equals(attributes.getFirst())) {
@@ -160,7 +160,7 @@ final class Impersonation {
     }
 
     /** The constrained modes that apply. Those for nodes and service accounts allow nothing but the user name. */
-    private static List<String> applicableModes(Caller requester, Caller target) {
+    private static List<String> applicableConstrainedModes(Caller requester, Caller target) {
         if (!isNode(target.name()) && !isServiceAccount(target.name())) {
             return List.of("user-info");
         }
@@ -178,18 +178,18 @@ final class Impersonation {
         return associated ? List.of(ASSOCIATED_NODE_MODE, "arbitrary-node") : List.of("arbitrary-node");
     }
 
-    private static List<Action> constrainedActions(String mode, Caller target, Action action) {
+    private static List<Action> constrainedModeActions(String mode, Caller target, Action action) {
         List<Action> required = new ArrayList<>();
         required.add(action.withVerb("impersonate-on:" + mode + ":" + action.verb()));
         String verb = "impersonate:" + mode;
         required.addAll(
                 mode.equals(ASSOCIATED_NODE_MODE)
                         ? List.of(new Action.OnResource(verb, AUTHENTICATION_GROUP, "nodes", "", "", "*"))
-                        : attributeActions(target, AUTHENTICATION_GROUP, verb));
+                        : impersonateAttributeActions(target, AUTHENTICATION_GROUP, verb));
         return required;
     }
 
-    private static void requireUnprivileged(Caller target) {
+    private static void rejectSystemMasters(Caller target) {
         if (target.groups().contains(MASTERS_GROUP)) {
             throw ApiException.forbidden(
                     new GroupResource(AUTHENTICATION_GROUP, "groups"),
@@ -212,9 +212,9 @@ final class Impersonation {
     }
 
     /** Returns one action to authorize for each attribute of the impersonated identity. */
-    private static List<Action> attributeActions(Caller target, String group, String verb) {
+    private static List<Action> impersonateAttributeActions(Caller target, String group, String verb) {
         List<Action> parts = new ArrayList<>();
-        parts.add(userAction(target.name(), group, verb));
+        parts.add(impersonateUserAction(target.name(), group, verb));
         if (!target.uid().isEmpty()) {
             parts.add(new Action.OnResource(verb, AUTHENTICATION_GROUP, "uids", "", "", target.uid()));
         }
@@ -225,7 +225,7 @@ final class Impersonation {
         return parts;
     }
 
-    private static Action userAction(String name, String group, String verb) {
+    private static Action impersonateUserAction(String name, String group, String verb) {
         String[] account = name.split(":", 4);
         if (isServiceAccount(name)) {
             return new Action.OnResource(verb, group, "serviceaccounts", "", account[2], account[3]);

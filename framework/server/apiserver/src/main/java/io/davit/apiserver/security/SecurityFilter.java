@@ -94,15 +94,15 @@ public final class SecurityFilter implements WebFilter {
         } catch (ApiException e) {
             return Responses.writeError(exchange, e);
         }
-        return consistentReads.mustCatchUp(request.info(), request.query())
-                ? catchUpAndAuthenticate(request, chain)
+        return consistentReads.requiresCacheSync(request.info(), request.query())
+                ? syncCacheAndAuthenticate(request, chain)
                 : authenticate(request, chain);
     }
 
     /** Waits for other servers' writes first, because authentication and authorization depend on them. */
-    private Mono<Void> catchUpAndAuthenticate(ApiRequest request, WebFilterChain chain) {
+    private Mono<Void> syncCacheAndAuthenticate(ApiRequest request, WebFilterChain chain) {
         Scheduler eventLoop = eventLoopScheduler(request);
-        return Mono.fromFuture(consistentReads.whenCaughtUp(), true)
+        return Mono.fromFuture(consistentReads.whenCacheSynced(), true)
                 .publishOn(eventLoop)
                 .timeout(
                         request.deadline().remaining(flowController.requestTimeout()),

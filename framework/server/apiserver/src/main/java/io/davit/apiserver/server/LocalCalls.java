@@ -48,7 +48,7 @@ public final class LocalCalls implements AutoCloseable {
         if (closed) {
             return CompletableFuture.failedFuture(new IOException("the server has stopped"));
         }
-        headers.set(ApiRequest.TARGET_HEADER, target);
+        headers.set(ApiRequest.RAW_REQUEST_URI_HEADER, target);
         CompletableFuture<LocalResult> response = new CompletableFuture<>();
         Disposable subscription = handler.handle(
                         new LocalRequest(HttpMethod.valueOf(method), headers, body, eventLoops.next()),

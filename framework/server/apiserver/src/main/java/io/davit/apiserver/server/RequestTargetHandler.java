@@ -29,7 +29,7 @@ final class RequestTargetHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof HttpRequest request) {
-            request.headers().set(ApiRequest.TARGET_HEADER, request.uri());
+            request.headers().set(ApiRequest.RAW_REQUEST_URI_HEADER, request.uri());
             request.setUri("/");
         } else if (message instanceof Http2HeadersFrame frame) {
             moveTargetToHeader(frame.headers());
@@ -39,9 +39,9 @@ final class RequestTargetHandler extends ChannelInboundHandlerAdapter {
 
     private static void moveTargetToHeader(Http2Headers headers) {
         CharSequence target = headers.path();
-        headers.remove(ApiRequest.TARGET_HEADER);
+        headers.remove(ApiRequest.RAW_REQUEST_URI_HEADER);
         if (target != null) {
-            headers.set(ApiRequest.TARGET_HEADER, target);
+            headers.set(ApiRequest.RAW_REQUEST_URI_HEADER, target);
             headers.path("/");
         }
     }

@@ -30,7 +30,9 @@ public final class ResponseCompression {
     private static boolean shouldCompress(HttpServerRequest request, HttpServerResponse response) {
         HttpHeaders headers = response.responseHeaders();
         if (headers.getInt(HttpHeaderNames.CONTENT_LENGTH, 0) <= COMPRESSION_THRESHOLD_BYTES
-                || request.requestHeaders().get(ApiRequest.TARGET_HEADER, "").startsWith("/openapi/v3")
+                || request.requestHeaders()
+                        .get(ApiRequest.RAW_REQUEST_URI_HEADER, "")
+                        .startsWith("/openapi/v3")
                 || !acceptsGzip(request)) {
             return false;
         }

@@ -26,7 +26,7 @@ import org.springframework.http.HttpHeaders;
 /** Exports spans to an OTLP collector. Loaded only if tracing is enabled. */
 final class OpenTelemetryTracing implements Tracing {
 
-    private static final int MILLION = 1_000_000;
+    private static final int SAMPLING_RATE_DENOMINATOR = 1_000_000;
     private static final AttributeKey<String> SERVICE_NAME_KEY = AttributeKey.stringKey("service.name");
     private static final AttributeKey<String> HTTP_METHOD_KEY = AttributeKey.stringKey("http.request.method");
     private static final AttributeKey<String> URL_PATH_KEY = AttributeKey.stringKey("url.path");
@@ -53,7 +53,8 @@ final class OpenTelemetryTracing implements Tracing {
         this.samplingRatePerMillion = settings.perMillion();
         this.tracerProvider = SdkTracerProvider.builder()
                 .setResource(Resource.getDefault().merge(Resource.create(Attributes.of(SERVICE_NAME_KEY, "davit"))))
-                .setSampler(Sampler.parentBased(Sampler.traceIdRatioBased((double) samplingRatePerMillion / MILLION)))
+                .setSampler(Sampler.parentBased(
+                        Sampler.traceIdRatioBased((double) samplingRatePerMillion / SAMPLING_RATE_DENOMINATOR)))
                 .addSpanProcessor(BatchSpanProcessor.builder(OtlpGrpcSpanExporter.builder()
                                 .setEndpoint("http://" + settings.endpoint())
                                 .build())
@@ -104,7 +105,7 @@ final class OpenTelemetryTracing implements Tracing {
         if (trusted || !parent.isValid()) {
             return extracted;
         }
-        boolean sampled = ThreadLocalRandom.current().nextInt(MILLION) < samplingRatePerMillion;
+        boolean sampled = ThreadLocalRandom.current().nextInt(SAMPLING_RATE_DENOMINATOR) < samplingRatePerMillion;
         return Context.root()
                 .with(io.opentelemetry.api.trace.Span.wrap(SpanContext.createFromRemoteParent(
                         parent.getTraceId(),

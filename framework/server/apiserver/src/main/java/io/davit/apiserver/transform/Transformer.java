@@ -69,7 +69,7 @@ public final class Transformer {
     }
 
     /** Transforms a single object. */
-    public ObjectNode transformObject(ObjectVersions object) {
+    public ObjectNode transformObject(ServedAndStoredObject object) {
         return switch (transform) {
             case Transform.None none -> object.served();
             case Transform.Table table -> toTable(table, tableMetadata(object), List.of(object), true);
@@ -81,7 +81,7 @@ public final class Transformer {
     }
 
     /** Returns the JSON of a metadata-only document up to its metadata, or null for other representations. */
-    public @Nullable String metadataPrefix() {
+    public @Nullable String partialMetadataJsonPrefix() {
         return transform instanceof Transform.Metadata metadata
                 ? "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/%s\",\"metadata\":"
                         .formatted(metadata.version())
@@ -89,7 +89,7 @@ public final class Transformer {
     }
 
     /** Transforms the object of a watch event. Only the {@code first} Table includes the column definitions. */
-    public ObjectNode transformEvent(ObjectVersions object, boolean first) {
+    public ObjectNode transformEvent(ServedAndStoredObject object, boolean first) {
         return transform instanceof Transform.Table table
                 ? toTable(table, tableMetadata(object), List.of(object), first)
                 : transformObject(object);
@@ -100,7 +100,7 @@ public final class Transformer {
      *
      * @param metadata the list metadata: resourceVersion, continue and remainingItemCount
      */
-    public ObjectNode transformList(ObjectNode metadata, List<ObjectVersions> objects) {
+    public ObjectNode transformList(ObjectNode metadata, List<ServedAndStoredObject> objects) {
         return switch (transform) {
             case Transform.None none ->
                 throw new IllegalStateException("only Table and metadata lists can be transformed");
@@ -121,7 +121,7 @@ public final class Transformer {
     }
 
     /** Returns whether objects are passed through unchanged. */
-    public boolean isIdentity() {
+    public boolean isPassThrough() {
         return transform instanceof Transform.None;
     }
 
@@ -147,7 +147,7 @@ public final class Transformer {
     }
 
     /** Returns the list element for an object: a row or its metadata. */
-    public ObjectNode toListElement(ObjectVersions object) {
+    public ObjectNode toListElement(ServedAndStoredObject object) {
         return switch (transform) {
             case Transform.None none -> object.served();
             case Transform.Table table -> toRow(object, table.version());
@@ -157,7 +157,7 @@ public final class Transformer {
     }
 
     private ObjectNode toTable(
-            Transform.Table table, ObjectNode metadata, List<ObjectVersions> objects, boolean withColumns) {
+            Transform.Table table, ObjectNode metadata, List<ServedAndStoredObject> objects, boolean withColumns) {
         ObjectNode document = newDocument("Table", table.version());
         document.set("metadata", metadata);
         if (withColumns) {
@@ -173,16 +173,16 @@ public final class Transformer {
         return document;
     }
 
-    private List<ObjectVersions> sortRows(List<ObjectVersions> objects) {
+    private List<ServedAndStoredObject> sortRows(List<ServedAndStoredObject> objects) {
         Comparator<ObjectNode> order = printer.rowComparator();
         return order == null
                 ? objects
                 : objects.stream()
-                        .sorted(Comparator.comparing(ObjectVersions::stored, order))
+                        .sorted(Comparator.comparing(ServedAndStoredObject::stored, order))
                         .toList();
     }
 
-    private ObjectNode toRow(ObjectVersions object, String version) {
+    private ObjectNode toRow(ServedAndStoredObject object, String version) {
         ObjectNode row = Json.object();
         row.set("cells", printer.cells(object.stored(), clock.instant()));
         List<RowCondition> conditions = printer.conditions(object.stored());
@@ -198,7 +198,8 @@ public final class Transformer {
         return row;
     }
 
-    private static ObjectNode toPartialMetadataList(ObjectNode metadata, List<ObjectVersions> objects, String version) {
+    private static ObjectNode toPartialMetadataList(
+            ObjectNode metadata, List<ServedAndStoredObject> objects, String version) {
         ObjectNode document = newDocument("PartialObjectMetadataList", version);
         document.set("metadata", metadata);
         if (objects.isEmpty()) {
@@ -210,7 +211,7 @@ public final class Transformer {
         return document;
     }
 
-    private static ObjectNode toPartialMetadata(ObjectVersions object, String version) {
+    private static ObjectNode toPartialMetadata(ServedAndStoredObject object, String version) {
         ObjectNode document = newDocument("PartialObjectMetadata", version);
         JsonNode metadata = object.served().get("metadata");
         document.set("metadata", metadata == null ? Json.object() : metadata);
@@ -218,7 +219,7 @@ public final class Transformer {
     }
 
     /** Returns the metadata of a single-object Table, which holds the object's resourceVersion. */
-    private static ObjectNode tableMetadata(ObjectVersions object) {
+    private static ObjectNode tableMetadata(ServedAndStoredObject object) {
         ObjectNode metadata = Json.object();
         String version =
                 object.served().path("metadata").path("resourceVersion").asString("");

@@ -16,16 +16,16 @@ final class FlushRateLimiter {
     static final int BURST = 50;
 
     /** The time at which all flushes so far would have finished at the steady rate. */
-    private long nextFreeNanos;
+    private long nextPermitNanos;
 
     FlushRateLimiter(long now) {
-        this.nextFreeNanos = now;
+        this.nextPermitNanos = now;
     }
 
     /** Counts a flush and returns its delay in nanoseconds. */
-    long reserve(long now) {
-        long debt = Math.clamp(nextFreeNanos - now, 0, BURST * INTERVAL_NANOS);
-        nextFreeNanos = now + debt + INTERVAL_NANOS;
+    long reserveDelayNanos(long now) {
+        long debt = Math.clamp(nextPermitNanos - now, 0, BURST * INTERVAL_NANOS);
+        nextPermitNanos = now + debt + INTERVAL_NANOS;
         return Math.max(0, debt - (BURST - 1) * INTERVAL_NANOS);
     }
 }

@@ -3,7 +3,7 @@ package io.davit.apiserver.watch;
 import io.davit.apiserver.negotiation.Encoding;
 import io.davit.apiserver.negotiation.ResponseSerializer;
 import io.davit.apiserver.status.Statuses;
-import io.davit.apiserver.transform.ObjectVersions;
+import io.davit.apiserver.transform.ServedAndStoredObject;
 import io.davit.apiserver.transform.Transformer;
 import io.davit.kinds.protobuf.Protobuf;
 import io.davit.model.error.ApiException;
@@ -35,20 +35,20 @@ public final class TransformingWatchEncoder implements WatchEncoder {
         this.servedVersion = servedVersion;
         this.encoding = encoding;
         this.transformer = transformer;
-        this.metadataPrefix = transformer.metadataPrefix();
+        this.metadataPrefix = transformer.partialMetadataJsonPrefix();
     }
 
     @Override
     public byte[] encodeEvent(String type, CachedObject object) {
         byte[] json = servedVersion.current().render(object);
-        if (encoding == Encoding.PROTOBUF && transformer.isIdentity()) {
+        if (encoding == Encoding.PROTOBUF && transformer.isPassThrough()) {
             return Protobuf.encodeWatchFrame(type, json);
         }
         return encoding != Encoding.PROTOBUF
                         && metadataPrefix != null
                         && servedVersion.current().isServedAsStored(object)
                 ? encodeMetadataLine(type, json)
-                : encodeFrame(type, ObjectVersions.of(servedVersion, object, json));
+                : encodeFrame(type, ServedAndStoredObject.of(servedVersion, object, json));
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class TransformingWatchEncoder implements WatchEncoder {
     @Override
     public byte[] encodeBookmark(long revision, boolean initialEventsEnd) {
         ObjectNode object = WatchEncoder.createBookmarkObject(servedVersion, revision, initialEventsEnd);
-        return encodeFrame("BOOKMARK", new ObjectVersions(object, object));
+        return encodeFrame("BOOKMARK", new ServedAndStoredObject(object, object));
     }
 
     @Override
@@ -87,7 +87,7 @@ public final class TransformingWatchEncoder implements WatchEncoder {
         return encodeLine("ERROR", Statuses.fromException(rejection));
     }
 
-    private byte[] encodeFrame(String type, ObjectVersions object) {
+    private byte[] encodeFrame(String type, ServedAndStoredObject object) {
         ObjectNode document = transformer.transformEvent(object, !firstEventEncoded);
         firstEventEncoded = true;
         return encodeLine(type, document);

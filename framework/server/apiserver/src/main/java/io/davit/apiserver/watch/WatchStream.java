@@ -53,7 +53,7 @@ public final class WatchStream {
     private static final int MAX_BATCH_BYTES = 64 * 1024;
 
     /** The maximum number of log bytes that an event loop encodes at a time. */
-    private static final int MAX_INLINE_BYTES = 32 * 1024;
+    private static final int MAX_BYTES_ON_EVENT_LOOP = 32 * 1024;
 
     /** Encodes frames that may block on a conversion webhook, so that only their own readers are delayed. */
     private static final Executor BLOCKING_EXECUTOR = Executors.newVirtualThreadPerTaskExecutor();
@@ -296,7 +296,7 @@ public final class WatchStream {
         }
 
         private void dispatch() {
-            long delayNanos = hasBacklog ? 0 : flushLimiter.reserve(System.nanoTime());
+            long delayNanos = hasBacklog ? 0 : flushLimiter.reserveDelayNanos(System.nanoTime());
             if (eventLoop != null && !initializing && !hasBacklog) {
                 scheduleOnEventLoop(eventLoop, delayNanos);
             } else if (delayNanos == 0) {
@@ -321,7 +321,7 @@ public final class WatchStream {
         private void sendInline() {
             int missed = workInProgress.get();
             CacheWatcher open = watcher;
-            if (open == null || servedVersion.current().mayBlock() || !open.isBacklogWithin(MAX_INLINE_BYTES)) {
+            if (open == null || servedVersion.current().mayBlock() || !open.isBacklogWithin(MAX_BYTES_ON_EVENT_LOOP)) {
                 sendOnWorker();
                 return;
             }
@@ -461,7 +461,7 @@ public final class WatchStream {
             if (now != null && matchesNow) {
                 return watchEncoder.encodeEvent(matchedBefore ? "MODIFIED" : "ADDED", now, event);
             }
-            CachedObject deleted = matchedBefore ? event.deletedState() : null;
+            CachedObject deleted = matchedBefore ? event.deletedObject() : null;
             return deleted == null ? null : watchEncoder.encodeEvent("DELETED", deleted, event);
         }
 

@@ -46,7 +46,7 @@ final class ConnectionPool implements AutoCloseable {
             try {
                 return send(pooled, request, deadline);
             } catch (IOException e) {
-                if (pooled.hasResponded()) {
+                if (pooled.hasReceivedResponse()) {
                     throw e;
                 }
             }

@@ -49,7 +49,7 @@ final class HttpsConnection implements AutoCloseable {
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final CompletableFuture<InetSocketAddress> resolvedAddress = new CompletableFuture<>();
     private final DefaultBHttpClientConnection httpConnection = new DefaultBHttpClientConnection(HTTP_CONFIG);
-    private boolean responded;
+    private boolean responseReceived;
     private boolean reusable;
 
     HttpsConnection(Route route) {
@@ -61,26 +61,26 @@ final class HttpsConnection implements AutoCloseable {
     }
 
     WebhookHttpResponse send(ClassicHttpRequest request) throws IOException {
-        responded = false;
+        responseReceived = false;
         if (!socket.isConnected()) {
             open();
         }
         HttpCoreContext context = HttpCoreContext.create();
         try {
             ClassicHttpResponse response = REQUEST_EXECUTOR.execute(request, httpConnection, context);
-            responded = true;
+            responseReceived = true;
             WebhookHttpResponse result = WebhookHttpResponse.read(response);
             reusable = REQUEST_EXECUTOR.keepAlive(request, response, httpConnection, context);
             return result;
         } catch (HttpException e) {
-            responded = true;
+            responseReceived = true;
             throw new IOException("malformed HTTP response: " + e.getMessage(), e);
         }
     }
 
     /** Returns whether the server has started responding to the last request. */
-    boolean hasResponded() {
-        return responded;
+    boolean hasReceivedResponse() {
+        return responseReceived;
     }
 
     /** Returns whether the connection can be reused after the last response. */

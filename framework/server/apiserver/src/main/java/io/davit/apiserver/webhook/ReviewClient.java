@@ -58,7 +58,7 @@ public final class ReviewClient implements AutoCloseable {
         for (int attempt = 1; ; attempt++) {
             try {
                 Duration remaining = Duration.ofNanos(deadlineNanos - System.nanoTime());
-                return Json.parse(BoundedCall.send(client, request.build(), remaining))
+                return Json.parse(BoundedHttpCall.send(client, request.build(), remaining))
                         .path("status");
             } catch (ApiException e) {
                 throw createFailure(target.server() + " returned invalid JSON: " + e.message(), e);

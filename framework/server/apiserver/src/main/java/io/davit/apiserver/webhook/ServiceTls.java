@@ -22,7 +22,7 @@ public final class ServiceTls {
     /**
      * @param host the name or address that the server's certificate must match
      */
-    public static HttpClient secure(HttpClient client, SSLContext sslContext, String host) {
+    public static HttpClient configureTls(HttpClient client, SSLContext sslContext, String host) {
         SslContext tls = createContext(sslContext);
         return client.secure(spec -> spec.sslContext(tls).handlerConfigurator(handler -> setServerName(handler, host)));
     }

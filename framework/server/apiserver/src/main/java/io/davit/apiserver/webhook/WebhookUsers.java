@@ -43,9 +43,9 @@ public record WebhookUsers(Map<String, User> users) {
 
     /** Returns the credentials of the most specific matching pattern. */
     User userFor(String host, int port) {
-        List<String> names = new ArrayList<>(candidatePatterns(host + ":" + port));
+        List<String> names = new ArrayList<>(candidateHostPatterns(host + ":" + port));
         if (port == HTTPS_PORT) {
-            names.addAll(candidatePatterns(host));
+            names.addAll(candidateHostPatterns(host));
         }
         names.add("*");
         for (String name : names) {
@@ -57,7 +57,7 @@ public record WebhookUsers(Map<String, User> users) {
         return User.ANONYMOUS;
     }
 
-    private static List<String> candidatePatterns(String server) {
+    private static List<String> candidateHostPatterns(String server) {
         List<String> names = new ArrayList<>(List.of(server));
         for (int dot = server.indexOf('.'); dot >= 0; dot = server.indexOf('.', dot + 1)) {
             names.add("*" + server.substring(dot));

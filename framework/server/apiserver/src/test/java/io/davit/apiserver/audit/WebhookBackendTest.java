@@ -30,7 +30,7 @@ class WebhookBackendTest {
 
     @Test
     @Tag("slow")
-    void flushesOnShutdownAfterAnInitialOutage() throws IOException {
+    void retriesFailedDeliveryDuringShutdown() throws IOException {
         HttpServer receiver = startFlakyReceiver();
         try {
             URI events = URI.create("http://127.0.0.1:" + receiver.getAddress().getPort() + "/events");

@@ -45,7 +45,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void acceptsADirectoryWithOnlyTheSavedBackupKeyAndBackups() throws IOException {
+    void acceptsDirectoryContainingOnlyBackupFiles() throws IOException {
         Files.writeString(tempDir.resolve("backup.key"), "key");
         DataDirectory.open(tempDir, "--data").close();
         Files.createDirectory(tempDir.resolve("backups"));

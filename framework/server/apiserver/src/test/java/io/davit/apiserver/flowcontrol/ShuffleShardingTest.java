@@ -23,7 +23,7 @@ class ShuffleShardingTest {
     }
 
     @Test
-    void dealsAllQueuesWhenTheHandCoversThem() {
+    void dealsAllQueuesWhenHandSizeEqualsQueueCount() {
         assertThat(ShuffleSharding.dealHand("schema", "user", 3, 3)).containsExactlyInAnyOrder(0, 1, 2);
     }
 }

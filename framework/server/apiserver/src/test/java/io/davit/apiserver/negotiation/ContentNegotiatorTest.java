@@ -79,7 +79,7 @@ class ContentNegotiatorTest {
     }
 
     @Test
-    void offersNoTransformationsForPlainDocuments() {
+    void rejectsTableFormatForNonResourceResponses() {
         assertThatThrownBy(() -> negotiatorFor(TABLE_MEDIA_TYPE).untransformedFormat())
                 .isInstanceOf(ApiException.class);
         assertThat(negotiatorFor(TABLE_MEDIA_TYPE).errorFormat())
@@ -88,7 +88,7 @@ class ContentNegotiatorTest {
     }
 
     @Test
-    void offersProtobufOnlyForTheMetadataOfCustomResources() {
+    void customResourcesUseProtobufOnlyForPartialMetadata() {
         String protobuf = "application/vnd.kubernetes.protobuf";
         assertThat(negotiatorFor(protobuf + ",application/json")
                         .withoutProtobuf()
@@ -135,14 +135,14 @@ class ContentNegotiatorTest {
     }
 
     @Test
-    void rejectsMediaTypesUnsupportedByABuiltInRoute() {
-        negotiatorFor("application/json;as=whatever").requireAcceptable(MediaTypes.COLLECTION_TYPES);
-        negotiatorFor("text/html,*/*;q=0.8").requireAcceptable(MediaTypes.COLLECTION_TYPES);
-        assertThatThrownBy(() -> negotiatorFor("text/html").requireAcceptable(MediaTypes.COLLECTION_TYPES))
+    void returns406ForUnsupportedAcceptOnBuiltInResource() {
+        negotiatorFor("application/json;as=whatever").requireAcceptable(MediaTypes.COLLECTION_MEDIA_TYPES);
+        negotiatorFor("text/html,*/*;q=0.8").requireAcceptable(MediaTypes.COLLECTION_MEDIA_TYPES);
+        assertThatThrownBy(() -> negotiatorFor("text/html").requireAcceptable(MediaTypes.COLLECTION_MEDIA_TYPES))
                 .hasMessage("406: Not Acceptable\n\nAvailable representations: application/json, application/yaml,"
                         + " application/vnd.kubernetes.protobuf, application/json;stream=watch,"
                         + " application/vnd.kubernetes.protobuf;stream=watch");
-        assertThatThrownBy(() -> negotiatorFor("application/*").requireAcceptable(MediaTypes.OBJECT_TYPES))
+        assertThatThrownBy(() -> negotiatorFor("application/*").requireAcceptable(MediaTypes.OBJECT_MEDIA_TYPES))
                 .isInstanceOf(ApiException.class);
         assertThat(negotiatorFor("application/*").resourceFormat().encoding()).isEqualTo(Encoding.JSON);
     }

@@ -35,7 +35,7 @@ class LegacyTokenTrackerTest {
                             .asString())
                     .isEqualTo("2026-01-02");
 
-            new PublishedObject(registry, new GroupVersionResource("", "v1", "secrets"), "default", "robot")
+            new ServerManagedObject(registry, new GroupVersionResource("", "v1", "secrets"), "default", "robot")
                     .createOrUpdate(secret -> secret);
             trackerAt("2026-03-04", registry).recordUse("default", "robot");
 

@@ -60,7 +60,7 @@ class InProcessServersTest {
     }
 
     @Test
-    void readsWritesAcknowledgedByAnotherServer() throws Exception {
+    void readSeesWriteMadeOnAnotherServer() throws Exception {
         for (int i = 0; i < 30; i++) {
             String name = "read-" + i;
             ObjectNode created =

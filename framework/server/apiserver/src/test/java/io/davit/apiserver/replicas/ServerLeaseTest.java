@@ -3,7 +3,7 @@ package io.davit.apiserver.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.apiserver.published.KubernetesEndpoints.Address;
-import io.davit.apiserver.published.PublishedObject;
+import io.davit.apiserver.published.ServerManagedObject;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -74,7 +74,7 @@ class ServerLeaseTest {
         try (MemoryStore store = MemoryStore.create();
                 Registry registry = Registry.open(store, Clock.systemUTC())) {
             for (String problem : List.of("x", "192.0.2.3", "192.0.2.4 http", "192.0.2.5 0")) {
-                new PublishedObject(
+                new ServerManagedObject(
                                 registry,
                                 new GroupVersionResource("coordination.k8s.io", "v1", "leases"),
                                 "kube-system",

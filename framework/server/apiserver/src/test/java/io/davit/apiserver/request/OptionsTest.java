@@ -33,7 +33,7 @@ class OptionsTest {
         assertThat(options.allowWatchBookmarks()).isTrue();
         assertThat(options.sendInitialEvents()).isFalse();
         assertThat(options.isNotOlderThanMatch()).isTrue();
-        assertThat(options.watchRevision("", "pods")).isEqualTo(7);
+        assertThat(options.parseWatchRevision("", "pods")).isEqualTo(7);
         assertThat(ListOptions.parse(Query.parse("watch=false"), true).watch()).isTrue();
     }
 
@@ -69,16 +69,18 @@ class OptionsTest {
     void rejectsNonNumericResourceVersions() {
         ListOptions options = ListOptions.parse(Query.parse("resourceVersion=-1"), false);
 
-        assertThatThrownBy(options::listRevision)
+        assertThatThrownBy(options::parseListRevision)
                 .hasMessage("invalid resource version: resourceVersion: Invalid value: \"-1\": strconv.ParseUint:"
                         + " parsing \"-1\": invalid syntax");
-        assertThatThrownBy(() -> options.watchRevision("g", "jars"))
+        assertThatThrownBy(() -> options.parseWatchRevision("g", "jars"))
                 .hasMessage("jars.g \"\" is invalid: resourceVersion: Invalid value: \"-1\": strconv.ParseUint: parsing"
                         + " \"-1\": invalid syntax");
         assertThat(ListOptions.parse(Query.parse("resourceVersion=18446744073709551615"), false)
-                        .listRevision())
+                        .parseListRevision())
                 .isEqualTo(Long.MAX_VALUE);
-        assertThatThrownBy(ListOptions.parse(Query.parse("resourceVersion=99999999999999999999"), false)::listRevision)
+        assertThatThrownBy(
+                        ListOptions.parse(Query.parse("resourceVersion=99999999999999999999"), false)
+                                ::parseListRevision)
                 .hasMessageEndingWith("value out of range");
         assertThat(GetOptions.parse(Query.parse("resourceVersion=&export=false"))
                         .revision())
@@ -197,7 +199,7 @@ class OptionsTest {
             }
             Query query = Query.parse(text.toString());
             try {
-                ListOptions.parse(query, random.nextBoolean()).listRevision();
+                ListOptions.parse(query, random.nextBoolean()).parseListRevision();
                 GetOptions.parse(query).revision();
                 CreateOptions.parse(query);
                 PatchOptions.parse(query, random.nextBoolean());

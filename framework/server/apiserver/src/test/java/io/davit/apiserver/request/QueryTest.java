@@ -31,7 +31,7 @@ class QueryTest {
     }
 
     @Test
-    void treatsAllButZeroAndFalseAsTrue() {
+    void parsesBooleanAsTrueUnlessZeroOrFalse() {
         Query query = Query.parse("a=0&b=FALSE&c=no&d&e=true&f=00");
 
         assertThat(query.booleanValue("a")).isFalse();

@@ -34,7 +34,7 @@ class UnionAuthenticatorTest {
     }
 
     @Test
-    void parsesBearerTokenBetweenSingleSpaces() {
+    void splitsAuthorizationHeaderOnSingleSpace() {
         assertThat(usernameOf("t more", SINGLE_TOKEN_AUTHENTICATOR)).isEqualTo("tina");
         assertThat(usernameOf(" t", SINGLE_TOKEN_AUTHENTICATOR)).isNull();
         assertThat(usernameOf("\tt", SINGLE_TOKEN_AUTHENTICATOR)).isNull();

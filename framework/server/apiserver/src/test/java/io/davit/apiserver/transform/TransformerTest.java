@@ -28,7 +28,7 @@ class TransformerTest {
     private static final String NAME_COLUMN_JSON =
             "{\"name\":\"Name\",\"type\":\"string\",\"format\":\"name\",\"description\":\"its name\",\"priority\":0}";
 
-    private final ObjectVersions object = versionsOf(
+    private final ServedAndStoredObject object = versionsOf(
             "{\"kind\":\"Thing\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\",\"resourceVersion\":\"7\"},\"spec\":1}");
 
     @Test
@@ -88,7 +88,7 @@ class TransformerTest {
 
     @Test
     void includesRowConditionsInTable() {
-        ObjectVersions done = versionsOf("{\"metadata\":{\"name\":\"a\"},\"done\":true}");
+        ServedAndStoredObject done = versionsOf("{\"metadata\":{\"name\":\"a\"},\"done\":true}");
 
         assertThat(Json.text(transformer(new Transform.Table("v1"), "includeObject=None")
                         .transformObject(done)
@@ -130,7 +130,7 @@ class TransformerTest {
 
     @Test
     void computesAgesRelativeToAGivenTime() {
-        ObjectVersions thing =
+        ServedAndStoredObject thing =
                 versionsOf("{\"metadata\":{\"name\":\"a\",\"creationTimestamp\":\"2026-01-01T00:00:00Z\"}}");
         Query query = Query.parse("relativeTo=2026-01-01T00:01:30.250Z");
 
@@ -150,9 +150,9 @@ class TransformerTest {
                 .hasMessageEndingWith("must be an RFC 3339 time");
     }
 
-    private static ObjectVersions versionsOf(String json) {
+    private static ServedAndStoredObject versionsOf(String json) {
         ObjectNode node = (ObjectNode) Json.parse(json);
-        return new ObjectVersions(node, node);
+        return new ServedAndStoredObject(node, node);
     }
 
     private static Transformer transformer(Transform transform, String query) {

@@ -13,20 +13,20 @@ class FlushRateLimiterTest {
     @Test
     void doesNotDelayFlushesAtSteadyRate() {
         for (int i = 0; i < 1_000; i++) {
-            assertThat(limiter.reserve(i * INTERVAL_NANOS)).isZero();
+            assertThat(limiter.reserveDelayNanos(i * INTERVAL_NANOS)).isZero();
         }
     }
 
     @Test
     void throttlesAfterABurstAndRecoversWhenIdle() {
         for (int i = 0; i < BURST; i++) {
-            assertThat(limiter.reserve(0)).isZero();
+            assertThat(limiter.reserveDelayNanos(0)).isZero();
         }
         long now = 0;
         for (int i = 0; i < 1_000; i++) {
-            assertThat(limiter.reserve(now)).isEqualTo(INTERVAL_NANOS);
+            assertThat(limiter.reserveDelayNanos(now)).isEqualTo(INTERVAL_NANOS);
             now += INTERVAL_NANOS;
         }
-        assertThat(limiter.reserve(now + 2 * INTERVAL_NANOS)).isZero();
+        assertThat(limiter.reserveDelayNanos(now + 2 * INTERVAL_NANOS)).isZero();
     }
 }

@@ -58,7 +58,7 @@ class ServiceResolverTest {
     }
 
     @Test
-    void prefersRealEndpoints() {
+    void prefersRealOverSimulatedEndpoints() {
         createEndpoints(SIMULATED_ENDPOINT_JSON
                 + ", {'addresses': ['198.18.0.3']}, {'addresses': ['192.0.2.1'], 'nodeName': 'node1'}");
 
@@ -68,7 +68,7 @@ class ServiceResolverTest {
     }
 
     @Test
-    void usesTheClusterIpOnlyWithRealNodes() {
+    void fallsBackToClusterIpUnlessAllNodesAreSimulated() {
         assertThatThrownBy(() -> resolver.resolveService(WEBHOOK_SERVICE))
                 .hasMessageStartingWith("no endpoints available for service \"hook\"")
                 .hasMessageContaining("simulated");

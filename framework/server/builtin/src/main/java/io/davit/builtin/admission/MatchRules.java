@@ -32,11 +32,11 @@ final class MatchRules {
     }
 
     static void setDefaults(ObjectNode match) {
-        Defaulting.defaultStringPointer(match, "matchPolicy", "Equivalent");
+        Defaulting.defaultStringIfAbsent(match, "matchPolicy", "Equivalent");
         Defaulting.ensureObject(match, "namespaceSelector");
         Defaulting.ensureObject(match, "objectSelector");
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
-            Defaulting.objectItems(match, list).forEach(rule -> Defaulting.defaultStringPointer(rule, "scope", "*"));
+            Defaulting.objectsInList(match, list).forEach(rule -> Defaulting.defaultStringIfAbsent(rule, "scope", "*"));
         }
     }
 
@@ -45,7 +45,7 @@ final class MatchRules {
         for (Field name : names.items()) {
             List<String> problems = Names.pathSegment(name.text());
             if (!problems.isEmpty()) {
-                fieldValidator.invalidString(name, String.join(",", problems));
+                fieldValidator.reportInvalidString(name, String.join(",", problems));
             }
             if (!seen.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
@@ -56,14 +56,14 @@ final class MatchRules {
     static void validateRule(Field rule, FieldValidator fieldValidator) {
         Field operations = rule.get("operations");
         requireNonEmpty(operations, fieldValidator);
-        validateWildcardIsAlone(operations, "operations", fieldValidator);
+        rejectWildcardWithOtherValues(operations, "operations", fieldValidator);
         for (Field operation : operations.items()) {
             fieldValidator.validateOneOf(operation, "*", "CONNECT", "CREATE", "DELETE", "UPDATE");
         }
         requireNonEmpty(rule.get("apiGroups"), fieldValidator);
-        validateWildcardIsAlone(rule.get("apiGroups"), "API groups", fieldValidator);
+        rejectWildcardWithOtherValues(rule.get("apiGroups"), "API groups", fieldValidator);
         requireNonEmpty(rule.get("apiVersions"), fieldValidator);
-        validateWildcardIsAlone(rule.get("apiVersions"), "API versions", fieldValidator);
+        rejectWildcardWithOtherValues(rule.get("apiVersions"), "API versions", fieldValidator);
         rule.get("apiVersions").items().forEach(fieldValidator::requireNonEmpty);
         validateRuleResources(rule.get("resources"), fieldValidator);
         if (rule.get("scope").isPresent()) {
@@ -77,7 +77,7 @@ final class MatchRules {
         }
     }
 
-    private static void validateWildcardIsAlone(Field list, String description, FieldValidator fieldValidator) {
+    private static void rejectWildcardWithOtherValues(Field list, String description, FieldValidator fieldValidator) {
         if (list.size() > 1 && list.strings().contains("*")) {
             fieldValidator.invalid(list, "if '*' is present, must not specify other " + description);
         }
@@ -94,15 +94,15 @@ final class MatchRules {
                 continue;
             }
             if (parts.length == 1) {
-                hasPlainResource = !resource.hasValue("*");
+                hasPlainResource = !resource.textEquals("*");
                 continue;
             }
             String messageSuffix = ", must not specify " + resource.text();
             if (wildcardResources.contains(parts[0])) {
-                fieldValidator.invalidString(resource, "if '" + parts[0] + "/*' is present" + messageSuffix);
+                fieldValidator.reportInvalidString(resource, "if '" + parts[0] + "/*' is present" + messageSuffix);
             }
             if (wildcardSubresources.contains(parts[1])) {
-                fieldValidator.invalidString(resource, "if '*/" + parts[1] + "' is present" + messageSuffix);
+                fieldValidator.reportInvalidString(resource, "if '*/" + parts[1] + "' is present" + messageSuffix);
             }
             if (parts[1].equals("*")) {
                 wildcardResources.add(parts[0]);

@@ -35,7 +35,7 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
                 || !fieldValidator.validateOneOf(type, "ApplyConfiguration", "JSONPatch")) {
             return;
         }
-        boolean isApplyConfiguration = type.hasValue("ApplyConfiguration");
+        boolean isApplyConfiguration = type.textEquals("ApplyConfiguration");
         String patchField = isApplyConfiguration ? "applyConfiguration" : "jsonPatch";
         String other = isApplyConfiguration ? "jsonPatch" : "applyConfiguration";
         Field patch = mutation.get(patchField);

@@ -33,7 +33,7 @@ final class PolicyBindingStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
-        fieldValidator.requireString(spec.get("policyName"), Names::dns1123Subdomain);
+        fieldValidator.validateRequiredString(spec.get("policyName"), Names::dns1123Subdomain);
         if (spec.get("paramRef").isPresent()) {
             validateParamRef(spec.get("paramRef"), fieldValidator);
         }
@@ -51,7 +51,7 @@ final class PolicyBindingStrategy extends KindStrategy {
     private static void validateParamRef(Field reference, FieldValidator fieldValidator) {
         Field name = reference.get("name");
         Field selector = reference.get("selector");
-        if (!name.isZero()) {
+        if (!name.isZeroValue()) {
             fieldValidator.validateString(name, Names::pathSegment);
             if (selector.isPresent()) {
                 fieldValidator.forbidden(name, MUTUALLY_EXCLUSIVE_MESSAGE);

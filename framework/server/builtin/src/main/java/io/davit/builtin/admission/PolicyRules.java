@@ -13,12 +13,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation shared by validating and mutating admission policies. */
 final class PolicyRules {
 
-    static final String NO_EXPRESSION_MESSAGE = "expression is not specified";
+    static final String MISSING_EXPRESSION_MESSAGE = "expression is not specified";
 
     private PolicyRules() {}
 
     static void setDefaults(ObjectNode spec) {
-        Defaulting.defaultStringPointer(spec, "failurePolicy", "Fail");
+        Defaulting.defaultStringIfAbsent(spec, "failurePolicy", "Fail");
         if (spec.get("matchConstraints") instanceof ObjectNode match) {
             MatchRules.setDefaults(match);
         }
@@ -61,11 +61,11 @@ final class PolicyRules {
         if (name.text().isBlank()) {
             fieldValidator.required(name, "name is not specified");
         } else if (!Escaping.isIdentifier(name.text())) {
-            fieldValidator.invalidString(name, "must be a valid CEL identifier");
+            fieldValidator.reportInvalidString(name, "must be a valid CEL identifier");
         }
         Field expression = variable.get("expression");
         if (expression.text().isBlank()) {
-            fieldValidator.required(expression, NO_EXPRESSION_MESSAGE);
+            fieldValidator.required(expression, MISSING_EXPRESSION_MESSAGE);
         } else {
             MatchRules.reportCompileError(
                     expression,
@@ -80,7 +80,7 @@ final class PolicyRules {
         if (fieldValidator.requireNonEmpty(version)) {
             String[] parts = version.text().split("/", -1);
             if (parts.length > 2) {
-                fieldValidator.invalidString(version, "unexpected GroupVersion string: " + version.text());
+                fieldValidator.reportInvalidString(version, "unexpected GroupVersion string: " + version.text());
             } else {
                 validateGroupAndVersion(version, parts, fieldValidator);
             }
@@ -88,7 +88,7 @@ final class PolicyRules {
         if (fieldValidator.requireNonEmpty(kind.get("kind"))) {
             List<String> problems = Names.dns1035Label(kind.get("kind").text().toLowerCase(Locale.ROOT));
             if (!problems.isEmpty()) {
-                fieldValidator.invalidString(
+                fieldValidator.reportInvalidString(
                         kind.get("kind"),
                         "may have mixed case, but should otherwise match: " + String.join(", ", problems));
             }
@@ -104,7 +104,7 @@ final class PolicyRules {
         }
         String last = parts[parts.length - 1];
         if (last.isEmpty()) {
-            fieldValidator.invalidString(version, "version must be specified");
+            fieldValidator.reportInvalidString(version, "version must be specified");
             return;
         }
         List<String> problems = Names.dns1035Label(last);

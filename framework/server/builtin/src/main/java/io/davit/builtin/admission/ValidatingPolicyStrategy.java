@@ -44,7 +44,7 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
                     .errors()
                     .invalid(
                             annotations.path(),
-                            toErrorValue(annotations),
+                            formatAuditAnnotations(annotations),
                             "must not have more than " + MAX_AUDIT_ANNOTATIONS + " auditAnnotations");
         }
         Set<String> keys = new HashSet<>();
@@ -60,7 +60,7 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
     /**
      * Formats audit annotations for error messages as kube-apiserver does, with Go field names instead of JSON names.
      */
-    private static ArrayNode toErrorValue(Field annotations) {
+    private static ArrayNode formatAuditAnnotations(Field annotations) {
         ArrayNode result = Json.array();
         for (Field annotation : annotations.items()) {
             result.addObject()
@@ -74,7 +74,7 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
             Field validation, PolicyCompiler expressions, FieldValidator fieldValidator) {
         Field expression = validation.get("expression");
         if (expression.text().isBlank()) {
-            fieldValidator.required(expression, PolicyRules.NO_EXPRESSION_MESSAGE);
+            fieldValidator.required(expression, PolicyRules.MISSING_EXPRESSION_MESSAGE);
         } else {
             MatchRules.reportCompileError(
                     expression, expression.text(), expressions.compileValidation(expression.text()), fieldValidator);
@@ -99,7 +99,7 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
     }
 
     private static void validateNotBlank(Field field, FieldValidator fieldValidator) {
-        if (!field.isZero() && field.text().isBlank()) {
+        if (!field.isZeroValue() && field.text().isBlank()) {
             fieldValidator.invalid(field, "must be non-empty if specified");
         }
     }

@@ -29,16 +29,17 @@ final class WebhookConfigurationStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        for (ObjectNode hook : Defaulting.objectItems(object, "webhooks")) {
-            Defaulting.defaultStringPointer(hook, "failurePolicy", "Fail");
-            Defaulting.defaultStringPointer(hook, "matchPolicy", "Equivalent");
+        for (ObjectNode hook : Defaulting.objectsInList(object, "webhooks")) {
+            Defaulting.defaultStringIfAbsent(hook, "failurePolicy", "Fail");
+            Defaulting.defaultStringIfAbsent(hook, "matchPolicy", "Equivalent");
             Defaulting.ensureObject(hook, "namespaceSelector");
             Defaulting.ensureObject(hook, "objectSelector");
             Defaulting.defaultNumber(hook, "timeoutSeconds", 10);
             if (mutating) {
-                Defaulting.defaultStringPointer(hook, "reinvocationPolicy", "Never");
+                Defaulting.defaultStringIfAbsent(hook, "reinvocationPolicy", "Never");
             }
-            Defaulting.objectItems(hook, "rules").forEach(rule -> Defaulting.defaultStringPointer(rule, "scope", "*"));
+            Defaulting.objectsInList(hook, "rules")
+                    .forEach(rule -> Defaulting.defaultStringIfAbsent(rule, "scope", "*"));
             if (Defaulting.ensureObject(hook, "clientConfig").get("service") instanceof ObjectNode service) {
                 Defaulting.defaultNumber(service, "port", 443);
             }
@@ -82,7 +83,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
             }
             validateReviewVersions(hook.get("admissionReviewVersions"), fieldValidator);
             Field name = hook.get("name");
-            if (!name.isZero() && !names.add(name.text())) {
+            if (!name.isZeroValue() && !names.add(name.text())) {
                 errors.duplicate(name.path(), name.text());
             }
         }
@@ -116,9 +117,10 @@ final class WebhookConfigurationStrategy extends KindStrategy {
         }
         List<String> problems = Names.dns1123Subdomain(name.text());
         if (!problems.isEmpty()) {
-            fieldValidator.invalidString(name, String.join(",", problems));
+            fieldValidator.reportInvalidString(name, String.join(",", problems));
         } else if (name.text().split("\\.").length < 3) {
-            fieldValidator.invalidString(name, "should be a domain with at least three segments separated by dots");
+            fieldValidator.reportInvalidString(
+                    name, "should be a domain with at least three segments separated by dots");
         }
     }
 
@@ -131,7 +133,7 @@ final class WebhookConfigurationStrategy extends KindStrategy {
         Set<String> seen = new HashSet<>();
         for (Field version : versions.items()) {
             if (!seen.add(version.text())) {
-                fieldValidator.invalidString(version, "duplicate version");
+                fieldValidator.reportInvalidString(version, "duplicate version");
             } else {
                 fieldValidator.validateString(version, Names::dns1035Label);
             }

@@ -65,20 +65,20 @@ public final class ApiServiceStrategy extends KindStrategy {
                     name,
                     "must be `spec.version+\".\"+spec.group`: " + Json.quote(expected));
         }
-        if (!group.isZero()) {
-            reportProblems(group, Names.dns1123Subdomain(group.text()), fieldValidator);
-        } else if (!version.hasValue("v1")) {
+        if (!group.isZeroValue()) {
+            reportInvalidIfAny(group, Names.dns1123Subdomain(group.text()), fieldValidator);
+        } else if (!version.textEquals("v1")) {
             fieldValidator.required(group, "only v1 may have an empty group and it better be legacy kube");
         }
-        reportProblems(version, Names.dns1035Label(version.text()), fieldValidator);
+        reportInvalidIfAny(version, Names.dns1035Label(version.text()), fieldValidator);
         validatePriority(spec.get("groupPriorityMinimum"), MAX_GROUP_PRIORITY, fieldValidator);
         validatePriority(spec.get("versionPriority"), MAX_VERSION_PRIORITY, fieldValidator);
         validateService(spec, fieldValidator);
     }
 
-    private static void reportProblems(Field field, List<String> problems, FieldValidator fieldValidator) {
+    private static void reportInvalidIfAny(Field field, List<String> problems, FieldValidator fieldValidator) {
         if (!problems.isEmpty()) {
-            fieldValidator.invalidString(field, String.join(",", problems));
+            fieldValidator.reportInvalidString(field, String.join(",", problems));
         }
     }
 
@@ -95,7 +95,7 @@ public final class ApiServiceStrategy extends KindStrategy {
         Field bundle = spec.get("caBundle");
         Field insecure = spec.get("insecureSkipTLSVerify");
         if (service.isAbsent()) {
-            if (!bundle.isZero()) {
+            if (!bundle.isZeroValue()) {
                 int length = Base64.getDecoder().decode(bundle.text()).length;
                 fieldValidator
                         .errors()
@@ -109,7 +109,7 @@ public final class ApiServiceStrategy extends KindStrategy {
         fieldValidator.requireNonEmpty(service.get("namespace"));
         fieldValidator.requireNonEmpty(service.get("name"));
         WebhookClientRules.validatePort(service.get("port"), fieldValidator);
-        if (insecure.isTrue() && !bundle.isZero()) {
+        if (insecure.isTrue() && !bundle.isZeroValue()) {
             fieldValidator.invalid(insecure, "may not be true if caBundle is present");
         }
     }

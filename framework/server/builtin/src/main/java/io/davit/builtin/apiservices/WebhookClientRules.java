@@ -20,10 +20,10 @@ public final class WebhookClientRules {
             WebhookUrl.check(url.path(), url.text(), fieldValidator.errors());
         } else {
             // Kubernetes swaps the paths of these two errors.
-            if (service.get("namespace").isZero()) {
+            if (service.get("namespace").isZeroValue()) {
                 fieldValidator.required(service.get("name"));
             }
-            if (service.get("name").isZero()) {
+            if (service.get("name").isZeroValue()) {
                 fieldValidator.required(service.get("namespace"));
             }
             validatePort(service.get("port"), fieldValidator);

@@ -38,8 +38,9 @@ final class AutoscalerColumns {
     }
 
     private static String formatTargets(ObjectNode autoscaler) {
-        JsonNode metricSpec = readMetrics(autoscaler, "spec", "metrics", "targetCPUUtilizationPercentage");
-        JsonNode metricStatus = readMetrics(autoscaler, "status", "currentMetrics", "currentCPUUtilizationPercentage");
+        JsonNode metricSpec = readMetricsOrV1Cpu(autoscaler, "spec", "metrics", "targetCPUUtilizationPercentage");
+        JsonNode metricStatus =
+                readMetricsOrV1Cpu(autoscaler, "status", "currentMetrics", "currentCPUUtilizationPercentage");
         List<String> all = new ArrayList<>();
         for (int i = 0; i < metricSpec.size(); i++) {
             all.add(formatTarget(metricSpec.get(i), metricStatus.path(i)));
@@ -48,7 +49,7 @@ final class AutoscalerColumns {
     }
 
     /** Returns the metrics. For an {@code autoscaling/v1} object, that is its single CPU metric. */
-    private static JsonNode readMetrics(ObjectNode autoscaler, String part, String field, String v1Field) {
+    private static JsonNode readMetricsOrV1Cpu(ObjectNode autoscaler, String part, String field, String v1Field) {
         JsonNode metrics = Cells.nodeAt(autoscaler, part, field);
         JsonNode old = Cells.nodeAt(autoscaler, part, v1Field);
         if (metrics.isArray() || !old.isNumber()) {
@@ -62,8 +63,8 @@ final class AutoscalerColumns {
 
     private static String formatTarget(JsonNode metricSpec, JsonNode metricStatus) {
         return switch (Cells.stringAt(metricSpec, "type")) {
-            case "External" -> formatAverageOrValue(metricSpec.path("external"), metricStatus.path("external"));
-            case "Object" -> formatAverageOrValue(metricSpec.path("object"), metricStatus.path("object"));
+            case "External" -> formatCurrentOverTarget(metricSpec.path("external"), metricStatus.path("external"));
+            case "Object" -> formatCurrentOverTarget(metricSpec.path("object"), metricStatus.path("object"));
             case "Pods" -> {
                 String now = metricStatus.has("pods")
                         ? Cells.stringOr("0", metricStatus, "pods", "current", "averageValue")
@@ -77,7 +78,7 @@ final class AutoscalerColumns {
         };
     }
 
-    private static String formatAverageOrValue(JsonNode metricSpec, JsonNode metricStatus) {
+    private static String formatCurrentOverTarget(JsonNode metricSpec, JsonNode metricStatus) {
         boolean average = Cells.hasField(metricSpec, "target", "averageValue");
         String field = average ? "averageValue" : "value";
         String now = Cells.stringOr(Ages.UNKNOWN, metricStatus, "current", field);

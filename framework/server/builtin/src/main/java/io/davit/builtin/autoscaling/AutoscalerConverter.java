@@ -77,10 +77,10 @@ public final class AutoscalerConverter implements Converter {
         dropAnnotations(stored);
         ObjectNode spec = Defaulting.ensureObject(stored, "spec");
         ArrayNode others = Json.array();
-        for (ObjectNode metric : Defaulting.objectItems(spec, "metrics")) {
+        for (ObjectNode metric : Defaulting.objectsInList(spec, "metrics")) {
             Field utilization = Field.of(metric).get("resource", "target", "averageUtilization");
-            boolean cpu = Field.of(metric).get("type").hasValue("Resource")
-                    && Field.of(metric).get("resource", "name").hasValue("cpu")
+            boolean cpu = Field.of(metric).get("type").textEquals("Resource")
+                    && Field.of(metric).get("resource", "name").textEquals("cpu")
                     && utilization.isPresent();
             if (!cpu) {
                 others.add(V1Metrics.specToV1(metric));
@@ -104,16 +104,16 @@ public final class AutoscalerConverter implements Converter {
 
     private static void convertStatusToV1(ObjectNode stored, ObjectNode status) {
         ArrayNode current = Json.array();
-        for (ObjectNode metric : Defaulting.objectItems(status, "currentMetrics")) {
+        for (ObjectNode metric : Defaulting.objectsInList(status, "currentMetrics")) {
             Field resource = Field.of(metric).get("resource");
             Field utilization = resource.get("current", "averageUtilization");
-            if (resource.get("name").hasValue("cpu") && utilization.isPresent()) {
+            if (resource.get("name").textEquals("cpu") && utilization.isPresent()) {
                 status.set("currentCPUUtilizationPercentage", utilization.value());
             }
             current.add(V1Metrics.statusToV1(metric));
         }
         ArrayNode conditions = Json.array();
-        Defaulting.objectItems(status, "conditions")
+        Defaulting.objectsInList(status, "conditions")
                 .forEach(condition -> conditions.add(V1Metrics.conditionToV1(condition)));
         status.remove(List.of("currentMetrics", "conditions"));
         setAnnotationIfNotEmpty(stored, CURRENT_METRICS_ANNOTATION, current);
@@ -150,7 +150,7 @@ public final class AutoscalerConverter implements Converter {
 
     /** Parses the JSON in an annotation; returns null if it is malformed. */
     private static @Nullable JsonNode parseAnnotation(Field annotation) {
-        if (annotation.isZero()) {
+        if (annotation.isZeroValue()) {
             return null;
         }
         try {

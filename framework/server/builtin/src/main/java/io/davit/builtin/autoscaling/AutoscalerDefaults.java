@@ -20,10 +20,10 @@ final class AutoscalerDefaults {
         if (spec.get("behavior") instanceof ObjectNode behavior) {
             ObjectNode up = Defaulting.ensureObject(behavior, "scaleUp");
             Defaulting.defaultNumber(up, "stabilizationWindowSeconds", 0);
-            Defaulting.defaultStringPointer(up, "selectPolicy", "Max");
+            Defaulting.defaultStringIfAbsent(up, "selectPolicy", "Max");
             setDefaultPolicies(up, scalingPolicy("Pods", 4), scalingPolicy("Percent", 100));
             ObjectNode down = Defaulting.ensureObject(behavior, "scaleDown");
-            Defaulting.defaultStringPointer(down, "selectPolicy", "Max");
+            Defaulting.defaultStringIfAbsent(down, "selectPolicy", "Max");
             setDefaultPolicies(down, scalingPolicy("Percent", 100));
         }
     }

@@ -91,19 +91,19 @@ final class AutoscalerStrategy extends KindStrategy {
     }
 
     static void validateReference(Field reference, FieldValidator fieldValidator) {
-        fieldValidator.requireString(reference.get("kind"), Names::pathSegment);
-        fieldValidator.requireString(reference.get("name"), Names::pathSegment);
+        fieldValidator.validateRequiredString(reference.get("kind"), Names::pathSegment);
+        fieldValidator.validateRequiredString(reference.get("name"), Names::pathSegment);
     }
 
     /** Validates the target's API version. Only a ReplicationController may be in the core group. */
     private static void validateApiVersion(Field target, FieldValidator fieldValidator) {
         Field version = target.get("apiVersion");
         int slashes = version.text().length() - version.text().replace("/", "").length();
-        boolean controller = version.hasValue("v1") && target.get("kind").hasValue("ReplicationController");
+        boolean controller = version.textEquals("v1") && target.get("kind").textEquals("ReplicationController");
         if (slashes > 1) {
-            fieldValidator.invalidString(version, "unexpected GroupVersion string: " + version.text());
+            fieldValidator.reportInvalidString(version, "unexpected GroupVersion string: " + version.text());
         } else if (!controller && version.text().indexOf('/') <= 0) {
-            fieldValidator.invalidString(version, "apiVersion must specify API group");
+            fieldValidator.reportInvalidString(version, "apiVersion must specify API group");
         }
     }
 

@@ -21,8 +21,8 @@ final class MetricRules {
         metrics.items().forEach(metric -> validateMetric(metric, fieldValidator));
         Field min = spec.get("minReplicas");
         boolean hasObjectOrExternalMetric = metrics.items().stream()
-                .anyMatch(metric -> metric.get("type").hasValue("Object")
-                        || metric.get("type").hasValue("External"));
+                .anyMatch(metric -> metric.get("type").textEquals("Object")
+                        || metric.get("type").textEquals("External"));
         if (min.isPresent() && min.longValue() == 0 && !hasObjectOrExternalMetric) {
             fieldValidator.forbidden(
                     metrics, "must specify at least one Object or External metric to support scaling to zero replicas");
@@ -33,25 +33,25 @@ final class MetricRules {
     static void validateContainerNames(Field metrics, List<Field> stored, FieldValidator fieldValidator) {
         for (Field metric : metrics.items()) {
             Field resource = metric.get("containerResource", "name");
-            if (isAbsentFromStoredMetrics(resource, "name", stored)) {
+            if (isNewContainerResourceValue(resource, "name", stored)) {
                 ResourceNames.validateContainerResourceName(resource.path(), resource.text(), fieldValidator);
             }
             Field container = metric.get("containerResource", "container");
-            if (isAbsentFromStoredMetrics(container, "container", stored)) {
+            if (isNewContainerResourceValue(container, "container", stored)) {
                 fieldValidator.validateString(container, Names::dns1123Label);
             }
         }
     }
 
-    private static boolean isAbsentFromStoredMetrics(Field value, String field, List<Field> stored) {
-        return !value.isZero()
+    private static boolean isNewContainerResourceValue(Field value, String field, List<Field> stored) {
+        return !value.isZeroValue()
                 && stored.stream()
                         .noneMatch(metric -> value.semanticallyEquals(metric.get("containerResource", field)));
     }
 
     private static void validateMetric(Field metric, FieldValidator fieldValidator) {
         Field type = metric.get("type");
-        if (type.isZero()) {
+        if (type.isZeroValue()) {
             fieldValidator.required(type, "must specify a metric source type");
         }
         boolean supported = fieldValidator.validateOneOf(type, METRIC_SOURCE_TYPES);
@@ -119,10 +119,10 @@ final class MetricRules {
 
     private static void validateResource(Field source, boolean isContainerResource, FieldValidator fieldValidator) {
         Field target = source.get("target");
-        if (source.get("name").isZero()) {
+        if (source.get("name").isZeroValue()) {
             fieldValidator.required(source.get("name"), "must specify a resource name");
         }
-        if (isContainerResource && source.get("container").isZero()) {
+        if (isContainerResource && source.get("container").isZeroValue()) {
             fieldValidator.required(source.get("container"), "must specify a container");
         }
         validateTarget(target, fieldValidator);
@@ -140,7 +140,7 @@ final class MetricRules {
 
     private static void validateMetricName(Field source, FieldValidator fieldValidator) {
         Field name = source.get("metric", "name");
-        if (name.isZero()) {
+        if (name.isZeroValue()) {
             fieldValidator.required(name, "must specify a metric name");
         } else {
             fieldValidator.validateString(name, Names::pathSegment);
@@ -149,11 +149,11 @@ final class MetricRules {
 
     private static void validateTarget(Field target, FieldValidator fieldValidator) {
         Field type = target.get("type");
-        if (type.isZero()) {
+        if (type.isZeroValue()) {
             fieldValidator.required(type, "must specify a metric target type");
         }
         if (!List.of("Utilization", "Value", "AverageValue").contains(type.text())) {
-            fieldValidator.invalidString(type, "must be either Utilization, Value, or AverageValue");
+            fieldValidator.reportInvalidString(type, "must be either Utilization, Value, or AverageValue");
         }
         for (String amount : List.of("value", "averageValue")) {
             Field each = target.get(amount);

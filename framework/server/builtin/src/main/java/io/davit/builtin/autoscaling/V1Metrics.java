@@ -16,7 +16,7 @@ final class V1Metrics {
         return type.isEmpty() ? "" : type.substring(0, 1).toLowerCase(Locale.ROOT) + type.substring(1);
     }
 
-    private static ObjectNode wrapInMetric(Field metric, String source, ObjectNode content) {
+    private static ObjectNode metricWithSource(Field metric, String source, ObjectNode content) {
         ObjectNode result = Json.object().put("type", metric.get("type").text());
         result.set(source, content);
         return result;
@@ -61,7 +61,7 @@ final class V1Metrics {
                         .putQuantity(valuePrefix + "AverageValue", average, zeroWhenAbsent)
                         .putIfPresent("container", source.get("container"));
         }
-        return wrapInMetric(input, name, flat.object);
+        return metricWithSource(input, name, flat.object);
     }
 
     static ObjectNode conditionToV1(ObjectNode condition) {
@@ -107,7 +107,7 @@ final class V1Metrics {
         }
         putMetricIdentifier(name, source, content);
         content.object.set("target", target.object);
-        return wrapInMetric(input, name, content.object);
+        return metricWithSource(input, name, content.object);
     }
 
     static ObjectNode statusToV2(ObjectNode old) {
@@ -134,7 +134,7 @@ final class V1Metrics {
         }
         putMetricIdentifier(name, source, content);
         content.object.set("current", current.object);
-        return wrapInMetric(input, name, content.object);
+        return metricWithSource(input, name, content.object);
     }
 
     private static void putMetricIdentifier(String name, Field source, FlatObjectBuilder content) {
@@ -182,7 +182,7 @@ final class V1Metrics {
             FlatObjectBuilder target = new FlatObjectBuilder()
                     .putText("kind", reference.get("kind"))
                     .putText("name", reference.get("name"));
-            if (!reference.get("apiVersion").isZero()) {
+            if (!reference.get("apiVersion").isZeroValue()) {
                 target.putText("apiVersion", reference.get("apiVersion"));
             }
             object.set("target", target.object);

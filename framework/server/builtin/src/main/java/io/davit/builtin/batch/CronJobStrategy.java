@@ -38,7 +38,7 @@ final class CronJobStrategy extends KindStrategy {
     @Override
     public void setDefaults(ObjectNode object) {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
-        Defaulting.defaultString(spec, "concurrencyPolicy", "Allow");
+        Defaulting.defaultStringIfEmpty(spec, "concurrencyPolicy", "Allow");
         Defaulting.defaultBoolean(spec, "suspend", false);
         Defaulting.defaultNumber(spec, "successfulJobsHistoryLimit", 3);
         Defaulting.defaultNumber(spec, "failedJobsHistoryLimit", 1);

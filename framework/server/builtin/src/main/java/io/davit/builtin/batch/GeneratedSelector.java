@@ -39,14 +39,14 @@ final class GeneratedSelector {
         boolean inheritsTemplateLabels =
                 jobLabels == null || jobLabels.isEmpty() || SemanticEquality.equal(jobLabels, template.get("labels"));
         ObjectNode labels = Defaulting.ensureObject(template, "labels");
-        expectedLabels(job).forEach((key, value) -> Defaulting.defaultStringPointer(labels, key, value));
+        expectedLabels(job).forEach((key, value) -> Defaulting.defaultStringIfAbsent(labels, key, value));
         // A name that is not a valid label value is reported only once, for the template.
         if (inheritsTemplateLabels && Labels.value(Meta.of(job).name()).isEmpty()) {
             Meta.of(job).node().set("labels", labels.deepCopy());
         }
         ObjectNode selector = Defaulting.ensureObject(spec, "selector");
         ObjectNode matchLabels = Defaulting.ensureObject(selector, "matchLabels");
-        Defaulting.defaultStringPointer(matchLabels, UID_LABEL, Meta.of(job).uid());
+        Defaulting.defaultStringIfAbsent(matchLabels, UID_LABEL, Meta.of(job).uid());
         selector.set("matchLabels", withSortedKeys(matchLabels));
         template.set("labels", withSortedKeys(labels));
     }
@@ -90,7 +90,7 @@ final class GeneratedSelector {
             if (label.isAbsent()) {
                 fieldValidator.required(label, "must be '" + value + "'");
             } else if (!label.text().equals(value)) {
-                fieldValidator.errors().invalid(label.path(), labels.errorValue(), "must be '" + value + "'");
+                fieldValidator.errors().invalid(label.path(), labels.valueForError(), "must be '" + value + "'");
             }
         });
         try {

@@ -25,7 +25,7 @@ record IndexRanges(List<Interval> intervals, long indexCount, String parseError)
         }
         long previousLast = -1;
         for (String part : text.split(",", -1)) {
-            String problem = validateInterval(part, completions);
+            String problem = findIntervalError(part, completions);
             if (!problem.isEmpty()) {
                 return new IndexRanges(all, 0, problem);
             }
@@ -58,7 +58,7 @@ record IndexRanges(List<Interval> intervals, long indexCount, String parseError)
         return new Interval(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
     }
 
-    private static String validateInterval(String part, long completions) {
+    private static String findIntervalError(String part, long completions) {
         String[] ends = part.split("-", -1);
         if (ends.length > 2) {
             return "the fragment \"" + part

@@ -19,19 +19,19 @@ final class JobDefaults {
         Defaulting.defaultNumber(spec, "parallelism", 1);
         Defaulting.defaultNumber(spec, "backoffLimit", isSet(spec, "backoffLimitPerIndex") ? Integer.MAX_VALUE : 6);
         setDefaultLabels(job, spec);
-        Defaulting.defaultStringPointer(spec, "completionMode", "NonIndexed");
+        Defaulting.defaultStringIfAbsent(spec, "completionMode", "NonIndexed");
         Defaulting.defaultBoolean(spec, "suspend", false);
         Defaulting.defaultBoolean(spec, "manualSelector", false);
-        Defaulting.defaultStringPointer(
+        Defaulting.defaultStringIfAbsent(
                 spec, "podReplacementPolicy", isSet(spec, "podFailurePolicy") ? "Failed" : "TerminatingOrFailed");
         setTemplateDefaults(spec);
     }
 
     /** Sets the defaults that also apply to a Job template. The others are set when a Job is created from it. */
     static void setTemplateDefaults(ObjectNode spec) {
-        for (ObjectNode rule : Defaulting.objectItems(spec.path("podFailurePolicy"), "rules")) {
-            Defaulting.objectItems(rule, "onPodConditions")
-                    .forEach(pattern -> Defaulting.defaultString(pattern, "status", "True"));
+        for (ObjectNode rule : Defaulting.objectsInList(spec.path("podFailurePolicy"), "rules")) {
+            Defaulting.objectsInList(rule, "onPodConditions")
+                    .forEach(pattern -> Defaulting.defaultStringIfEmpty(pattern, "status", "True"));
         }
         PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "spec"));
     }

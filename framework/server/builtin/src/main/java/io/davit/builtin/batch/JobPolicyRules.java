@@ -48,7 +48,7 @@ final class JobPolicyRules {
         Field action = rule.get("action");
         if (action.text().isEmpty()) {
             fieldValidator.required(action, validValuesMessage(POD_FAILURE_ACTIONS));
-        } else if (action.hasValue("FailIndex")) {
+        } else if (action.textEquals("FailIndex")) {
             if (spec.get("backoffLimitPerIndex").isAbsent()) {
                 fieldValidator.invalid(action, "requires the backoffLimitPerIndex to be set");
             }
@@ -103,7 +103,7 @@ final class JobPolicyRules {
         long before = Long.MIN_VALUE;
         Set<Long> seen = new HashSet<>();
         for (Field value : values.items()) {
-            if (operator.hasValue("In") && value.longValue() == 0) {
+            if (operator.textEquals("In") && value.longValue() == 0) {
                 fieldValidator.invalid(value, "must not be 0 for the In operator");
             }
             if (!seen.add(value.longValue())) {

@@ -22,7 +22,7 @@ final class JobSpecRules {
     private static final int MAX_PARALLELISM = 100_000;
     private static final int MAX_FAILED_INDEXES = 100_000;
     private static final int COMPLETIONS_SOFT_LIMIT = 100_000;
-    private static final int LIMIT_FOR_HIGH_COMPLETIONS = 10_000;
+    private static final int MAX_PARALLELISM_HIGH_COMPLETIONS = 10_000;
     private static final Pattern MANAGED_BY_PATH_PATTERN = Pattern.compile("[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+");
 
     private JobSpecRules() {}
@@ -69,7 +69,7 @@ final class JobSpecRules {
         validateCompletionMode(spec, fieldValidator);
         JobPolicyRules.validatePodFailurePolicy(spec, fieldValidator);
         if (spec.get("successPolicy").isPresent()) {
-            if (spec.get("completionMode").hasValue("Indexed")) {
+            if (spec.get("completionMode").textEquals("Indexed")) {
                 JobPolicyRules.validateSuccessPolicy(spec, fieldValidator);
             } else {
                 fieldValidator
@@ -120,9 +120,9 @@ final class JobSpecRules {
         if (mode.isPresent()) {
             fieldValidator.validateOneOf(mode, "NonIndexed", "Indexed");
         }
-        if (mode.hasValue("Indexed")) {
+        if (mode.textEquals("Indexed")) {
             validateIndexedJob(spec, fieldValidator);
-        } else if (mode.isAbsent() || mode.hasValue("NonIndexed")) {
+        } else if (mode.isAbsent() || mode.textEquals("NonIndexed")) {
             for (String field : List.of("backoffLimitPerIndex", "maxFailedIndexes")) {
                 if (spec.get(field).isPresent()) {
                     fieldValidator.invalid(spec.get(field), "requires indexed completion mode");
@@ -151,8 +151,8 @@ final class JobSpecRules {
                 fieldValidator.required(
                         failed, "must be specified when completions is above " + COMPLETIONS_SOFT_LIMIT);
             }
-            validateMaximum(parallelism, LIMIT_FOR_HIGH_COMPLETIONS, qualifier, fieldValidator);
-            validateMaximum(failed, LIMIT_FOR_HIGH_COMPLETIONS, qualifier, fieldValidator);
+            validateMaximum(parallelism, MAX_PARALLELISM_HIGH_COMPLETIONS, qualifier, fieldValidator);
+            validateMaximum(failed, MAX_PARALLELISM_HIGH_COMPLETIONS, qualifier, fieldValidator);
         }
     }
 
@@ -176,11 +176,11 @@ final class JobSpecRules {
 
     private static void validateRestartPolicy(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("template").get("spec").get("restartPolicy");
-        if (policy.text().isEmpty() || policy.hasValue("Always")) {
+        if (policy.text().isEmpty() || policy.textEquals("Always")) {
             fieldValidator.required(policy, "valid values: \"OnFailure\", \"Never\"");
-        } else if (!policy.hasValue("OnFailure") && !policy.hasValue("Never")) {
+        } else if (!policy.textEquals("OnFailure") && !policy.textEquals("Never")) {
             fieldValidator.validateOneOf(policy, "OnFailure", "Never");
-        } else if (spec.get("podFailurePolicy").isPresent() && !policy.hasValue("Never")) {
+        } else if (spec.get("podFailurePolicy").isPresent() && !policy.textEquals("Never")) {
             fieldValidator.invalid(policy, "only \"Never\" is supported when podFailurePolicy is specified");
         }
     }

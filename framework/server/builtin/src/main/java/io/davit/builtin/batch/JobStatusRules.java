@@ -22,7 +22,7 @@ final class JobStatusRules {
             fieldValidator.validateNonNegative(status.get(count));
         }
         validateUncountedPods(status.get("uncountedTerminatedPods"), fieldValidator);
-        if (changesOutcome(status, oldStatus)) {
+        if (hasCompletionStateChanged(status, oldStatus)) {
             validateFinishedStatus(job, status, fieldValidator);
         }
         validateIndexes(job.get("spec"), status, oldStatus, fieldValidator);
@@ -35,7 +35,7 @@ final class JobStatusRules {
         for (String list : List.of("succeeded", "failed")) {
             for (Field uid : pods.get(list).items()) {
                 if (uid.text().isEmpty()) {
-                    fieldValidator.invalidString(uid, "must not be empty");
+                    fieldValidator.reportInvalidString(uid, "must not be empty");
                 } else if (!seen.add(uid.text())) {
                     fieldValidator.errors().duplicate(uid.path(), uid.text());
                 }
@@ -44,7 +44,7 @@ final class JobStatusRules {
     }
 
     /** A Job that finished under an older version of Kubernetes may violate the current rules. It stays updatable in all other fields. */
-    private static boolean changesOutcome(Field status, Field oldStatus) {
+    private static boolean hasCompletionStateChanged(Field status, Field oldStatus) {
         return Stream.of("Complete", "Failed", "FailureTarget", "SuccessCriteriaMet")
                         .anyMatch(type -> isConditionTrue(status, type) != isConditionTrue(oldStatus, type))
                 || hasChangedField(
@@ -74,7 +74,7 @@ final class JobStatusRules {
         if (completion.isAbsent() && complete) {
             fieldValidator.required(completion, "completionTime is required for Complete jobs");
         }
-        if (isBefore(completion, start)) {
+        if (isCompletionBeforeStart(completion, start)) {
             fieldValidator.invalid(completion, "must be equal to or after `startTime`");
         }
         if (failed && !isConditionTrue(status, "FailureTarget")) {
@@ -90,11 +90,11 @@ final class JobStatusRules {
                     fieldValidator);
         }
         if (complete || failed) {
-            validateNoPodsRemain(job, status, fieldValidator);
+            validateFinishedPodsAndStartTime(job, status, fieldValidator);
         }
     }
 
-    private static void validateNoPodsRemain(Field job, Field status, FieldValidator fieldValidator) {
+    private static void validateFinishedPodsAndStartTime(Field job, Field status, FieldValidator fieldValidator) {
         if (status.get("active").longValue() > 0) {
             fieldValidator.invalid(status.get("active"), "active>0 is invalid for finished job");
         }
@@ -122,7 +122,7 @@ final class JobStatusRules {
         long completions = spec.get("completions").longValue();
         IndexRanges completedRanges = IndexRanges.parse(completed.text(), completions);
         IndexRanges failedRanges = IndexRanges.parse(failed.text(), completions);
-        boolean indexed = spec.get("completionMode").hasValue("Indexed");
+        boolean indexed = spec.get("completionMode").textEquals("Indexed");
         if (indexed
                 && hasCompletions
                 && !completedRanges.parseError().isEmpty()
@@ -152,7 +152,8 @@ final class JobStatusRules {
         boolean finished = isConditionTrue(status, "Complete") || isConditionTrue(status, "Failed");
         if (status.get("terminating").longValue() > 0
                 && finished
-                && (hasChangedField(status, oldStatus, "terminating") || changesOutcome(status, oldStatus))) {
+                && (hasChangedField(status, oldStatus, "terminating")
+                        || hasCompletionStateChanged(status, oldStatus))) {
             fieldValidator.invalid(status.get("terminating"), "terminating>0 is invalid for finished job");
         }
         Field ready = status.get("ready");
@@ -188,7 +189,7 @@ final class JobStatusRules {
         }
         Field spec = job.get("spec");
         // Scaling an Indexed Job down drops the indexes that are cut off.
-        boolean elastic = spec.get("completionMode").hasValue("Indexed")
+        boolean elastic = spec.get("completionMode").textEquals("Indexed")
                 && spec.get("completions").semanticallyEquals(spec.get("parallelism"));
         for (String counter : elastic ? List.of("failed") : List.of("failed", "succeeded")) {
             Field now = status.get(counter);
@@ -235,11 +236,11 @@ final class JobStatusRules {
 
     private static boolean hasCondition(Field status, String type, String value) {
         return status.get("conditions").items().stream()
-                .anyMatch(condition -> condition.get("type").hasValue(type)
-                        && condition.get("status").hasValue(value));
+                .anyMatch(condition -> condition.get("type").textEquals(type)
+                        && condition.get("status").textEquals(value));
     }
 
-    private static boolean isBefore(Field completion, Field start) {
+    private static boolean isCompletionBeforeStart(Field completion, Field start) {
         if (completion.isAbsent() || start.isAbsent()) {
             return false;
         }

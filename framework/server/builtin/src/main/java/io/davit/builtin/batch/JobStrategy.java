@@ -62,7 +62,7 @@ final class JobStrategy extends KindStrategy implements FirstUpdateStrategy, Del
         GeneratedSelector.validateGeneratedSelector(object, fieldValidator);
         JobSpecRules.validateSpec(spec, fieldValidator);
         Field completions = spec.get("completions");
-        if (spec.get("completionMode").hasValue("Indexed") && completions.longValue() > 0) {
+        if (spec.get("completionMode").textEquals("Indexed") && completions.longValue() > 0) {
             String name = Meta.of(object).name();
             String last = name + "-" + (completions.longValue() - 1);
             if (!Names.dns1123Label(last).isEmpty()) {
@@ -104,7 +104,7 @@ final class JobStrategy extends KindStrategy implements FirstUpdateStrategy, Del
     /** Allows {@code completions} to change only for an Indexed Job, and only together with {@code parallelism}. */
     private static void validateCompletionsUpdate(Field spec, Field before, FieldValidator fieldValidator) {
         Field now = spec.get("completions");
-        if (!spec.get("completionMode").hasValue("Indexed")) {
+        if (!spec.get("completionMode").textEquals("Indexed")) {
             fieldValidator.validateImmutable(now, before.get("completions"));
         } else if (!now.semanticallyEquals(before.get("completions"))
                 && now.isPresent()
@@ -162,8 +162,8 @@ final class JobStrategy extends KindStrategy implements FirstUpdateStrategy, Del
 
     private static void copyContainerResources(ObjectNode allowed, @Nullable ObjectNode updated) {
         for (String list : List.of("containers", "initContainers")) {
-            List<ObjectNode> allowedItems = Defaulting.objectItems(allowed, list);
-            List<ObjectNode> updatedItems = Defaulting.objectItems(updated, list);
+            List<ObjectNode> allowedItems = Defaulting.objectsInList(allowed, list);
+            List<ObjectNode> updatedItems = Defaulting.objectsInList(updated, list);
             for (int i = 0; i < Math.min(allowedItems.size(), updatedItems.size()); i++) {
                 Defaulting.copyField("resources", allowedItems.get(i), updatedItems.get(i));
             }

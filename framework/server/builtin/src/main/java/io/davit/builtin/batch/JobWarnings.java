@@ -22,7 +22,7 @@ final class JobWarnings {
     }
 
     static void addSpecWarnings(Field spec, Consumer<String> warn) {
-        boolean hasHighCompletions = spec.get("completionMode").hasValue("Indexed")
+        boolean hasHighCompletions = spec.get("completionMode").textEquals("Indexed")
                 && spec.get("completions").longValue() > 100_000
                 && spec.get("parallelism").longValue() > 10_000;
         if (hasHighCompletions) {

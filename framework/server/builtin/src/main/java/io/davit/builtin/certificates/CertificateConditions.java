@@ -19,14 +19,14 @@ import tools.jackson.databind.node.ObjectNode;
 final class CertificateConditions {
 
     private static final List<String> APPROVAL_CONDITION_TYPES = List.of("Approved", "Denied");
-    private static final List<String> PERMANENT_CONDITION_TYPES = List.of("Approved", "Denied", "Failed");
+    private static final List<String> IRREVOCABLE_CONDITION_TYPES = List.of("Approved", "Denied", "Failed");
 
     private CertificateConditions() {}
 
     /** Sets missing timestamps: to now where the status of a condition changed, else to the previous value. */
     static void setTimestamps(ObjectNode status, @Nullable ObjectNode old, String now) {
-        for (ObjectNode condition : Defaulting.objectItems(status, "conditions")) {
-            Defaulting.defaultString(condition, "lastUpdateTime", now);
+        for (ObjectNode condition : Defaulting.objectsInList(status, "conditions")) {
+            Defaulting.defaultStringIfEmpty(condition, "lastUpdateTime", now);
             if (!condition.hasNonNull("lastTransitionTime")) {
                 Field same =
                         findByType(
@@ -36,7 +36,7 @@ final class CertificateConditions {
                                 .filter(before -> before.get("status")
                                         .semanticallyEquals(Field.of(condition).get("status")))
                                 .filter(before ->
-                                        !before.get("lastTransitionTime").isZero())
+                                        !before.get("lastTransitionTime").isZeroValue())
                                 .findFirst()
                                 .orElse(null);
                 condition.put(
@@ -50,7 +50,7 @@ final class CertificateConditions {
     static void restoreApprovalConditions(ObjectNode status, @Nullable ObjectNode old) {
         ArrayNode next = Json.array();
         Set<String> written = new HashSet<>();
-        for (ObjectNode condition : Defaulting.objectItems(status, "conditions")) {
+        for (ObjectNode condition : Defaulting.objectsInList(status, "conditions")) {
             String type = Field.of(condition).get("type").text();
             List<Field> before = findByType(Field.of(old, FieldPath.root()), type);
             boolean decided = APPROVAL_CONDITION_TYPES.contains(type) && !before.isEmpty() && written.add(type);
@@ -67,9 +67,9 @@ final class CertificateConditions {
             Field type = condition.get("type");
             fieldValidator.requireNonEmpty(type);
             Field status = condition.get("status");
-            if (status.isZero()) {
+            if (status.isZeroValue()) {
                 fieldValidator.required(status);
-            } else if (PERMANENT_CONDITION_TYPES.contains(type.text())) {
+            } else if (IRREVOCABLE_CONDITION_TYPES.contains(type.text())) {
                 fieldValidator.validateOneOf(status, "True");
             } else {
                 fieldValidator.validateOneOf(status, "False", "True", "Unknown");
@@ -91,7 +91,7 @@ final class CertificateConditions {
     /** Checks that Approved, Denied and Failed are never removed, and are added only where allowed. */
     static void validateConditionsUpdate(
             Field conditions, Field old, boolean isApproval, FieldValidator fieldValidator) {
-        for (String type : PERMANENT_CONDITION_TYPES) {
+        for (String type : IRREVOCABLE_CONDITION_TYPES) {
             int before = countOfType(old, type);
             int after = countOfType(conditions, type);
             String quoted = Json.quote(type);
@@ -105,13 +105,13 @@ final class CertificateConditions {
 
     private static int countOfType(Field conditions, String type) {
         return (int) conditions.items().stream()
-                .filter(each -> each.get("type").hasValue(type))
+                .filter(each -> each.get("type").textEquals(type))
                 .count();
     }
 
     private static List<Field> findByType(Field status, String type) {
         return status.get("conditions").items().stream()
-                .filter(each -> each.get("type").hasValue(type))
+                .filter(each -> each.get("type").textEquals(type))
                 .toList();
     }
 }

@@ -11,7 +11,7 @@ final class CertificateRequestRules {
 
     private CertificateRequestRules() {}
 
-    static String validateRequest(String request) {
+    static String findCsrError(String request) {
         String pem = decodeBase64(request);
         String type = firstPemBlockType(pem);
         if (!type.equals(CSR_PEM_TYPE)) {
@@ -27,7 +27,7 @@ final class CertificateRequestRules {
         return firstPemBlockType(pem).equals(CSR_PEM_TYPE) ? decodePemBlock(pem, CSR_PEM_TYPE) : new byte[0];
     }
 
-    static String validateCertificate(String certificate) {
+    static String findCertificateError(String certificate) {
         String pem = decodeBase64(certificate);
         String type = firstPemBlockType(pem);
         if (type.isEmpty()) {

@@ -68,7 +68,7 @@ public final class CertificateRequestStrategy extends KindStrategy {
         Field spec = Field.of(object).get("spec");
         FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         String problem =
-                CertificateRequestRules.validateRequest(spec.get("request").text());
+                CertificateRequestRules.findCsrError(spec.get("request").text());
         if (!problem.isEmpty()) {
             fieldValidator.invalid(spec.get("request"), problem);
         }
@@ -111,10 +111,10 @@ public final class CertificateRequestStrategy extends KindStrategy {
                 now, Field.of(old).get("status", "conditions"), false, FieldValidator.reportingTo(errors));
         Field certificate = Field.of(object).get("status", "certificate");
         Field before = Field.of(old).get("status", "certificate");
-        if (!before.isZero() && !before.semanticallyEquals(certificate)) {
+        if (!before.isZeroValue() && !before.semanticallyEquals(certificate)) {
             errors.forbidden(certificate.path(), "updates may not set certificate content");
-        } else if (before.isZero() && !certificate.isZero()) {
-            String problem = CertificateRequestRules.validateCertificate(certificate.text());
+        } else if (before.isZeroValue() && !certificate.isZeroValue()) {
+            String problem = CertificateRequestRules.findCertificateError(certificate.text());
             if (!problem.isEmpty()) {
                 errors.invalid(certificate.path(), "<certificate data>", problem);
             }

@@ -9,8 +9,8 @@ import javax.security.auth.x500.X500Principal;
 /** Reads the subject of a certificate signing request. */
 public final class CertificateSubject {
 
-    private static final int SEQUENCE_TAG = 0x30;
-    private static final int LONG_FORM_LENGTH = 0x80;
+    private static final int DER_SEQUENCE_TAG = 0x30;
+    private static final int DER_LONG_FORM_FLAG = 0x80;
 
     private CertificateSubject() {}
 
@@ -31,24 +31,24 @@ public final class CertificateSubject {
 
     /** Extracts the subject, which follows the version in {@code CertificationRequestInfo}. */
     private static X500Principal readSubject(byte[] der) {
-        ByteBuffer information = readElementContent(readElementContent(ByteBuffer.wrap(der)));
-        readElementContent(information);
+        ByteBuffer information = readDerElementContent(readDerElementContent(ByteBuffer.wrap(der)));
+        readDerElementContent(information);
         information.mark();
-        ByteBuffer subject = readElementContent(information);
+        ByteBuffer subject = readDerElementContent(information);
         byte[] encoded = new byte[information.position() - information.reset().position()];
         information.get(encoded);
-        if ((encoded[0] & 0xff) != SEQUENCE_TAG || subject.remaining() >= encoded.length) {
+        if ((encoded[0] & 0xff) != DER_SEQUENCE_TAG || subject.remaining() >= encoded.length) {
             throw new IllegalArgumentException("no subject");
         }
         return new X500Principal(encoded);
     }
 
     /** Returns the content of the next DER element, and advances past it. */
-    private static ByteBuffer readElementContent(ByteBuffer elements) {
+    private static ByteBuffer readDerElementContent(ByteBuffer elements) {
         elements.get();
         int length = elements.get() & 0xff;
-        if (length >= LONG_FORM_LENGTH) {
-            int bytes = length - LONG_FORM_LENGTH;
+        if (length >= DER_LONG_FORM_FLAG) {
+            int bytes = length - DER_LONG_FORM_FLAG;
             length = 0;
             for (int i = 0; i < bytes; i++) {
                 length = length << 8 | elements.get() & 0xff;

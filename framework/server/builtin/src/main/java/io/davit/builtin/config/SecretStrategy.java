@@ -32,7 +32,7 @@ final class SecretStrategy extends KindStrategy {
                     .put(entry.key(), Base64.getEncoder().encodeToString(bytes));
         }
         object.remove("stringData");
-        Defaulting.defaultString(object, "type", "Opaque");
+        Defaulting.defaultStringIfEmpty(object, "type", "Opaque");
     }
 
     @Override
@@ -77,7 +77,7 @@ final class SecretStrategy extends KindStrategy {
             fieldValidator.required(value);
             return;
         }
-        String problem = GoJson.validateObject(new String(DataRules.decodeBase64(value), StandardCharsets.UTF_8));
+        String problem = GoJson.findJsonObjectError(new String(DataRules.decodeBase64(value), StandardCharsets.UTF_8));
         if (!problem.isEmpty()) {
             fieldValidator.errors().invalid(value.path(), "<secret contents redacted>", problem);
         }
@@ -95,7 +95,7 @@ final class SecretStrategy extends KindStrategy {
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field secret = Field.of(object);
-        if (secret.get("type").hasValue(TLS_SECRET_TYPE)) {
+        if (secret.get("type").textEquals(TLS_SECRET_TYPE)) {
             TlsKeyPairWarnings.findWarnings(
                             DataRules.decodeBase64(secret.get("data").getMapValue("tls.crt")),
                             DataRules.decodeBase64(secret.get("data").getMapValue("tls.key")))

@@ -26,9 +26,9 @@ final class DeviceExpressions {
                     fieldValidator.forbidden(expression, "too complex, exceeds cost limit");
                 }
             }
-            case Compilation.Rejected rejected -> fieldValidator.invalidString(expression, rejected.message());
+            case Compilation.Rejected rejected -> fieldValidator.reportInvalidString(expression, rejected.message());
             case Compilation.Mistyped mistyped ->
-                fieldValidator.invalidString(
+                fieldValidator.reportInvalidString(
                         expression, "must evaluate to bool or the unknown type, not " + mistyped.found());
         }
     }

@@ -75,7 +75,7 @@ final class DeviceRules {
     }
 
     static void validateTaintEffect(Field effect, boolean required, FieldValidator fieldValidator) {
-        if (effect.isZero()) {
+        if (effect.isZeroValue()) {
             if (required) {
                 fieldValidator.required(effect);
             }
@@ -93,7 +93,7 @@ final class DeviceRules {
     static void validateFullyQualifiedName(Field name, FieldValidator fieldValidator) {
         validateQualifiedName(name.text(), name.path(), fieldValidator);
         if (name.text().indexOf('/') < 0) {
-            fieldValidator.invalidString(
+            fieldValidator.reportInvalidString(
                     name, "a fully qualified name must be a domain and a name separated by a slash");
         }
     }
@@ -147,7 +147,7 @@ final class DeviceRules {
                 fieldValidator.errors().duplicate(condition.path(), condition.text());
             }
             if (binding.strings().contains(condition.text())) {
-                fieldValidator.invalidString(
+                fieldValidator.reportInvalidString(
                         condition, "bindingFailureConditions must not overlap with bindingConditions");
             }
         }

@@ -13,29 +13,29 @@ final class ResourceClaimDefaults {
         if (!(spec.get("devices") instanceof ObjectNode devices)) {
             return;
         }
-        for (ObjectNode request : Defaulting.objectItems(devices, "requests")) {
+        for (ObjectNode request : Defaulting.objectsInList(devices, "requests")) {
             if (request.get("exactly") instanceof ObjectNode exactly) {
                 setRequestDefaults(exactly);
             }
-            Defaulting.objectItems(request, "firstAvailable").forEach(ResourceClaimDefaults::setRequestDefaults);
+            Defaulting.objectsInList(request, "firstAvailable").forEach(ResourceClaimDefaults::setRequestDefaults);
         }
     }
 
     private static void setRequestDefaults(ObjectNode request) {
-        Defaulting.defaultString(request, "allocationMode", "ExactCount");
-        if (Field.of(request).get("allocationMode").hasValue("ExactCount")) {
-            Defaulting.defaultIfZero(request, "count", 1);
+        Defaulting.defaultStringIfEmpty(request, "allocationMode", "ExactCount");
+        if (Field.of(request).get("allocationMode").textEquals("ExactCount")) {
+            Defaulting.defaultNumberIfZero(request, "count", 1);
         }
         setTolerationDefaults(request);
     }
 
     static void applyToStatus(ObjectNode claim) {
-        Defaulting.objectItems(claim.at("/status/allocation/devices"), "results")
+        Defaulting.objectsInList(claim.at("/status/allocation/devices"), "results")
                 .forEach(ResourceClaimDefaults::setTolerationDefaults);
     }
 
     private static void setTolerationDefaults(ObjectNode owner) {
-        Defaulting.objectItems(owner, "tolerations")
-                .forEach(toleration -> Defaulting.defaultString(toleration, "operator", "Equal"));
+        Defaulting.objectsInList(owner, "tolerations")
+                .forEach(toleration -> Defaulting.defaultStringIfEmpty(toleration, "operator", "Equal"));
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class ResourceClaimRules {
 
-    private static final int MAX_ITEMS = 32;
+    private static final int MAX_LIST_SIZE = 32;
     private static final int MAX_SUBREQUESTS = 8;
 
     private final FieldValidator fieldValidator;
@@ -32,10 +32,10 @@ final class ResourceClaimRules {
 
     private void validateDevices(Field devices) {
         Field requests = devices.get("requests");
-        ResourceSliceRules.validateUniqueItems(requests, MAX_ITEMS, "name", fieldValidator, this::validateRequest);
+        ResourceSliceRules.validateUniqueItems(requests, MAX_LIST_SIZE, "name", fieldValidator, this::validateRequest);
         validateConstraints(devices.get("constraints"));
         Field configurations = devices.get("config");
-        validateMaxItems(configurations, MAX_ITEMS);
+        validateMaxItems(configurations, MAX_LIST_SIZE);
         for (Field configuration : configurations.items()) {
             validateRequestNames(configuration.get("requests"));
             DeviceRules.validateConfiguration(configuration, fieldValidator);
@@ -75,7 +75,7 @@ final class ResourceClaimRules {
     }
 
     private void validateRequestFields(Field request) {
-        fieldValidator.requireString(request.get("deviceClassName"), Names::dns1123Subdomain);
+        fieldValidator.validateRequiredString(request.get("deviceClassName"), Names::dns1123Subdomain);
         DeviceRules.validateSelectors(request.get("selectors"), fieldValidator);
         Field count = request.get("count");
         switch (request.get("allocationMode").text()) {
@@ -99,13 +99,13 @@ final class ResourceClaimRules {
     private void validateToleration(Field toleration) {
         Field key = toleration.get("key");
         Field operator = toleration.get("operator");
-        if (!key.isZero()) {
+        if (!key.isZeroValue()) {
             fieldValidator.validateQualifiedName(key);
         }
         if (fieldValidator.requireNonEmpty(operator) && fieldValidator.validateOneOf(operator, "Equal", "Exists")) {
-            if (operator.hasValue("Exists") && !toleration.get("value").isZero()) {
-                fieldValidator.invalidString(toleration.get("value"), "must be empty for operator `Exists`");
-            } else if (operator.hasValue("Equal")) {
+            if (operator.textEquals("Exists") && !toleration.get("value").isZeroValue()) {
+                fieldValidator.reportInvalidString(toleration.get("value"), "must be empty for operator `Exists`");
+            } else if (operator.textEquals("Equal")) {
                 fieldValidator.validateString(toleration.get("value"), Labels::value);
             }
         }
@@ -113,7 +113,7 @@ final class ResourceClaimRules {
     }
 
     private void validateConstraints(Field constraints) {
-        validateMaxItems(constraints, MAX_ITEMS);
+        validateMaxItems(constraints, MAX_LIST_SIZE);
         for (Field constraint : constraints.items()) {
             validateRequestNames(constraint.get("requests"));
             Field match = constraint.get("matchAttribute");
@@ -132,7 +132,7 @@ final class ResourceClaimRules {
     }
 
     void validateRequestNames(Field requests) {
-        ResourceSliceRules.validateUniqueItems(requests, MAX_ITEMS, "", fieldValidator, this::validateRequestName);
+        ResourceSliceRules.validateUniqueItems(requests, MAX_LIST_SIZE, "", fieldValidator, this::validateRequestName);
     }
 
     void validateRequestName(Field request) {
@@ -144,7 +144,7 @@ final class ResourceClaimRules {
             }
         }
         if (parts.length > 2 || !requestNames.contains(request.text())) {
-            fieldValidator.invalidString(
+            fieldValidator.reportInvalidString(
                     request,
                     "must be the name of a request in the claim or the name of a request and a subrequest separated by"
                             + " '/'");

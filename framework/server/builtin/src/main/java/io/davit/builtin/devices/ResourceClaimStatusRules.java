@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class ResourceClaimStatusRules {
 
-    private static final int MAX_CONSUMERS = 256;
+    private static final int MAX_RESERVED_FOR_SIZE = 256;
     private static final int MAX_ALLOCATION_RESULTS = 32;
     private static final int MAX_CONFIGURATIONS = 64;
     private static final int MAX_CONDITIONS = 8;
@@ -81,7 +81,7 @@ final class ResourceClaimStatusRules {
         if (added.isEmpty() && reservedFor.size() <= stored.size()) {
             return false;
         }
-        ResourceSliceRules.validateUniqueItems(reservedFor, MAX_CONSUMERS, "uid", fieldValidator, consumer -> {
+        ResourceSliceRules.validateUniqueItems(reservedFor, MAX_RESERVED_FOR_SIZE, "uid", fieldValidator, consumer -> {
             if (added.stream().anyMatch(consumer::semanticallyEquals)) {
                 List.of("resource", "name", "uid")
                         .forEach(field -> fieldValidator.requireNonEmpty(consumer.get(field)));
@@ -174,7 +174,7 @@ final class ResourceClaimStatusRules {
         fieldValidator.validateString(device.get("device"), Names::dns1123Label);
         Field share = device.get("shareID");
         if (share.isPresent() && !UUID_PATTERN.matcher(share.text()).matches()) {
-            fieldValidator.invalidString(
+            fieldValidator.reportInvalidString(
                     share,
                     "uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters");
         }

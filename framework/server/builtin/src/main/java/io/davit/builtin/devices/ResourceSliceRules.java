@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ResourceSliceRules {
 
     private static final int MAX_DEVICES = 128;
-    private static final int MAX_ADVANCED_DEVICES = 64;
+    private static final int MAX_DEVICES_WITH_TAINTS_OR_COUNTERS = 64;
     private static final int MAX_COUNTER_SETS = 8;
     private static final int MAX_COUNTERS = 32;
     private static final String NODE_SELECTION_MESSAGE =
@@ -50,8 +50,8 @@ final class ResourceSliceRules {
             fieldValidator.errors().invalid(spec.path(), "", "only one of `sharedCounters` or `devices` is allowed");
         }
         boolean perDevice = spec.get("perDeviceNodeSelection").isTrue();
-        int max = devices.items().stream().anyMatch(ResourceSliceRules::usesAdvancedFeatures)
-                ? MAX_ADVANCED_DEVICES
+        int max = devices.items().stream().anyMatch(ResourceSliceRules::usesTaintsOrCounters)
+                ? MAX_DEVICES_WITH_TAINTS_OR_COUNTERS
                 : MAX_DEVICES;
         validateUniqueItems(
                 devices,
@@ -82,7 +82,7 @@ final class ResourceSliceRules {
         }
     }
 
-    private static boolean usesAdvancedFeatures(Field device) {
+    private static boolean usesTaintsOrCounters(Field device) {
         return device.get("taints").size() > 0 || device.get("consumesCounters").size() > 0;
     }
 
@@ -92,7 +92,7 @@ final class ResourceSliceRules {
         }
         String name = device.get("name").text();
         return oldSpec.get("devices").items().stream()
-                .filter(each -> each.get("name").hasValue(name))
+                .filter(each -> each.get("name").textEquals(name))
                 .findFirst()
                 .orElse(null);
     }
@@ -111,8 +111,8 @@ final class ResourceSliceRules {
     private void validateNodeSelection() {
         List<String> setFields = new ArrayList<>();
         Field node = spec.get("nodeName");
-        if (node.isPresent() && node.isZero()) {
-            fieldValidator.invalidString(node, "must be either unset or set to a non-empty string");
+        if (node.isPresent() && node.isZeroValue()) {
+            fieldValidator.reportInvalidString(node, "must be either unset or set to a non-empty string");
         } else if (node.isPresent()) {
             setFields.add("`nodeName`");
             fieldValidator.validateString(node, Names::dns1123Subdomain);
@@ -151,7 +151,7 @@ final class ResourceSliceRules {
     }
 
     private void validateCounterSet(Field set) {
-        fieldValidator.requireString(set.get("name"), Names::dns1123Label);
+        fieldValidator.validateRequiredString(set.get("name"), Names::dns1123Label);
         validateCounters(set.get("counters"), MAX_COUNTERS, fieldValidator);
     }
 

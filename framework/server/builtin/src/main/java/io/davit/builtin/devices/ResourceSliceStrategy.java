@@ -26,12 +26,12 @@ final class ResourceSliceStrategy extends KindStrategy {
     @Override
     public void setDefaults(ObjectNode object) {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
-        for (ObjectNode device : Defaulting.objectItems(spec, "devices")) {
-            for (ObjectNode taint : Defaulting.objectItems(device, "taints")) {
-                if (Field.of(taint).get("effect").isZero()) {
+        for (ObjectNode device : Defaulting.objectsInList(spec, "devices")) {
+            for (ObjectNode taint : Defaulting.objectsInList(device, "taints")) {
+                if (Field.of(taint).get("effect").isZeroValue()) {
                     taint.remove("effect");
                 }
-                Defaulting.defaultStringPointer(
+                Defaulting.defaultStringIfAbsent(
                         taint,
                         "timeAdded",
                         clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
@@ -48,7 +48,7 @@ final class ResourceSliceStrategy extends KindStrategy {
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         dropDisabledFields(object);
         // An empty map is not stored, so it must not advance the generation.
-        for (ObjectNode device : Defaulting.objectItems(object.get("spec"), "devices")) {
+        for (ObjectNode device : Defaulting.objectsInList(object.get("spec"), "devices")) {
             if (device.path("capacity").isEmpty()) {
                 device.remove("capacity");
             }
@@ -57,7 +57,7 @@ final class ResourceSliceStrategy extends KindStrategy {
 
     /** Drops the fields of disabled features: list-valued attributes, and devices that map to node resources. */
     private static void dropDisabledFields(ObjectNode object) {
-        for (ObjectNode device : Defaulting.objectItems(Defaulting.objectOrNull(object, "spec"), "devices")) {
+        for (ObjectNode device : Defaulting.objectsInList(Defaulting.objectOrNull(object, "spec"), "devices")) {
             device.remove("nodeAllocatableResourceMappings");
             if (device.get("attributes") instanceof ObjectNode attributes) {
                 attributes.values().forEach(attribute -> {

@@ -67,7 +67,7 @@ final class SliceDeviceRules {
         }
         ResourceSliceRules.validateUniqueItems(
                 device.get("consumesCounters"), MAX_COUNTER_CONSUMPTIONS, "counterSet", fieldValidator, consumption -> {
-                    fieldValidator.requireString(consumption.get("counterSet"), Names::dns1123Label);
+                    fieldValidator.validateRequiredString(consumption.get("counterSet"), Names::dns1123Label);
                     ResourceSliceRules.validateCounters(consumption.get("counters"), MAX_COUNTERS, fieldValidator);
                 });
         validateNodeSelection();
@@ -94,7 +94,7 @@ final class SliceDeviceRules {
         }
         if (version.isPresent()) {
             if (!SEMVER_PATTERN.matcher(version.text()).matches()) {
-                fieldValidator.invalidString(version, "must be a string compatible with semver.org spec 2.0.0");
+                fieldValidator.reportInvalidString(version, "must be a string compatible with semver.org spec 2.0.0");
             }
             fieldValidator.validateMaxLength(version, MAX_VALUE_LENGTH);
         }
@@ -150,8 +150,8 @@ final class SliceDeviceRules {
             return;
         }
         List<String> setFields = new ArrayList<>();
-        if (node.isPresent() && node.isZero()) {
-            fieldValidator.invalidString(node, "must not be empty");
+        if (node.isPresent() && node.isZeroValue()) {
+            fieldValidator.reportInvalidString(node, "must not be empty");
         } else if (node.isPresent()) {
             setFields.add("`nodeName`");
             fieldValidator.validateString(node, Names::dns1123Subdomain);

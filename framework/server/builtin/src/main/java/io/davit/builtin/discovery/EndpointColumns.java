@@ -55,7 +55,7 @@ final class EndpointColumns {
     private static String formatSlicePorts(ObjectNode slice) {
         List<String> all = new ArrayList<>();
         slice.path("ports").forEach(port -> all.add(Cells.stringOr(formatSlicePort(port), port, "port")));
-        return unsetIfEmpty(Cells.joinTruncated(all, 3, ","));
+        return placeholderIfEmpty(Cells.joinTruncated(all, 3, ","));
     }
 
     private static String formatSlicePort(JsonNode port) {
@@ -65,10 +65,10 @@ final class EndpointColumns {
     private static String formatSliceAddresses(ObjectNode slice) {
         List<String> all = new ArrayList<>();
         slice.path("endpoints").forEach(each -> all.addAll(Cells.toStrings(each.path("addresses"))));
-        return unsetIfEmpty(Cells.joinTruncated(all, 3, ","));
+        return placeholderIfEmpty(Cells.joinTruncated(all, 3, ","));
     }
 
-    private static String unsetIfEmpty(String text) {
+    private static String placeholderIfEmpty(String text) {
         return text.isEmpty() ? Cells.UNSET : text;
     }
 }

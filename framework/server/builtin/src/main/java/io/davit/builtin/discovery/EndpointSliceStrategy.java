@@ -34,11 +34,11 @@ final class EndpointSliceStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        for (ObjectNode port : Defaulting.objectItems(object, "ports")) {
+        for (ObjectNode port : Defaulting.objectsInList(object, "ports")) {
             if (Field.of(port).get("name").isAbsent()) {
                 port.put("name", "");
             }
-            Defaulting.defaultStringPointer(port, "protocol", "TCP");
+            Defaulting.defaultStringIfAbsent(port, "protocol", "TCP");
         }
     }
 
@@ -58,7 +58,7 @@ final class EndpointSliceStrategy extends KindStrategy {
 
     /** Drops {@code deprecatedTopology}, which v1 replaces with dedicated fields. */
     private static void dropDeprecatedTopology(ObjectNode object) {
-        Defaulting.objectItems(object, "endpoints").forEach(endpoint -> endpoint.remove("deprecatedTopology"));
+        Defaulting.objectsInList(object, "endpoints").forEach(endpoint -> endpoint.remove("deprecatedTopology"));
     }
 
     @Override
@@ -109,7 +109,7 @@ final class EndpointSliceStrategy extends KindStrategy {
         Set<String> names = new HashSet<>();
         for (Field port : ports.items()) {
             Field name = port.get("name");
-            if (!name.isZero()) {
+            if (!name.isZeroValue()) {
                 fieldValidator.validateString(name, Names::dns1123Label);
             }
             if (!names.add(name.text())) {
@@ -160,7 +160,7 @@ final class EndpointSliceStrategy extends KindStrategy {
                             .errors()
                             .invalid(addresses.path(), address.text(), "must be an " + type + " address");
                 }
-                fieldValidator.validateString(address, IpValidation::validateNonSpecial);
+                fieldValidator.validateString(address, IpValidation::validateEndpointIp);
             }
             case "FQDN" -> {
                 if (fieldValidator.requireNonEmpty(address)) {
@@ -209,7 +209,7 @@ final class EndpointSliceStrategy extends KindStrategy {
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         Field slice = Field.of(object);
-        if (slice.get("addressType").hasValue("FQDN")) {
+        if (slice.get("addressType").textEquals("FQDN")) {
             if (old == null) {
                 warn.accept("spec.addressType: FQDN endpoints are deprecated");
             }

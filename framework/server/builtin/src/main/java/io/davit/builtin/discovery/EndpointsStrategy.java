@@ -21,8 +21,9 @@ final class EndpointsStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        for (ObjectNode subset : Defaulting.objectItems(object, "subsets")) {
-            Defaulting.objectItems(subset, "ports").forEach(port -> Defaulting.defaultString(port, "protocol", "TCP"));
+        for (ObjectNode subset : Defaulting.objectsInList(object, "subsets")) {
+            Defaulting.objectsInList(subset, "ports")
+                    .forEach(port -> Defaulting.defaultStringIfEmpty(port, "protocol", "TCP"));
         }
     }
 
@@ -44,18 +45,18 @@ final class EndpointsStrategy extends KindStrategy {
 
     private static void validateAddress(Field address, FieldValidator fieldValidator) {
         fieldValidator.validateString(address.get("ip"), IpValidation::validateAddress);
-        if (!address.get("hostname").isZero()) {
+        if (!address.get("hostname").isZeroValue()) {
             fieldValidator.validateString(address.get("hostname"), Names::dns1123Label);
         }
         if (address.get("nodeName").isPresent()) {
             fieldValidator.validateString(address.get("nodeName"), Names::dns1123Subdomain);
         }
-        fieldValidator.validateString(address.get("ip"), IpValidation::validateNonSpecial);
+        fieldValidator.validateString(address.get("ip"), IpValidation::validateEndpointIp);
     }
 
     private static void validatePort(Field port, boolean requireName, FieldValidator fieldValidator) {
         Field name = port.get("name");
-        if (!name.isZero()) {
+        if (!name.isZeroValue()) {
             fieldValidator.validateString(name, Names::dns1123Label);
         } else if (requireName) {
             fieldValidator.required(name);

@@ -29,7 +29,7 @@ public final class EventConverter implements Converter {
     public ObjectNode toServedVersion(ObjectNode stored) {
         STORED_FIELD_NAMES.forEach((other, name) -> renameField(stored, name, other));
         for (String text : List.of("reportingController", "reportingInstance")) {
-            if (Field.of(stored).get(text).isZero()) {
+            if (Field.of(stored).get(text).isZeroValue()) {
                 stored.remove(text);
             }
         }

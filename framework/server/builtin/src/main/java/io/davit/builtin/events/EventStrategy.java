@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class EventStrategy extends KindStrategy implements DeletionRules {
 
-    private static final int MAX_TEXT_LENGTH = 128;
+    private static final int MAX_SHORT_FIELD_LENGTH = 128;
     private static final int MAX_NOTE_LENGTH = 1024;
     private static final List<String> IMMUTABLE_FIELDS = List.of(
             "involvedObject",
@@ -62,27 +62,27 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
             return;
         }
         validateSeries(event.get("series"), fieldValidator);
-        if (event.get("eventTime").isZero()) {
+        if (event.get("eventTime").isZeroValue()) {
             fieldValidator.required(event.get("eventTime"));
         }
-        if (!event.get("type").hasValue("Normal") && !event.get("type").hasValue("Warning")) {
+        if (!event.get("type").textEquals("Normal") && !event.get("type").textEquals("Warning")) {
             errors.invalid(
                     FieldPath.of("type"),
                     "",
                     "has invalid value: " + event.get("type").text());
         }
         for (String unset : List.of("firstTimestamp", "lastTimestamp", "count")) {
-            if (!event.get(unset).isZero()) {
+            if (!event.get(unset).isZeroValue()) {
                 errors.invalid(FieldPath.of(unset), "", "needs to be unset");
             }
         }
-        if (!event.get("source", "component").isZero()
-                || !event.get("source", "host").isZero()) {
+        if (!event.get("source", "component").isZeroValue()
+                || !event.get("source", "host").isZeroValue()) {
             errors.invalid(FieldPath.of("source"), "", "needs to be unset");
         }
     }
 
-    private static @Nullable Object toErrorValue(String field, Field value) {
+    private static @Nullable Object toBadValue(String field, Field value) {
         if (STRING_FIELDS.contains(field)) {
             return value.text();
         }
@@ -91,34 +91,34 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
                 GoStructFormat.format("ObjectReference", value.isAbsent() ? Json.object() : value.value());
             case "related" -> GoStructFormat.format("ObjectReference", value.objectOrNull());
             case "source" -> GoStructFormat.format("EventSource", value.isAbsent() ? Json.object() : value.value());
-            default -> value.errorValue();
+            default -> value.valueForError();
         };
     }
 
     private void validateLegacyEvent(Field event, FieldValidator fieldValidator) {
         Field field = event.get("involvedObject", "namespace");
         String namespace = event.get("metadata", "namespace").text();
-        boolean hasEventTime = !event.get("eventTime").isZero();
+        boolean hasEventTime = !event.get("eventTime").isZeroValue();
         boolean clusterWide = namespace.equals("default") || (hasEventTime && namespace.equals("kube-system"));
-        boolean namespaceMatches = field.text().isEmpty() ? clusterWide : hasEventTime || field.hasValue(namespace);
+        boolean namespaceMatches = field.text().isEmpty() ? clusterWide : hasEventTime || field.textEquals(namespace);
         if (!namespaceMatches) {
-            fieldValidator.invalidString(field, "does not match event.namespace");
+            fieldValidator.reportInvalidString(field, "does not match event.namespace");
         }
         if (hasEventTime) {
-            validateWithEventTime(event, fieldValidator);
+            validateNewStyleEvent(event, fieldValidator);
         }
         fieldValidator.validateString(
                 event.get("metadata", "namespace").withPath(FieldPath.of("namespace")), Names::dns1123Subdomain);
     }
 
-    private void validateWithEventTime(Field event, FieldValidator fieldValidator) {
+    private void validateNewStyleEvent(Field event, FieldValidator fieldValidator) {
         Field reporter = event.get("reportingComponent")
                 .withPath(FieldPath.of(strictValidation ? "reportingController" : "reportingComponent"));
         fieldValidator.requireNonEmpty(reporter);
         fieldValidator.validateQualifiedName(reporter);
         for (String text : List.of("reportingInstance", "action", "reason")) {
             fieldValidator.requireNonEmpty(event.get(text));
-            validateMaxLength(event.get(text), MAX_TEXT_LENGTH, fieldValidator);
+            validateMaxLength(event.get(text), MAX_SHORT_FIELD_LENGTH, fieldValidator);
         }
         validateMaxLength(event.get("message"), MAX_NOTE_LENGTH, fieldValidator);
     }
@@ -136,7 +136,7 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
         if (series.get("count").longValue() < 2) {
             fieldValidator.errors().invalid(series.get("count").path(), "", "should be at least 2");
         }
-        if (series.get("lastObservedTime").isZero()) {
+        if (series.get("lastObservedTime").isZeroValue()) {
             fieldValidator.required(series.get("lastObservedTime"));
         }
     }
@@ -158,10 +158,10 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
             FieldPath path = field.equals("reportingComponent") ? FieldPath.of("reportingController") : each.path();
             // Unlike the other structs, related is a pointer: an empty one is a value.
             boolean bothZero = !field.equals("related")
-                    && each.isZero()
-                    && before.get(field).isZero();
+                    && each.isZeroValue()
+                    && before.get(field).isZeroValue();
             if (!bothZero && !each.semanticallyEquals(before.get(field))) {
-                errors.invalid(path, toErrorValue(field, each), "field is immutable");
+                errors.invalid(path, toBadValue(field, each), "field is immutable");
             }
         }
     }

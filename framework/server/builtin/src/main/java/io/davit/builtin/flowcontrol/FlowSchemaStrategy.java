@@ -22,7 +22,7 @@ final class FlowSchemaStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        Defaulting.defaultIfZero(Defaulting.ensureObject(object, "spec"), "matchingPrecedence", 1000);
+        Defaulting.defaultNumberIfZero(Defaulting.ensureObject(object, "spec"), "matchingPrecedence", 1000);
     }
 
     @Override
@@ -39,12 +39,12 @@ final class FlowSchemaStrategy extends KindStrategy {
                     List.of("ByNamespace", "ByUser"));
         }
         Field level = spec.get("priorityLevelConfiguration", "name");
-        if (level.isZero()) {
+        if (level.isZeroValue()) {
             fieldValidator.required(level, "must reference a priority level");
         } else {
             fieldValidator.validateString(level, Names::dns1123Subdomain);
         }
-        spec.get("rules").items().forEach(rule -> FlowRules.validateRule(rule, fieldValidator));
+        spec.get("rules").items().forEach(rule -> FlowSchemaRules.validateRule(rule, fieldValidator));
     }
 
     private static void validatePrecedence(Field precedence, String name, FieldValidator fieldValidator) {
@@ -61,6 +61,6 @@ final class FlowSchemaStrategy extends KindStrategy {
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FlowRules.validateConditions(object, errors);
+        FlowSchemaRules.validateConditions(object, errors);
     }
 }

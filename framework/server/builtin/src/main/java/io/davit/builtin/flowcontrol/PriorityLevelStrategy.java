@@ -22,7 +22,7 @@ final class PriorityLevelStrategy extends KindStrategy {
     @Override
     public void setDefaults(ObjectNode object) {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
-        if (Field.of(spec).get("type").hasValue("Exempt")) {
+        if (Field.of(spec).get("type").textEquals("Exempt")) {
             ObjectNode exempt = Defaulting.ensureObject(spec, "exempt");
             Defaulting.defaultNumber(exempt, "nominalConcurrencyShares", 0);
             Defaulting.defaultNumber(exempt, "lendablePercent", 0);
@@ -31,9 +31,9 @@ final class PriorityLevelStrategy extends KindStrategy {
             Defaulting.defaultNumber(limited, "nominalConcurrencyShares", 30);
             Defaulting.defaultNumber(limited, "lendablePercent", 0);
             if (Defaulting.ensureObject(limited, "limitResponse").get("queuing") instanceof ObjectNode queuing) {
-                Defaulting.defaultIfZero(queuing, "queues", 64);
-                Defaulting.defaultIfZero(queuing, "handSize", 8);
-                Defaulting.defaultIfZero(queuing, "queueLengthLimit", 50);
+                Defaulting.defaultNumberIfZero(queuing, "queues", 64);
+                Defaulting.defaultNumberIfZero(queuing, "handSize", 8);
+                Defaulting.defaultNumberIfZero(queuing, "queueLengthLimit", 50);
             }
         }
     }
@@ -46,7 +46,7 @@ final class PriorityLevelStrategy extends KindStrategy {
         if (!fieldValidator.requireNonEmpty(type)) {
             return;
         }
-        if (Meta.of(object).name().equals("exempt") != type.hasValue("Exempt")) {
+        if (Meta.of(object).name().equals("exempt") != type.textEquals("Exempt")) {
             fieldValidator.invalid(type, "must be 'Exempt' if and only if `name` is 'exempt'");
         }
         Field limited = spec.get("limited");
@@ -153,6 +153,6 @@ final class PriorityLevelStrategy extends KindStrategy {
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        FlowRules.validateConditions(object, errors);
+        FlowSchemaRules.validateConditions(object, errors);
     }
 }

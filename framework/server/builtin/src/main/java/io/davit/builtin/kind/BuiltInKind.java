@@ -140,13 +140,13 @@ public record BuiltInKind(
 
         /** Makes a DELETE that removes the object return it instead of a Status. */
         public KindBuilder returnsDeletedObject() {
-            definition.returnsDeletedObject(true).documentsDeletedObject(true);
+            definition.returnsDeletedObject(true).openApiReturnsDeletedObject(true);
             return this;
         }
 
         /** Makes OpenAPI declare a Status as the DELETE response, regardless of the actual response. */
         public KindBuilder documentsDeleteAsStatus() {
-            definition.documentsDeletedObject(false);
+            definition.openApiReturnsDeletedObject(false);
             return this;
         }
 

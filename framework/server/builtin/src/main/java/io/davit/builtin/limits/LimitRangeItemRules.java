@@ -22,14 +22,14 @@ final class LimitRangeItemRules {
         Set<String> names = new TreeSet<>();
         validateResourceNames("max", names);
         validateResourceNames("min", names);
-        if (limit.get("type").hasValue("Pod")) {
+        if (limit.get("type").textEquals("Pod")) {
             forbidForPodType("default");
             forbidForPodType("defaultRequest");
         } else {
             validateResourceNames("default", names);
             validateResourceNames("defaultRequest", names);
         }
-        boolean isPvc = limit.get("type").hasValue("PersistentVolumeClaim");
+        boolean isPvc = limit.get("type").textEquals("PersistentVolumeClaim");
         if (isPvc
                 && quantityField("min", "storage").isAbsent()
                 && quantityField("max", "storage").isAbsent()) {
@@ -43,7 +43,7 @@ final class LimitRangeItemRules {
 
     private void validateResourceNames(String list, Set<String> resourceNames) {
         for (Field.Entry entry : limit.get(list).entries()) {
-            if (limit.get("type").hasValue("Pod") || limit.get("type").hasValue("Container")) {
+            if (limit.get("type").textEquals("Pod") || limit.get("type").textEquals("Container")) {
                 ResourceNames.validateContainerResourceName(entry.value().path(), entry.key(), fieldValidator);
             } else {
                 ResourceNames.validateResourceName(entry.value().path(), entry.key(), fieldValidator);
@@ -59,7 +59,7 @@ final class LimitRangeItemRules {
     }
 
     private Field quantityField(String list, String name) {
-        boolean isPodDefault = limit.get("type").hasValue("Pod") && list.startsWith("default");
+        boolean isPodDefault = limit.get("type").textEquals("Pod") && list.startsWith("default");
         return isPodDefault
                 ? Field.of(null, limit.get(list).path())
                 : limit.get(list).getMapValue(name);
@@ -81,7 +81,7 @@ final class LimitRangeItemRules {
                 "default request value %s is greater than default limit value %s");
         validateNotGreater(min, defaultLimit, defaultLimit, min, "min value %s is greater than default value %s");
         validateNotGreater(defaultLimit, max, defaultLimit, max, "default value %s is greater than max value %s");
-        validateRatio(quantityField("maxLimitRequestRatio", name), min, max);
+        validateMaxLimitRequestRatio(quantityField("maxLimitRequestRatio", name), min, max);
         boolean differ = defaultLimit.isPresent()
                 && request.isPresent()
                 && defaultLimit.quantity().compareTo(request.quantity()) != 0;
@@ -100,7 +100,7 @@ final class LimitRangeItemRules {
         }
     }
 
-    private void validateRatio(Field ratio, Field min, Field max) {
+    private void validateMaxLimitRequestRatio(Field ratio, Field min, Field max) {
         if (ratio.isAbsent()) {
             return;
         }

@@ -25,8 +25,8 @@ final class LimitRangeStrategy extends KindStrategy {
     @Override
     public void setDefaults(ObjectNode object) {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
-        for (ObjectNode limit : Defaulting.objectItems(spec, "limits")) {
-            if (Field.of(limit).get("type").hasValue("Container")) {
+        for (ObjectNode limit : Defaulting.objectsInList(spec, "limits")) {
+            if (Field.of(limit).get("type").textEquals("Container")) {
                 copyMissingQuantities(limit, "max", "default");
                 copyMissingQuantities(limit, "default", "defaultRequest");
                 copyMissingQuantities(limit, "min", "defaultRequest");
@@ -78,7 +78,7 @@ final class LimitRangeStrategy extends KindStrategy {
     private static void validateType(Field type, FieldValidator fieldValidator) {
         boolean standard = List.of("Pod", "Container", "PersistentVolumeClaim").contains(type.text());
         if (fieldValidator.validateString(type, Labels::key) && !type.text().contains("/") && !standard) {
-            fieldValidator.invalidString(type, "must be a standard limit type or fully qualified");
+            fieldValidator.reportInvalidString(type, "must be a standard limit type or fully qualified");
         }
     }
 }

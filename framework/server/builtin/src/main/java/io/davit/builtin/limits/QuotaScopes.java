@@ -20,7 +20,7 @@ final class QuotaScopes {
             Set.of("pods", "cpu", "memory", "limits.cpu", "limits.memory", "requests.cpu", "requests.memory");
     private static final Set<String> PVC_RESOURCES = Set.of("persistentvolumeclaims", "requests.storage");
     private static final String UNSUPPORTED_SCOPE_MESSAGE = "unsupported scope applied to resource";
-    private static final String EXISTS_ONLY_MESSAGE =
+    private static final String MUST_USE_EXISTS_MESSAGE =
             "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating,"
                     + " ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or"
                     + " ResourceQuotaScopeCrossNamespacePodAffinity";
@@ -58,7 +58,7 @@ final class QuotaScopes {
             Field scope =
                     expression.get("scopeName").withPath(expressions.path().child("scopeName"));
             if (!RESOURCES_BY_SCOPE.containsKey(scope.text())) {
-                fieldValidator.invalidString(scope, "unsupported scope");
+                fieldValidator.reportInvalidString(scope, "unsupported scope");
             }
             findUnsupportedResources(scope.text(), spec.get("hard"))
                     .forEach(each -> fieldValidator
@@ -88,8 +88,8 @@ final class QuotaScopes {
                 .contains(expression.get("scopeName").text());
         boolean supported =
                 RESOURCES_BY_SCOPE.containsKey(expression.get("scopeName").text());
-        if (supported && !selected && !operator.hasValue("Exists")) {
-            fieldValidator.invalidString(operator, EXISTS_ONLY_MESSAGE);
+        if (supported && !selected && !operator.textEquals("Exists")) {
+            fieldValidator.reportInvalidString(operator, MUST_USE_EXISTS_MESSAGE);
         }
         switch (operator.text()) {
             case "In", "NotIn" -> {
@@ -104,7 +104,7 @@ final class QuotaScopes {
                             values, "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector");
                 }
             }
-            default -> fieldValidator.invalidString(operator, "not a valid selector operator");
+            default -> fieldValidator.reportInvalidString(operator, "not a valid selector operator");
         }
     }
 

@@ -38,7 +38,7 @@ final class ResourceQuotaStrategy extends KindStrategy {
         Field now = Field.of(object).get("spec", "scopes");
         Field before = Field.of(old).get("spec", "scopes");
         if (!Set.copyOf(now.strings()).equals(Set.copyOf(before.strings()))) {
-            errors.invalid(now.path(), now.errorValue(), "field is immutable");
+            errors.invalid(now.path(), now.valueForError(), "field is immutable");
         }
     }
 

@@ -38,7 +38,7 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
         if (!meta.name().isEmpty()) {
             meta.label(NAME_LABEL, meta.name());
         }
-        Defaulting.defaultString(Defaulting.ensureObject(object, "status"), "phase", "Active");
+        Defaulting.defaultStringIfEmpty(Defaulting.ensureObject(object, "status"), "phase", "Active");
     }
 
     @Override
@@ -74,7 +74,7 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
                 List.of(KUBERNETES_FINALIZER, "orphan", "foregroundDeletion").contains(finalizer.text());
         fieldValidator.validateString(finalizer, Labels::key);
         if (!finalizer.text().contains("/") && !isStandard) {
-            fieldValidator.invalidString(
+            fieldValidator.reportInvalidString(
                     finalizer, "name is neither a standard finalizer name nor is it fully qualified");
         }
     }
@@ -102,7 +102,7 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
     }
 
     @Override
-    public boolean hasCustomDeletionMarking() {
+    public boolean marksDeletedWithoutGracePeriod() {
         return true;
     }
 

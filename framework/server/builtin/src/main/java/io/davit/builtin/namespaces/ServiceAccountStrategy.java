@@ -37,6 +37,6 @@ final class ServiceAccountStrategy extends KindStrategy {
     }
 
     private static void cleanSecretReferences(ObjectNode account) {
-        Defaulting.objectItems(account, "secrets").forEach(secret -> secret.retain("name"));
+        Defaulting.objectsInList(account, "secrets").forEach(secret -> secret.retain("name"));
     }
 }

@@ -22,7 +22,7 @@ final class IngressClassStrategy extends KindStrategy {
     public void setDefaults(ObjectNode object) {
         ObjectNode parameters = Defaulting.objectOrNull(Defaulting.objectOrNull(object, "spec"), "parameters");
         if (parameters != null) {
-            Defaulting.defaultStringPointer(parameters, "scope", "Cluster");
+            Defaulting.defaultStringIfAbsent(parameters, "scope", "Cluster");
         }
     }
 
@@ -68,14 +68,14 @@ final class IngressClassStrategy extends KindStrategy {
             return;
         }
         fieldValidator.validateOneOf(scope, "Cluster", "Namespace");
-        if (scope.hasValue("Namespace")) {
+        if (scope.textEquals("Namespace")) {
             if (namespace.isAbsent()) {
                 fieldValidator.required(namespace, "`parameters.scope` is set to 'Namespace'");
             } else {
                 fieldValidator.validateString(namespace, Names::dns1123Label);
             }
         }
-        if (scope.hasValue("Cluster") && namespace.isPresent()) {
+        if (scope.textEquals("Cluster") && namespace.isPresent()) {
             fieldValidator.forbidden(namespace, "`parameters.scope` is set to 'Cluster'");
         }
     }

@@ -39,7 +39,7 @@ final class IngressRules {
         spec.get("rules").items().forEach(this::validateRule);
         for (Field tls : spec.get("tls").items()) {
             tls.get("hosts").items().forEach(this::validateHost);
-            if (!tls.get("secretName").isZero()) {
+            if (!tls.get("secretName").isZeroValue()) {
                 fieldValidator.validateString(tls.get("secretName"), Names::dns1123Subdomain);
             }
         }
@@ -64,7 +64,7 @@ final class IngressRules {
 
     private void validateRule(Field rule) {
         Field host = rule.get("host");
-        if (!host.isZero()) {
+        if (!host.isZeroValue()) {
             if (Ip.lenient(host.text()) != null) {
                 fieldValidator.invalid(host, "must be a DNS name, not an IP address");
             }
@@ -106,7 +106,7 @@ final class IngressRules {
                 }
             }
             case "ImplementationSpecific" -> {
-                if (!text.isZero()) {
+                if (!text.isZeroValue()) {
                     validateAbsolutePath(text);
                 }
             }
@@ -117,7 +117,7 @@ final class IngressRules {
 
     private void validateAbsolutePath(Field path) {
         if (!path.text().startsWith("/")) {
-            fieldValidator.invalidString(path, "must be an absolute path");
+            fieldValidator.reportInvalidString(path, "must be an absolute path");
         }
     }
 
@@ -136,14 +136,14 @@ final class IngressRules {
     }
 
     private void validateServiceBackend(Field backend, Field service) {
-        fieldValidator.requireString(service.get("name"), Names::dns1123Label);
+        fieldValidator.validateRequiredString(service.get("name"), Names::dns1123Label);
         Field name = service.get("port", "name");
         Field number = service.get("port", "number");
-        if (!name.isZero() && !number.isZero()) {
+        if (!name.isZeroValue() && !number.isZeroValue()) {
             fieldValidator.errors().invalid(backend.path(), "", "cannot set both port name & port number");
-        } else if (!name.isZero()) {
+        } else if (!name.isZeroValue()) {
             fieldValidator.validateString(name, Names::portName);
-        } else if (!number.isZero()) {
+        } else if (!number.isZeroValue()) {
             fieldValidator.validatePort(number);
         } else {
             fieldValidator.required(backend, "port name or number is required");
@@ -153,11 +153,11 @@ final class IngressRules {
     void validateStatus() {
         for (Field each :
                 Field.of(ingress).get("status", "loadBalancer", "ingress").items()) {
-            if (!each.get("ip").isZero()) {
+            if (!each.get("ip").isZeroValue()) {
                 fieldValidator.validateString(each.get("ip"), IpValidation::validateAddress);
             }
             Field host = each.get("hostname");
-            if (!host.isZero()) {
+            if (!host.isZeroValue()) {
                 fieldValidator.validateString(host, Names::dns1123Subdomain);
                 if (Ip.lenient(host.text()) != null) {
                     fieldValidator.invalid(host, "must be a DNS name, not an IP address");

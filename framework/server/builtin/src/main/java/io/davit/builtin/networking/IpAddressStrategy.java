@@ -24,12 +24,12 @@ final class IpAddressStrategy extends KindStrategy {
             fieldValidator.required(parent);
             return;
         }
-        if (!parent.get("group").isZero()) {
+        if (!parent.get("group").isZeroValue()) {
             fieldValidator.validateString(parent.get("group"), Names::dns1123Subdomain);
         }
-        fieldValidator.requireString(parent.get("resource"), Names::pathSegment);
-        fieldValidator.requireString(parent.get("name"), Names::pathSegment);
-        if (!parent.get("namespace").isZero()) {
+        fieldValidator.validateRequiredString(parent.get("resource"), Names::pathSegment);
+        fieldValidator.validateRequiredString(parent.get("name"), Names::pathSegment);
+        if (!parent.get("namespace").isZeroValue()) {
             fieldValidator.validateString(parent.get("namespace"), Names::pathSegment);
         }
     }

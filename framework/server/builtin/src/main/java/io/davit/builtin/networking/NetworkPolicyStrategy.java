@@ -28,9 +28,9 @@ final class NetworkPolicyStrategy extends KindStrategy {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
         Defaulting.ensureObject(spec, "podSelector");
         for (String direction : List.of("ingress", "egress")) {
-            for (ObjectNode rule : Defaulting.objectItems(spec, direction)) {
-                Defaulting.objectItems(rule, "ports")
-                        .forEach(port -> Defaulting.defaultStringPointer(port, "protocol", "TCP"));
+            for (ObjectNode rule : Defaulting.objectsInList(spec, direction)) {
+                Defaulting.objectsInList(rule, "ports")
+                        .forEach(port -> Defaulting.defaultStringIfAbsent(port, "protocol", "TCP"));
             }
         }
         if (Field.of(spec).get("policyTypes").size() == 0) {

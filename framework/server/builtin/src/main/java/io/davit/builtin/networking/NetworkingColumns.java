@@ -100,7 +100,7 @@ final class NetworkingColumns {
                         "ParentRef",
                         "The object to which the address is allocated.",
                         NetworkingColumns::formatParentRef)
-                .extraCell((a, now) -> StringNode.valueOf(Ages.ageOf(a, now)))
+                .cellWithoutColumn((a, now) -> StringNode.valueOf(Ages.ageOf(a, now)))
                 .build();
     }
 

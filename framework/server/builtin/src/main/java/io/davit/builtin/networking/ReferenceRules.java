@@ -13,7 +13,7 @@ final class ReferenceRules {
         if (reference.get("apiGroup").isPresent()) {
             fieldValidator.validateString(reference.get("apiGroup"), Names::dns1123Subdomain);
         }
-        fieldValidator.requireString(reference.get("kind"), Names::pathSegment);
-        fieldValidator.requireString(reference.get("name"), Names::pathSegment);
+        fieldValidator.validateRequiredString(reference.get("kind"), Names::pathSegment);
+        fieldValidator.validateRequiredString(reference.get("name"), Names::pathSegment);
     }
 }

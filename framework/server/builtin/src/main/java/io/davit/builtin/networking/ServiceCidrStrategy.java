@@ -51,7 +51,7 @@ final class ServiceCidrStrategy extends KindStrategy {
         List<Field> before = Field.of(old).get("spec", "cidrs").items();
         boolean second = before.size() == 1 && now.size() == 2;
         if (now.size() != before.size() && !second) {
-            errors.invalid(blocks.path(), blocks.errorValue(), "field is immutable");
+            errors.invalid(blocks.path(), blocks.valueForError(), "field is immutable");
             return;
         }
         for (int i = 0; i < before.size(); i++) {

@@ -89,7 +89,7 @@ final class NodeStrategy extends KindStrategy {
             return;
         }
         FieldPath path = FieldPath.of("metadata", "annotations");
-        String problem = GoJson.validateObject(annotation.text());
+        String problem = GoJson.findJsonObjectError(annotation.text());
         if (!problem.isEmpty()) {
             fieldValidator.errors().invalid(path.child("AvoidPods"), PREFER_AVOID_PODS_ANNOTATION, problem);
             return;
@@ -131,7 +131,8 @@ final class NodeStrategy extends KindStrategy {
                 }
             }
         }
-        if (!before.get("providerID").isZero() && !before.get("providerID").semanticallyEquals(now.get("providerID"))) {
+        if (!before.get("providerID").isZeroValue()
+                && !before.get("providerID").semanticallyEquals(now.get("providerID"))) {
             fieldValidator.forbidden(
                     now.get("providerID"), "node updates may not change providerID except from \"\" to valid");
         }
@@ -152,7 +153,7 @@ final class NodeStrategy extends KindStrategy {
 
     @Override
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        if (!Field.of(object).get("spec", "externalID").isZero()) {
+        if (!Field.of(object).get("spec", "externalID").isZeroValue()) {
             warn.accept("spec.externalID: this field is deprecated, and is unused by Kubernetes");
         }
     }

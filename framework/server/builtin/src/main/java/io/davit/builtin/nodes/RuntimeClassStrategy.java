@@ -23,7 +23,7 @@ final class RuntimeClassStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         Field runtimeClass = Field.of(object);
-        fieldValidator.requireString(runtimeClass.get("handler"), Names::dns1123Label);
+        fieldValidator.validateRequiredString(runtimeClass.get("handler"), Names::dns1123Label);
         for (Field.Entry amount : runtimeClass.get("overhead", "podFixed").entries()) {
             FieldPath path = FieldPath.of("overhead", "limits").key(amount.key());
             ResourceNames.validateContainerResourceName(path, amount.key(), fieldValidator);

@@ -19,7 +19,7 @@ final class TaintRules {
     static void validateTaints(Field taints, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field taint : taints.items()) {
-            FieldPath path = FieldPath.of("metadata", "taints").index(parseListIndex(taint));
+            FieldPath path = FieldPath.of("metadata", "taints").index(indexFromFieldPath(taint));
             fieldValidator.validateString(taint.get("key").withPath(path.child("key")), Labels::key);
             Field value = taint.get("value");
             List<String> problems = Labels.value(value.text());
@@ -33,7 +33,7 @@ final class TaintRules {
         }
     }
 
-    private static int parseListIndex(Field item) {
+    private static int indexFromFieldPath(Field item) {
         String path = item.path().toString();
         return Integer.parseInt(path.substring(path.lastIndexOf('[') + 1, path.length() - 1));
     }

@@ -42,11 +42,11 @@ public final class AlphaFields {
         ObjectNode spec = Defaulting.objectOrNull(owner, "spec");
         List<ObjectNode> signalled = new ArrayList<>();
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
-            Defaulting.objectItems(spec, list).stream()
+            Defaulting.objectsInList(spec, list).stream()
                     .filter(container -> container.path("lifecycle").hasNonNull("stopSignal"))
                     .forEach(signalled::add);
         }
-        dropUnusedFeatures(DISABLED_SPEC_FIELDS, spec, Defaulting.objectOrNull(old, "spec"));
+        dropDisabledFieldsUnlessInUse(DISABLED_SPEC_FIELDS, spec, Defaulting.objectOrNull(old, "spec"));
         signalled.stream()
                 .filter(container -> container.path("lifecycle").isEmpty())
                 .forEach(container -> container.remove("lifecycle"));
@@ -58,7 +58,7 @@ public final class AlphaFields {
     }
 
     static void dropFromStatus(ObjectNode pod, ObjectNode old) {
-        dropUnusedFeatures(
+        dropDisabledFieldsUnlessInUse(
                 DISABLED_STATUS_FIELDS, Defaulting.objectOrNull(pod, "status"), Defaulting.objectOrNull(old, "status"));
     }
 
@@ -66,32 +66,32 @@ public final class AlphaFields {
         return Defaulting.objectOrNull(Defaulting.objectOrNull(workload, "spec"), "template");
     }
 
-    private static void dropUnusedFeatures(
+    private static void dropDisabledFieldsUnlessInUse(
             List<List<String>> features, @Nullable ObjectNode root, @Nullable ObjectNode old) {
         for (List<String> paths : features) {
-            if (paths.stream().allMatch(path -> findParents(old, path).isEmpty())) {
-                paths.forEach(path -> findParents(root, path)
+            if (paths.stream().allMatch(path -> findObjectsWithField(old, path).isEmpty())) {
+                paths.forEach(path -> findObjectsWithField(root, path)
                         .forEach(owner -> owner.remove(path.substring(path.lastIndexOf('.') + 1))));
             }
         }
     }
 
     /** Returns the objects that have a value at the last segment of the path. */
-    private static List<ObjectNode> findParents(@Nullable ObjectNode root, String path) {
+    private static List<ObjectNode> findObjectsWithField(@Nullable ObjectNode root, String path) {
         List<ObjectNode> found = new ArrayList<>();
         if (root != null) {
-            collectParents(root, path, found);
+            collectObjectsWithField(root, path, found);
         }
         return found;
     }
 
-    private static void collectParents(JsonNode node, String path, List<ObjectNode> found) {
+    private static void collectObjectsWithField(JsonNode node, String path, List<ObjectNode> found) {
         if (node.isArray()) {
-            node.forEach(each -> collectParents(each, path, found));
+            node.forEach(each -> collectObjectsWithField(each, path, found));
         } else if (node instanceof ObjectNode object) {
             int dot = path.indexOf('.');
             if (dot >= 0) {
-                collectParents(object.path(path.substring(0, dot)), path.substring(dot + 1), found);
+                collectObjectsWithField(object.path(path.substring(0, dot)), path.substring(dot + 1), found);
             } else if (object.hasNonNull(path)) {
                 found.add(object);
             }

@@ -62,15 +62,15 @@ final class AppArmor {
     }
 
     private static List<ObjectNode> initAndRegularContainers(ObjectNode spec) {
-        List<ObjectNode> all = new ArrayList<>(Defaulting.objectItems(spec, "initContainers"));
-        all.addAll(Defaulting.objectItems(spec, "containers"));
+        List<ObjectNode> all = new ArrayList<>(Defaulting.objectsInList(spec, "initContainers"));
+        all.addAll(Defaulting.objectsInList(spec, "containers"));
         return all;
     }
 
     /** Warns about annotations that will be converted to fields, and about those that cannot be. */
     static void addWarnings(Field pod, Consumer<String> warn) {
         Field spec = pod.get("spec");
-        if (spec.get("os").get("name").hasValue("windows")) {
+        if (spec.get("os").get("name").textEquals("windows")) {
             return;
         }
         for (Field container : Containers.all(spec)) {

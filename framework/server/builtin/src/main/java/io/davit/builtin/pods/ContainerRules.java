@@ -12,10 +12,10 @@ final class ContainerRules {
 
     private static final int MAX_RESTART_RULES = 20;
     private static final int MAX_EXIT_CODES = 255;
-    private static final String ONLY_SIDECARS_MESSAGE =
+    private static final String NON_SIDECAR_FORBIDDEN_MESSAGE =
             "may not be set for init containers without restartPolicy=Always";
     private static final String EPHEMERAL_FORBIDDEN_MESSAGE = "cannot be set for an Ephemeral Container";
-    private static final List<String> EPHEMERAL_FORBIDDEN_LISTS =
+    private static final List<String> EPHEMERAL_FORBIDDEN_COLLECTIONS =
             List.of("ports", "resources", "resizePolicy", "restartPolicyRules");
     private static final List<String> EPHEMERAL_FORBIDDEN_FIELDS =
             List.of("restartPolicy", "livenessProbe", "readinessProbe", "startupProbe", "lifecycle");
@@ -55,7 +55,7 @@ final class ContainerRules {
                 ProbeRules.validateProbes(container, podContext);
             } else {
                 for (String field : List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")) {
-                    PodFieldChecks.forbidIfSet(container.get(field), ONLY_SIDECARS_MESSAGE, fieldValidator);
+                    PodFieldChecks.forbidIfSet(container.get(field), NON_SIDECAR_FORBIDDEN_MESSAGE, fieldValidator);
                 }
                 if (container.get("resizePolicy").size() > 0) {
                     fieldValidator.invalid(container.get("resizePolicy"), "must not be set for init containers");
@@ -80,7 +80,7 @@ final class ContainerRules {
             if (!target.text().isEmpty() && !others.contains(target.text())) {
                 fieldValidator.errors().notFound(target.path(), target.text());
             }
-            for (String field : EPHEMERAL_FORBIDDEN_LISTS) {
+            for (String field : EPHEMERAL_FORBIDDEN_COLLECTIONS) {
                 if (container.get(field).size() > 0
                         || container.get(field).value().isArray()) {
                     fieldValidator.forbidden(container.get(field), EPHEMERAL_FORBIDDEN_MESSAGE);
@@ -108,7 +108,7 @@ final class ContainerRules {
 
     private static void validateCommonFields(Field container, PodContext podContext) {
         FieldValidator fieldValidator = podContext.validator();
-        fieldValidator.requireString(container.get("name"), Names::dns1123Label);
+        fieldValidator.validateRequiredString(container.get("name"), Names::dns1123Label);
         fieldValidator.requireNonEmpty(container.get("image"));
         PodFieldChecks.requireOneOf(
                 container.get("terminationMessagePolicy"), fieldValidator, "File", "FallbackToLogsOnError");
@@ -168,8 +168,8 @@ final class ContainerRules {
                     policy.get("resourceName").withPath(policies.path()), fieldValidator, "cpu", "memory");
             Field restart = policy.get("restartPolicy").withPath(policies.path());
             PodFieldChecks.requireOneOf(restart, fieldValidator, "NotRequired", "RestartContainer");
-            if (podContext.spec().get("restartPolicy").hasValue("Never") && !restart.hasValue("NotRequired")) {
-                fieldValidator.invalidString(restart, "must be 'NotRequired' when `restartPolicy` is 'Never'");
+            if (podContext.spec().get("restartPolicy").textEquals("Never") && !restart.textEquals("NotRequired")) {
+                fieldValidator.reportInvalidString(restart, "must be 'NotRequired' when `restartPolicy` is 'Never'");
             }
         }
     }

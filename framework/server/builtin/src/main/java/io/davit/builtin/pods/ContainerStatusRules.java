@@ -17,20 +17,20 @@ final class ContainerStatusRules {
     private ContainerStatusRules() {}
 
     /** Rejects the restart of a terminated container whose restart policy forbids it. */
-    static void validateRestarts(Field status, Field oldStatus, Field spec, FieldValidator fieldValidator) {
+    static void validateStateTransitions(Field status, Field oldStatus, Field spec, FieldValidator fieldValidator) {
         boolean anyMayRestartAll = Stream.of("initContainers", "containers")
                 .flatMap(list -> spec.get(list).items().stream())
                 .flatMap(container -> container.get("restartPolicyRules").items().stream())
-                .anyMatch(rule -> rule.get("action").hasValue("RestartAllContainers"));
+                .anyMatch(rule -> rule.get("action").textEquals("RestartAllContainers"));
         if (!anyMayRestartAll) {
-            validateRestarts(
+            validateStateTransitions(
                     "containerStatuses",
                     status,
                     oldStatus,
                     spec.get("containers").items(),
                     spec,
                     fieldValidator);
-            validateRestarts(
+            validateStateTransitions(
                     "initContainerStatuses",
                     status,
                     oldStatus,
@@ -38,10 +38,10 @@ final class ContainerStatusRules {
                     spec,
                     fieldValidator);
         }
-        validateRestarts(EPHEMERAL_STATUSES_FIELD, status, oldStatus, List.of(), spec, fieldValidator);
+        validateStateTransitions(EPHEMERAL_STATUSES_FIELD, status, oldStatus, List.of(), spec, fieldValidator);
     }
 
-    private static void validateRestarts(
+    private static void validateStateTransitions(
             String list,
             Field status,
             Field oldStatus,
@@ -54,7 +54,7 @@ final class ContainerStatusRules {
             String name = before.get(i).get("name").text();
             boolean restarted = terminated.isPresent()
                     && status.get(list).items().stream()
-                            .anyMatch(now -> now.get("name").hasValue(name)
+                            .anyMatch(now -> now.get("name").textEquals(name)
                                     && now.get("state").get("terminated").isAbsent());
             if (restarted
                     && !canRestart(
@@ -72,7 +72,7 @@ final class ContainerStatusRules {
 
     private static Optional<Field> findByName(List<Field> containers, String name) {
         return containers.stream()
-                .filter(each -> each.get("name").hasValue(name))
+                .filter(each -> each.get("name").textEquals(name))
                 .findFirst();
     }
 
@@ -89,7 +89,7 @@ final class ContainerStatusRules {
                 && container.get().get("restartPolicyRules").items().stream()
                         .filter(rule -> matchesExitCode(rule.get("exitCodes"), exitCode))
                         .findFirst()
-                        .filter(rule -> rule.get("action").hasValue("Restart"))
+                        .filter(rule -> rule.get("action").textEquals("Restart"))
                         .isPresent();
         String policy = containerPolicy.isPresent()
                 ? containerPolicy.text()
@@ -104,8 +104,8 @@ final class ContainerStatusRules {
 
     private static boolean matchesExitCode(Field exitCodes, long exitCode) {
         boolean listed = exitCodes.get("values").items().stream().anyMatch(each -> each.longValue() == exitCode);
-        return exitCodes.get("operator").hasValue("In") && listed
-                || exitCodes.get("operator").hasValue("NotIn") && !listed;
+        return exitCodes.get("operator").textEquals("In") && listed
+                || exitCodes.get("operator").textEquals("NotIn") && !listed;
     }
 
     /**
@@ -174,16 +174,16 @@ final class ContainerStatusRules {
     private static void validateResourceIsRequested(Field name, Field resources, FieldValidator fieldValidator) {
         if (!name.text().startsWith("claim:")) {
             if (resources.get("requests").getMapValue(name.text()).isAbsent()) {
-                fieldValidator.invalidString(name, "must match one of the container's resource requests");
+                fieldValidator.reportInvalidString(name, "must match one of the container's resource requests");
             }
             return;
         }
         boolean claimed = resources.get("claims").items().stream().anyMatch(claim -> {
             String request = claim.get("request").text();
-            return name.hasValue("claim:" + claim.get("name").text() + (request.isEmpty() ? "" : "/" + request));
+            return name.textEquals("claim:" + claim.get("name").text() + (request.isEmpty() ? "" : "/" + request));
         });
         if (!claimed) {
-            fieldValidator.invalidString(
+            fieldValidator.reportInvalidString(
                     name,
                     "must match one of the container's resource claims in a format 'claim:<claimName>/<request>' or"
                             + " 'claim:<claimName>' if request is empty");

@@ -19,6 +19,6 @@ final class Containers {
 
     /** Returns whether an init container is a sidecar, which keeps running. */
     static boolean isSidecar(Field initContainer) {
-        return initContainer.get("restartPolicy").hasValue("Always");
+        return initContainer.get("restartPolicy").textEquals("Always");
     }
 }

@@ -21,7 +21,7 @@ final class DnsRules {
 
     static void validateDns(Field spec, FieldValidator fieldValidator) {
         Field config = spec.get("dnsConfig");
-        if (spec.get("dnsPolicy").hasValue("None")) {
+        if (spec.get("dnsPolicy").textEquals("None")) {
             if (config.isAbsent()) {
                 fieldValidator.required(config, "must provide `dnsConfig` when `dnsPolicy` is None");
                 return;

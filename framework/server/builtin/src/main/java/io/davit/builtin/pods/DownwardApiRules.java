@@ -66,7 +66,7 @@ final class DownwardApiRules {
         String path = field.text();
         int bracket = path.endsWith("']") ? path.indexOf("['") : -1;
         String stripped = bracket < 0 ? path : path.substring(0, bracket);
-        String problem = !version.hasValue("v1")
+        String problem = !version.textEquals("v1")
                 ? "unsupported pod version: " + version.text()
                 : bracket < 0 && !CONVERTIBLE_FIELD_PATHS.contains(path) || bracket >= 0 && !supportsSubscript(stripped)
                         ? "field label not supported: " + path

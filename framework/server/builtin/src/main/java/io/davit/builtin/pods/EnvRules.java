@@ -16,7 +16,7 @@ final class EnvRules {
 
     static void validateEnv(Field env, Map<String, Field> volumes, FieldValidator fieldValidator) {
         for (Field variable : env.items()) {
-            fieldValidator.requireString(variable.get("name"), Names::relaxedEnvVarName);
+            fieldValidator.validateRequiredString(variable.get("name"), Names::relaxedEnvVarName);
             Field valueFrom = variable.get("valueFrom");
             if (valueFrom.isPresent()) {
                 validateValueFrom(variable, valueFrom, volumes, fieldValidator);
@@ -63,22 +63,22 @@ final class EnvRules {
 
     private static void validateKeySelector(Field selector, FieldValidator fieldValidator) {
         fieldValidator.validateString(selector.get("name"), Names::dns1123Subdomain);
-        fieldValidator.requireString(selector.get("key"), Names::configMapKey);
+        fieldValidator.validateRequiredString(selector.get("key"), Names::configMapKey);
     }
 
     private static void validateFileKeySelector(
             Field selector, Map<String, Field> volumes, FieldValidator fieldValidator) {
-        fieldValidator.requireString(selector.get("key"), Names::relaxedEnvVarName);
+        fieldValidator.validateRequiredString(selector.get("key"), Names::relaxedEnvVarName);
         Field volume = selector.get("volumeName");
         fieldValidator.requireNonEmpty(volume);
         if (fieldValidator.requireNonEmpty(selector.get("path"))) {
-            PodFieldChecks.validateNonReservedRelativePath(selector.get("path"), fieldValidator);
+            PodFieldChecks.validateLocalNonReservedPath(selector.get("path"), fieldValidator);
         }
         Field source = volumes.get(volume.text());
         if (source == null) {
             fieldValidator.errors().notFound(volume.path(), volume.text());
         } else if (source.get("emptyDir").isAbsent()) {
-            fieldValidator.invalidString(volume, "referenced volume must be of type emptyDir");
+            fieldValidator.reportInvalidString(volume, "referenced volume must be of type emptyDir");
         }
     }
 
@@ -91,7 +91,7 @@ final class EnvRules {
             for (String kind : List.of("configMapRef", "secretRef")) {
                 if (each.get(kind).isPresent()) {
                     sources++;
-                    fieldValidator.requireString(each.get(kind).get("name"), Names::dns1123Subdomain);
+                    fieldValidator.validateRequiredString(each.get(kind).get("name"), Names::dns1123Subdomain);
                 }
             }
             if (sources == 0) {

@@ -19,17 +19,18 @@ final class MatchLabelKeys {
         JsonNode spec = pod.path("spec");
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
             JsonNode affinity = spec.path("affinity").path(kind);
-            for (ObjectNode term : Defaulting.objectItems(affinity, "requiredDuringSchedulingIgnoredDuringExecution")) {
+            for (ObjectNode term :
+                    Defaulting.objectsInList(affinity, "requiredDuringSchedulingIgnoredDuringExecution")) {
                 mergeIntoTerm(term, labels);
             }
             for (ObjectNode term :
-                    Defaulting.objectItems(affinity, "preferredDuringSchedulingIgnoredDuringExecution")) {
+                    Defaulting.objectsInList(affinity, "preferredDuringSchedulingIgnoredDuringExecution")) {
                 if (term.get("podAffinityTerm") instanceof ObjectNode inner) {
                     mergeIntoTerm(inner, labels);
                 }
             }
         }
-        for (ObjectNode constraint : Defaulting.objectItems(spec, "topologySpreadConstraints")) {
+        for (ObjectNode constraint : Defaulting.objectsInList(spec, "topologySpreadConstraints")) {
             mergeIntoTerm(constraint, labels);
         }
     }

@@ -31,13 +31,13 @@ final class MountRules {
             }
             fieldValidator.requireNonEmpty(field);
             if (!mountPaths.add(field.text())) {
-                fieldValidator.invalidString(field, "must be unique");
+                fieldValidator.reportInvalidString(field, "must be unique");
             }
             if (devices.containsKey(name.text())) {
-                fieldValidator.invalidString(name, "must not already exist in volumeDevices");
+                fieldValidator.reportInvalidString(name, "must not already exist in volumeDevices");
             }
             if (devices.containsValue(field.text())) {
-                fieldValidator.invalidString(field, "must not already exist as a path in volumeDevices");
+                fieldValidator.reportInvalidString(field, "must not already exist as a path in volumeDevices");
             }
             validateSubPaths(mount, mounts, fieldValidator);
             validatePropagation(mount, mounts, container, fieldValidator);
@@ -68,7 +68,7 @@ final class MountRules {
             return;
         }
         fieldValidator.validateOneOf(propagation, "Bidirectional", "HostToContainer", "None");
-        if (propagation.hasValue("Bidirectional")
+        if (propagation.textEquals("Bidirectional")
                 && !container.get("securityContext").get("privileged").isTrue()) {
             fieldValidator.forbidden(
                     propagation, "Bidirectional mount propagation is available only to privileged containers");
@@ -78,10 +78,10 @@ final class MountRules {
     private static void validateRecursiveReadOnly(Field mount, Field mounts, FieldValidator fieldValidator) {
         Field recursive = mount.get("recursiveReadOnly")
                 .withPath(mounts.get("recursiveReadOnly").path());
-        if (recursive.isAbsent() || recursive.hasValue("Disabled")) {
+        if (recursive.isAbsent() || recursive.textEquals("Disabled")) {
             return;
         }
-        if (!recursive.hasValue("Enabled") && !recursive.hasValue("IfPossible")) {
+        if (!recursive.textEquals("Enabled") && !recursive.textEquals("IfPossible")) {
             fieldValidator.validateOneOf(recursive, "Disabled", "Enabled", "IfPossible");
             return;
         }
@@ -89,7 +89,7 @@ final class MountRules {
             fieldValidator.forbidden(recursive, "may only be specified when readOnly is true");
         }
         Field propagation = mount.get("mountPropagation");
-        if (propagation.isPresent() && !propagation.hasValue("None")) {
+        if (propagation.isPresent() && !propagation.textEquals("None")) {
             fieldValidator.forbidden(recursive, "may only be specified when mountPropagation is None or not specified");
         }
     }
@@ -105,29 +105,29 @@ final class MountRules {
             Field volume = podContext.volumesByName().get(name.text());
             fieldValidator.requireNonEmpty(name);
             if (names.contains(name.text())) {
-                fieldValidator.invalidString(name, "must be unique");
+                fieldValidator.reportInvalidString(name, "must be unique");
             }
             if (volume == null) {
                 fieldValidator.errors().notFound(name.path(), name.text());
             } else if (volume.get("persistentVolumeClaim").isAbsent()
                     && volume.get("ephemeral").isAbsent()) {
-                fieldValidator.invalidString(
+                fieldValidator.reportInvalidString(
                         name, "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode");
             }
             fieldValidator.requireNonEmpty(field);
             if (mountPaths.contains(field.text())) {
-                fieldValidator.invalidString(field, "must be unique");
+                fieldValidator.reportInvalidString(field, "must be unique");
             }
             if (PodFieldChecks.hasBacksteps(field.text())) {
-                fieldValidator.invalidString(field, "can not contain backsteps ('..')");
+                fieldValidator.reportInvalidString(field, "can not contain backsteps ('..')");
             } else {
                 mountPaths.add(field.text());
             }
             if (mounts.containsKey(name.text())) {
-                fieldValidator.invalidString(name, "must not already exist in volumeMounts");
+                fieldValidator.reportInvalidString(name, "must not already exist in volumeMounts");
             }
             if (mounts.containsValue(field.text())) {
-                fieldValidator.invalidString(field, "must not already exist as a path in volumeMounts");
+                fieldValidator.reportInvalidString(field, "must not already exist as a path in volumeMounts");
             }
             if (!name.text().isEmpty()) {
                 names.add(name.text());

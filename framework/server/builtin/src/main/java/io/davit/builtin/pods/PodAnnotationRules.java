@@ -68,7 +68,7 @@ final class PodAnnotationRules {
         String container = annotation.key().substring(APP_ARMOR_ANNOTATION_PREFIX.length());
         String profile = annotation.value().text();
         boolean containerExists =
-                Containers.all(spec).stream().anyMatch(each -> each.get("name").hasValue(container));
+                Containers.all(spec).stream().anyMatch(each -> each.get("name").textEquals(container));
         if (!containerExists) {
             fieldValidator.errors().invalid(annotation.value().path(), container, "container not found");
         }
@@ -98,7 +98,7 @@ final class PodAnnotationRules {
                     "seccomp",
                     fieldValidator);
         }
-        if (spec.get("os").get("name").hasValue("windows")) {
+        if (spec.get("os").get("name").textEquals("windows")) {
             return;
         }
         Field ofPod = spec.get("securityContext").get("appArmorProfile");

@@ -81,7 +81,7 @@ final class PodFieldChecks {
     }
 
     /** Like {@link #validateRelativePath}, and rejects a leading {@code ..} prefix, which the kubelet reserves. */
-    static void validateNonReservedRelativePath(Field field, FieldValidator fieldValidator) {
+    static void validateLocalNonReservedPath(Field field, FieldValidator fieldValidator) {
         validateRelativePath(field, fieldValidator);
         String path = field.text();
         if (path.startsWith("..") && !path.startsWith("../")) {

@@ -20,7 +20,7 @@ final class PodOnlyDefaults {
             spec.put("terminationGracePeriodSeconds", 1);
         }
         for (String list : List.of("containers", "initContainers")) {
-            for (ObjectNode container : Defaulting.objectItems(spec, list)) {
+            for (ObjectNode container : Defaulting.objectsInList(spec, list)) {
                 defaultRequestsFromLimits(container);
                 if (spec.path("hostNetwork").asBoolean(false)) {
                     setDefaultHostPorts(container);
@@ -62,10 +62,10 @@ final class PodOnlyDefaults {
     }
 
     private static void setDefaultHostPorts(ObjectNode container) {
-        for (ObjectNode port : Defaulting.objectItems(container, "ports")) {
+        for (ObjectNode port : Defaulting.objectsInList(container, "ports")) {
             int number = port.path("containerPort").asInt(0);
             if (number != 0) {
-                Defaulting.defaultIfZero(port, "hostPort", number);
+                Defaulting.defaultNumberIfZero(port, "hostPort", number);
             }
         }
     }

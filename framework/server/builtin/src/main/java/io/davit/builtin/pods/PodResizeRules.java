@@ -30,7 +30,7 @@ final class PodResizeRules {
                 .getMapValue(PodAnnotationRules.MIRROR_POD_ANNOTATION)
                 .isPresent()) {
             reason = "static pods cannot be resized";
-        } else if (old.get("spec").get("os").get("name").hasValue("windows")) {
+        } else if (old.get("spec").get("os").get("name").textEquals("windows")) {
             reason = "windows pods cannot be resized";
         }
         if (!reason.isEmpty()) {
@@ -52,8 +52,8 @@ final class PodResizeRules {
         if (!nodeSupportsResize(oldPod)) {
             fieldValidator.forbidden(spec, "Pod running on node without support for resize");
         }
-        boolean sameContainers = validateSameContainers(spec, old, "containers", fieldValidator);
-        if (!validateSameContainers(spec, old, "initContainers", fieldValidator) || !sameContainers) {
+        boolean sameContainers = validateContainerOrdering(spec, old, "containers", fieldValidator);
+        if (!validateContainerOrdering(spec, old, "initContainers", fieldValidator) || !sameContainers) {
             return;
         }
         validateInitContainers(spec, old, fieldValidator);
@@ -62,13 +62,14 @@ final class PodResizeRules {
             validateContainerResize(
                     containers.get(i), old.get("containers").items().get(i), fieldValidator);
         }
-        validateOnlyCpuAndMemory(spec, old, fieldValidator);
+        validateOnlyCpuAndMemoryChanged(spec, old, fieldValidator);
         if (fieldValidator.errors().isEmpty() && !equalExceptResources(spec, old)) {
             fieldValidator.forbidden(spec, "only cpu and memory resources are mutable");
         }
     }
 
-    private static boolean validateSameContainers(Field spec, Field old, String list, FieldValidator fieldValidator) {
+    private static boolean validateContainerOrdering(
+            Field spec, Field old, String list, FieldValidator fieldValidator) {
         List<Field> containers = spec.get(list).items();
         List<Field> stored = old.get(list).items();
         if (containers.size() != stored.size()) {
@@ -121,7 +122,7 @@ final class PodResizeRules {
                 .anyMatch(entry -> updated.get(entry.key()).isAbsent());
     }
 
-    private static void validateOnlyCpuAndMemory(Field spec, Field old, FieldValidator fieldValidator) {
+    private static void validateOnlyCpuAndMemoryChanged(Field spec, Field old, FieldValidator fieldValidator) {
         for (String list : List.of("containers", "initContainers")) {
             List<Field> containers = spec.get(list).items();
             for (int i = 0; i < containers.size(); i++) {
@@ -131,7 +132,7 @@ final class PodResizeRules {
                     if (!containers.get(i).semanticallyEquals(before)) {
                         fieldValidator.forbidden(spec, "resources for non-sidecar init containers are immutable");
                     }
-                } else if (!SemanticEquality.equal(withOldResources(containers.get(i), before), before.value())) {
+                } else if (!SemanticEquality.equal(withOldCpuAndMemory(containers.get(i), before), before.value())) {
                     String of = init ? " for sidecar containers" : "";
                     fieldValidator.forbidden(spec, "only cpu and memory resources" + of + " are mutable");
                 }
@@ -150,7 +151,7 @@ final class PodResizeRules {
     }
 
     /** Returns the container with its CPU and memory reset to the old values. */
-    private static ObjectNode withOldResources(Field container, Field old) {
+    private static ObjectNode withOldCpuAndMemory(Field container, Field old) {
         ObjectNode copy = copyOrEmpty(container);
         ObjectNode resources = Defaulting.ensureObject(copy, "resources");
         for (String list : RESOURCE_LIST_FIELDS) {

@@ -18,8 +18,8 @@ final class PodResourceClaimStatusRules {
         Set<String> seen = new HashSet<>();
         for (Field status : statuses.items()) {
             Field name = status.get("name");
-            if (claims.items().stream().noneMatch(claim -> claim.get("name").hasValue(name.text()))) {
-                fieldValidator.invalidString(name, "must match the name of an entry in `spec.resourceClaims`");
+            if (claims.items().stream().noneMatch(claim -> claim.get("name").textEquals(name.text()))) {
+                fieldValidator.reportInvalidString(name, "must match the name of an entry in `spec.resourceClaims`");
             }
             if (!seen.add(name.text())) {
                 fieldValidator.errors().duplicate(name.path(), name.text());
@@ -53,7 +53,7 @@ final class PodResourceClaimStatusRules {
             Field request = mapping.get("requestName");
             Field requester = containers.get(container.text());
             if (requester == null) {
-                fieldValidator.invalidString(
+                fieldValidator.reportInvalidString(
                         container,
                         "must match the name of an entry in spec.initContainers.name or spec.containers.name");
             } else if (requester
@@ -61,7 +61,7 @@ final class PodResourceClaimStatusRules {
                     .get("requests")
                     .getMapValue(resource.text())
                     .isAbsent()) {
-                fieldValidator.invalidString(
+                fieldValidator.reportInvalidString(
                         resource,
                         "must match the extended resource name of an entry in spec.initContainers.resources.requests or"
                                 + " spec.containers.resources.requests");
@@ -73,6 +73,6 @@ final class PodResourceClaimStatusRules {
                         .forEach(each -> fieldValidator.errors().duplicate(each.path(), each.text()));
             }
         }
-        fieldValidator.requireString(status.get("resourceClaimName"), Names::dns1123Subdomain);
+        fieldValidator.validateRequiredString(status.get("resourceClaimName"), Names::dns1123Subdomain);
     }
 }

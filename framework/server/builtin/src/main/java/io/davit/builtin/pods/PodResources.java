@@ -28,7 +28,7 @@ final class PodResources {
         Map<String, Quantity> starting = new TreeMap<>();
         for (Field container : spec.get("initContainers").items()) {
             Map<String, Quantity> containerAmounts = readQuantities(container, listField);
-            if (container.get("restartPolicy").hasValue("Always")) {
+            if (container.get("restartPolicy").textEquals("Always")) {
                 addResourceList(running, containerAmounts);
                 addResourceList(sidecars, containerAmounts);
                 maxResourceList(starting, sidecars);

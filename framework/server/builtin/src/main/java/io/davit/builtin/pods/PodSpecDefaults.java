@@ -17,16 +17,16 @@ public final class PodSpecDefaults {
     private PodSpecDefaults() {}
 
     public static void apply(ObjectNode spec) {
-        Defaulting.defaultString(spec, "dnsPolicy", "ClusterFirst");
-        Defaulting.defaultString(spec, "restartPolicy", "Always");
+        Defaulting.defaultStringIfEmpty(spec, "dnsPolicy", "ClusterFirst");
+        Defaulting.defaultStringIfEmpty(spec, "restartPolicy", "Always");
         Defaulting.ensureObject(spec, "securityContext");
         Defaulting.defaultNumber(spec, "terminationGracePeriodSeconds", 30);
-        Defaulting.defaultString(spec, "schedulerName", "default-scheduler");
+        Defaulting.defaultStringIfEmpty(spec, "schedulerName", "default-scheduler");
         syncServiceAccountFields(spec);
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
-            Defaulting.objectItems(spec, list).forEach(PodSpecDefaults::setContainerDefaults);
+            Defaulting.objectsInList(spec, list).forEach(PodSpecDefaults::setContainerDefaults);
         }
-        Defaulting.objectItems(spec, "volumes").forEach(VolumeDefaults::apply);
+        Defaulting.objectsInList(spec, "volumes").forEach(VolumeDefaults::apply);
         roundQuantities(spec, "overhead");
         roundResourceRequirements(Defaulting.objectOrNull(spec, "resources"));
     }
@@ -46,14 +46,15 @@ public final class PodSpecDefaults {
     }
 
     private static void setContainerDefaults(ObjectNode container) {
-        Defaulting.defaultString(
+        Defaulting.defaultStringIfEmpty(
                 container,
                 "imagePullPolicy",
                 PullPolicyDefault.forImage(container.path("image").asString("")));
-        Defaulting.defaultString(container, "terminationMessagePath", "/dev/termination-log");
-        Defaulting.defaultString(container, "terminationMessagePolicy", "File");
-        Defaulting.objectItems(container, "ports").forEach(port -> Defaulting.defaultString(port, "protocol", "TCP"));
-        Defaulting.objectItems(container, "env").forEach(PodSpecDefaults::setEnvVarDefaults);
+        Defaulting.defaultStringIfEmpty(container, "terminationMessagePath", "/dev/termination-log");
+        Defaulting.defaultStringIfEmpty(container, "terminationMessagePolicy", "File");
+        Defaulting.objectsInList(container, "ports")
+                .forEach(port -> Defaulting.defaultStringIfEmpty(port, "protocol", "TCP"));
+        Defaulting.objectsInList(container, "env").forEach(PodSpecDefaults::setEnvVarDefaults);
         roundResourceRequirements(Defaulting.objectOrNull(container, "resources"));
         PROBE_FIELDS.forEach(probe -> setProbeDefaults(Defaulting.objectOrNull(container, probe)));
         for (String hook : List.of("postStart", "preStop")) {
@@ -62,7 +63,7 @@ public final class PodSpecDefaults {
         }
         ObjectNode context = Defaulting.objectOrNull(container, "securityContext");
         if (context != null && context.path("procMount").isString()) {
-            Defaulting.defaultStringPointer(context, "procMount", "Default");
+            Defaulting.defaultStringIfAbsent(context, "procMount", "Default");
         }
     }
 
@@ -78,13 +79,13 @@ public final class PodSpecDefaults {
 
     static void setFieldRefDefaults(@Nullable ObjectNode selector) {
         if (selector != null) {
-            Defaulting.defaultString(selector, "apiVersion", "v1");
+            Defaulting.defaultStringIfEmpty(selector, "apiVersion", "v1");
         }
     }
 
     static void setDefaultDivisor(@Nullable ObjectNode selector) {
         if (selector != null) {
-            Defaulting.defaultString(selector, "divisor", "0");
+            Defaulting.defaultStringIfEmpty(selector, "divisor", "0");
         }
     }
 
@@ -92,10 +93,10 @@ public final class PodSpecDefaults {
         if (probe == null) {
             return;
         }
-        Defaulting.defaultIfZero(probe, "timeoutSeconds", 1);
-        Defaulting.defaultIfZero(probe, "periodSeconds", 10);
-        Defaulting.defaultIfZero(probe, "successThreshold", 1);
-        Defaulting.defaultIfZero(probe, "failureThreshold", 3);
+        Defaulting.defaultNumberIfZero(probe, "timeoutSeconds", 1);
+        Defaulting.defaultNumberIfZero(probe, "periodSeconds", 10);
+        Defaulting.defaultNumberIfZero(probe, "successThreshold", 1);
+        Defaulting.defaultNumberIfZero(probe, "failureThreshold", 3);
         setHttpGetDefaults(Defaulting.objectOrNull(probe, "httpGet"));
         ObjectNode grpc = Defaulting.objectOrNull(probe, "grpc");
         if (grpc != null && !grpc.path("service").isString()) {
@@ -105,8 +106,8 @@ public final class PodSpecDefaults {
 
     private static void setHttpGetDefaults(@Nullable ObjectNode action) {
         if (action != null) {
-            Defaulting.defaultString(action, "path", "/");
-            Defaulting.defaultString(action, "scheme", "HTTP");
+            Defaulting.defaultStringIfEmpty(action, "path", "/");
+            Defaulting.defaultStringIfEmpty(action, "scheme", "HTTP");
         }
     }
 

@@ -16,21 +16,21 @@ public final class PodSpecPrinter {
     private PodSpecPrinter() {}
 
     public static JsonNode formatSpec(JsonNode spec) {
-        return GoStructFormat.format("PodSpec", toInternalLayout(spec));
+        return GoStructFormat.format("PodSpec", toInternalPodSpec(spec));
     }
 
     public static JsonNode formatTemplate(JsonNode template) {
         ObjectNode copy = template instanceof ObjectNode object ? object.deepCopy() : Json.object();
-        copy.set("spec", toInternalLayout(copy.path("spec")));
+        copy.set("spec", toInternalPodSpec(copy.path("spec")));
         return GoStructFormat.format("PodTemplateSpec", copy);
     }
 
     /** Returns a line-by-line diff of two specs. */
     static String diff(JsonNode before, JsonNode after) {
-        return GoStructFormat.diff("PodSpec", toInternalLayout(before), toInternalLayout(after));
+        return GoStructFormat.diff("PodSpec", toInternalPodSpec(before), toInternalPodSpec(after));
     }
 
-    private static ObjectNode toInternalLayout(JsonNode spec) {
+    private static ObjectNode toInternalPodSpec(JsonNode spec) {
         ObjectNode copy = spec instanceof ObjectNode object ? object.deepCopy() : Json.object();
         for (String field : SECURITY_CONTEXT_FIELDS) {
             JsonNode value = copy.get(field);

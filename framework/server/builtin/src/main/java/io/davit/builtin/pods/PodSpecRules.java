@@ -51,11 +51,11 @@ final class PodSpecRules {
         SchedulingRules.validateTopologySpread(spec.get("topologySpreadConstraints"), fieldValidator);
         WindowsRules.validateHostProcess(spec, fieldValidator);
         SecurityRules.validateHostUsers(spec, fieldValidator);
-        validateIdentity(spec, fieldValidator);
-        validateOverheadAndPlatform(spec, fieldValidator);
+        validateNamesAndActiveDeadline(spec, fieldValidator);
+        validateSchedulingAndRuntimeFields(spec, fieldValidator);
     }
 
-    private static void validateIdentity(Field spec, FieldValidator fieldValidator) {
+    private static void validateNamesAndActiveDeadline(Field spec, FieldValidator fieldValidator) {
         validateNameIfSet(spec.get("serviceAccountName"), fieldValidator);
         validateNameIfSet(spec.get("nodeName"), fieldValidator);
         Field deadline = spec.get("activeDeadlineSeconds");
@@ -79,7 +79,7 @@ final class PodSpecRules {
         }
     }
 
-    private static void validateOverheadAndPlatform(Field spec, FieldValidator fieldValidator) {
+    private static void validateSchedulingAndRuntimeFields(Field spec, FieldValidator fieldValidator) {
         SchedulingRules.validateTolerations(spec.get("tolerations"), fieldValidator);
         DnsRules.validateHostAliases(spec.get("hostAliases"), fieldValidator);
         validateNameIfSet(spec.get("priorityClassName"), fieldValidator);

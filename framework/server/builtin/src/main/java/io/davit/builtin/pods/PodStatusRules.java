@@ -29,9 +29,9 @@ final class PodStatusRules {
         validateNominatedNode(status.get("nominatedNodeName"), oldStatus, old.get("spec"), fieldValidator);
         validateObservedGeneration(status.get("observedGeneration"), fieldValidator);
         if (!status.get("qosClass").text().equals(oldStatus.get("qosClass").text())) {
-            fieldValidator.invalidString(status.get("qosClass"), "field is immutable");
+            fieldValidator.reportInvalidString(status.get("qosClass"), "field is immutable");
         }
-        ContainerStatusRules.validateRestarts(status, oldStatus, old.get("spec"), fieldValidator);
+        ContainerStatusRules.validateStateTransitions(status, oldStatus, old.get("spec"), fieldValidator);
         PodResourceClaimStatusRules.validateResourceClaimStatuses(
                 status.get("resourceClaimStatuses"), spec.get("resourceClaims"), fieldValidator);
         PodResourceClaimStatusRules.validateExtendedResourceClaim(
@@ -86,7 +86,7 @@ final class PodStatusRules {
         }
         Field first = addresses.items().get(0).get("ip");
         if (!first.text().equals(status.get("hostIP").text())) {
-            fieldValidator.invalidString(first, "must be equal to `hostIP`");
+            fieldValidator.reportInvalidString(first, "must be equal to `hostIP`");
         }
         validateAddresses(addresses, "HostIP", oldStatus.get("hostIPs"), fieldValidator);
     }

@@ -29,8 +29,8 @@ record PodStatusSubresource() implements PodSubresourceStrategy.PodSubresource {
     /** Clients that predate {@code observedGeneration} omit it. Conditions of one type are matched in order. */
     private static void preserveObservedGenerations(ObjectNode status, @Nullable ObjectNode oldStatus) {
         preserveObservedGeneration(status, oldStatus);
-        List<ObjectNode> unmatched = Defaulting.objectItems(oldStatus, "conditions");
-        for (ObjectNode condition : Defaulting.objectItems(status, "conditions")) {
+        List<ObjectNode> unmatched = Defaulting.objectsInList(oldStatus, "conditions");
+        for (ObjectNode condition : Defaulting.objectsInList(status, "conditions")) {
             for (int i = 0; i < unmatched.size(); i++) {
                 if (unmatched.get(i).path("type").equals(condition.path("type"))) {
                     preserveObservedGeneration(condition, unmatched.remove(i));
@@ -41,7 +41,7 @@ record PodStatusSubresource() implements PodSubresourceStrategy.PodSubresource {
     }
 
     private static void preserveObservedGeneration(ObjectNode object, @Nullable ObjectNode old) {
-        if (Field.of(object).get("observedGeneration").isZero()) {
+        if (Field.of(object).get("observedGeneration").isZeroValue()) {
             Defaulting.copyField("observedGeneration", object, old);
         }
     }

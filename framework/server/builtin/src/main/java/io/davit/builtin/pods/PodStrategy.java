@@ -5,7 +5,7 @@ import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.FieldValidator;
 import io.davit.kinds.DeletionRules;
-import io.davit.kinds.EarlyWarnings;
+import io.davit.kinds.PreCreateWarningStrategy;
 import io.davit.kinds.Strategy;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Defaults, validation and graceful deletion for pods. */
-final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarnings {
+final class PodStrategy extends KindStrategy implements DeletionRules, PreCreateWarningStrategy {
 
     private final Clock clock;
 

@@ -39,7 +39,7 @@ public final class PodTemplateRules {
      */
     public static void validateRestartPolicyAlways(Field template, String kind, FieldValidator fieldValidator) {
         Field policy = template.get("spec").get("restartPolicy");
-        if (!policy.hasValue("Always")) {
+        if (!policy.textEquals("Always")) {
             fieldValidator.validateOneOf(policy, "Always");
         }
         Field deadline = template.get("spec").get("activeDeadlineSeconds");

@@ -46,7 +46,7 @@ final class PodUpdateRules {
         ObjectNode before = copyOrEmpty(old);
         ObjectNode allowed = revertMutableFields(spec, old);
         if (old.get("schedulingGates").size() > 0) {
-            validateGatedPod(allowed, before, spec, fieldValidator);
+            validateSchedulingGatedPodUpdate(allowed, before, spec, fieldValidator);
         }
         if (!SemanticEquality.equal(allowed, before)) {
             fieldValidator.forbidden(
@@ -128,7 +128,7 @@ final class PodUpdateRules {
     private static ObjectNode revertMutableFields(Field spec, Field old) {
         ObjectNode allowed = copyOrEmpty(spec);
         for (String list : List.of("containers", "initContainers")) {
-            List<ObjectNode> containers = Defaulting.objectItems(allowed, list);
+            List<ObjectNode> containers = Defaulting.objectsInList(allowed, list);
             List<Field> before = old.get(list).items();
             for (int i = 0; i < containers.size(); i++) {
                 Defaulting.copyField("image", containers.get(i), before.get(i).objectOrNull());
@@ -146,11 +146,11 @@ final class PodUpdateRules {
     }
 
     /** Allows a pod with scheduling gates to narrow its node selector and node affinity. */
-    private static void validateGatedPod(
+    private static void validateSchedulingGatedPodUpdate(
             ObjectNode allowed, ObjectNode before, Field spec, FieldValidator fieldValidator) {
         JsonNode selector = before.get("nodeSelector");
         if (!SemanticEquality.equal(allowed.get("nodeSelector"), selector)) {
-            if (!containsAll(allowed.path("nodeSelector"), before.path("nodeSelector"))) {
+            if (!retainsOldSelectorEntries(allowed.path("nodeSelector"), before.path("nodeSelector"))) {
                 fieldValidator.invalid(
                         spec.get("nodeSelector"),
                         "only additions to spec.nodeSelector are allowed (no mutations or deletions)");
@@ -181,7 +181,7 @@ final class PodUpdateRules {
         }
     }
 
-    private static boolean containsAll(JsonNode selector, JsonNode old) {
+    private static boolean retainsOldSelectorEntries(JsonNode selector, JsonNode old) {
         return old.properties().stream().allMatch(entry -> entry.getValue().equals(selector.get(entry.getKey())));
     }
 
@@ -204,7 +204,7 @@ final class PodUpdateRules {
             return;
         }
         for (int i = 0; i < now.size(); i++) {
-            if (!hasOnlyAdditions(now.get(i), before.get(i))) {
+            if (!onlyAppendsRequirements(now.get(i), before.get(i))) {
                 fieldValidator
                         .errors()
                         .invalid(
@@ -216,7 +216,7 @@ final class PodUpdateRules {
         }
     }
 
-    private static boolean hasOnlyAdditions(Field term, Field old) {
+    private static boolean onlyAppendsRequirements(Field term, Field old) {
         boolean wasEmpty =
                 old.get("matchExpressions").size() + old.get("matchFields").size() == 0;
         boolean isEmpty =

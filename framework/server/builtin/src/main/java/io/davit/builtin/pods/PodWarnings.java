@@ -73,7 +73,7 @@ public final class PodWarnings {
                     + ": must be >= 0; negative values are invalid and will be treated as 1");
         }
         checkAffinities();
-        checkAddresses();
+        checkIpAddresses();
     }
 
     private void checkDeprecatedNodeLabels() {
@@ -269,7 +269,7 @@ public final class PodWarnings {
         }
     }
 
-    private void checkAddresses() {
+    private void checkIpAddresses() {
         for (Field server : spec.get("dnsConfig").get("nameservers").items()) {
             IpValidation.addressWarnings(server.path().toString(), server.text())
                     .forEach(warningSink);

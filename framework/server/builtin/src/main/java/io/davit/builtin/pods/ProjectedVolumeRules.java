@@ -90,7 +90,7 @@ final class ProjectedVolumeRules {
     /** Validates a downward API item. As in Kubernetes, error paths have no item index. */
     private static void validateDownwardApiFile(Field file, FieldValidator fieldValidator) {
         fieldValidator.requireNonEmpty(file.get("path"));
-        PodFieldChecks.validateNonReservedRelativePath(file.get("path"), fieldValidator);
+        PodFieldChecks.validateLocalNonReservedPath(file.get("path"), fieldValidator);
         Field field = file.get("fieldRef");
         Field resource = file.get("resourceFieldRef");
         if (field.isPresent()) {
@@ -124,7 +124,7 @@ final class ProjectedVolumeRules {
         }
         Field path = token.get("path").withPath(projected.get("path").path());
         if (fieldValidator.requireNonEmpty(path)) {
-            PodFieldChecks.validateNonReservedRelativePath(path, fieldValidator);
+            PodFieldChecks.validateLocalNonReservedPath(path, fieldValidator);
         }
     }
 
@@ -154,7 +154,7 @@ final class ProjectedVolumeRules {
             fieldValidator.required(bundle, "either name or signerName must be specified");
         }
         fieldValidator.requireNonEmpty(bundle.get("path"));
-        PodFieldChecks.validateNonReservedRelativePath(bundle.get("path"), fieldValidator);
+        PodFieldChecks.validateLocalNonReservedPath(bundle.get("path"), fieldValidator);
     }
 
     private static void validatePodCertificate(
@@ -174,7 +174,7 @@ final class ProjectedVolumeRules {
             Field path = certificate.get(field);
             if (!path.text().isEmpty()) {
                 hasPath = true;
-                PodFieldChecks.validateNonReservedRelativePath(path, fieldValidator);
+                PodFieldChecks.validateLocalNonReservedPath(path, fieldValidator);
                 validateUniquePath(path.text(), path.text(), projected, paths, fieldValidator);
             }
         }

@@ -37,8 +37,8 @@ public final class QosClass {
         Map<String, Quantity> limits = new TreeMap<>();
         boolean guaranteed = true;
         for (Field resources : all) {
-            addQuantities(requests, resources.get("requests"));
-            guaranteed &= addQuantities(limits, resources.get("limits")) == QOS_RESOURCES.size();
+            addAndCountQosResources(requests, resources.get("requests"));
+            guaranteed &= addAndCountQosResources(limits, resources.get("limits")) == QOS_RESOURCES.size();
         }
         if (requests.isEmpty() && limits.isEmpty()) {
             return "BestEffort";
@@ -47,7 +47,7 @@ public final class QosClass {
     }
 
     /** Adds the QoS-relevant quantities to the sums, and returns how many of them are positive. */
-    private static int addQuantities(Map<String, Quantity> sums, Field list) {
+    private static int addAndCountQosResources(Map<String, Quantity> sums, Field list) {
         int found = 0;
         for (Field.Entry entry : list.entries()) {
             Quantity quantity = entry.value().quantity();

@@ -16,8 +16,8 @@ record ResizeSubresource() implements PodSubresourceStrategy.PodSubresource {
         ObjectNode requested = pod.deepCopy();
         PodSubresourceStrategy.resetToOldPod(pod, old);
         for (String list : CONTAINER_FIELDS) {
-            List<ObjectNode> retained = Defaulting.objectItems(pod.path("spec"), list);
-            List<ObjectNode> resized = Defaulting.objectItems(requested.path("spec"), list);
+            List<ObjectNode> retained = Defaulting.objectsInList(pod.path("spec"), list);
+            List<ObjectNode> resized = Defaulting.objectsInList(requested.path("spec"), list);
             if (!containerNames(retained).equals(containerNames(resized))) {
                 // Validation rejects it.
                 Defaulting.copyField(

@@ -33,7 +33,7 @@ final class ResourceRules {
         if (resources.isAbsent()) {
             return;
         }
-        if (spec.get("os").get("name").hasValue("windows")) {
+        if (spec.get("os").get("name").textEquals("windows")) {
             fieldValidator.forbidden(resources, "may not be set for a windows pod");
             return;
         }
@@ -42,10 +42,11 @@ final class ResourceRules {
         }
         validateResourceRequirements(resources, claims, true, fieldValidator);
         PodResources.aggregate(spec, "requests")
-                .forEach((name, sum) -> validateAtLeastAggregate(resources, "requests", name, sum, fieldValidator));
+                .forEach(
+                        (name, sum) -> validateAtLeastContainerTotal(resources, "requests", name, sum, fieldValidator));
         PodResources.aggregate(spec, "limits").forEach((name, sum) -> {
             if (ResourceNames.isHugePages(name)) {
-                validateAtLeastAggregate(resources, "limits", name, sum, fieldValidator);
+                validateAtLeastContainerTotal(resources, "limits", name, sum, fieldValidator);
             }
         });
         List<Field> containers = spec.get("containers").items();
@@ -67,7 +68,7 @@ final class ResourceRules {
         }
     }
 
-    private static void validateAtLeastAggregate(
+    private static void validateAtLeastContainerTotal(
             Field resources, String listField, String name, Quantity sum, FieldValidator fieldValidator) {
         Field amountField = resources.get(listField).getMapValue(name);
         if (amountField.isPresent() && sum.compareTo(amountField.quantity()) > 0) {
@@ -106,7 +107,7 @@ final class ResourceRules {
         for (Field.Entry request : requests.entries()) {
             validateResourceName(request.value(), request.key(), podLevel, fieldValidator);
             ResourceNames.validateQuantity(request.key(), request.value(), fieldValidator);
-            validateAgainstLimit(request, requests, limits, fieldValidator);
+            validateRequestAgainstLimit(request, requests, limits, fieldValidator);
             validateHugePages(request.value(), request.key(), fieldValidator);
             hugePages |= ResourceNames.isHugePages(request.key());
             cpuOrMemory |= isCpuOrMemory(request.key());
@@ -117,7 +118,7 @@ final class ResourceRules {
         validateResourceClaims(resources.get("claims"), claims, fieldValidator);
     }
 
-    private static void validateAgainstLimit(
+    private static void validateRequestAgainstLimit(
             Field.Entry request, Field requests, Field limits, FieldValidator fieldValidator) {
         Quantity requested = request.value().quantity();
         Field limit = limits.getMapValue(request.key());

@@ -72,7 +72,7 @@ public final class SchedulingRules {
                     fieldValidator.required(values, "must be specified single value when `operator` is 'Lt' or 'Gt'");
                 }
             }
-            default -> fieldValidator.invalidString(operator, "not a valid selector operator");
+            default -> fieldValidator.reportInvalidString(operator, "not a valid selector operator");
         }
         fieldValidator.validateString(requirement.get("key"), Labels::key);
         if (required) {
@@ -83,14 +83,14 @@ public final class SchedulingRules {
     private static void validateNodeFieldRequirement(Field requirement, FieldValidator fieldValidator) {
         Field values = requirement.get("values");
         Field operator = requirement.get("operator");
-        if (!operator.hasValue("In") && !operator.hasValue("NotIn")) {
-            fieldValidator.invalidString(operator, "not a valid selector operator");
+        if (!operator.textEquals("In") && !operator.textEquals("NotIn")) {
+            fieldValidator.reportInvalidString(operator, "not a valid selector operator");
         } else if (values.size() != 1) {
             fieldValidator.required(
                     values, "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
         }
-        if (!requirement.get("key").hasValue("metadata.name")) {
-            fieldValidator.invalidString(requirement.get("key"), "not a valid field selector key");
+        if (!requirement.get("key").textEquals("metadata.name")) {
+            fieldValidator.reportInvalidString(requirement.get("key"), "not a valid field selector key");
         } else {
             values.items().forEach(value -> fieldValidator.validateString(value, Names::dns1123Subdomain));
         }
@@ -170,13 +170,13 @@ public final class SchedulingRules {
         String value = toleration.get("value").text();
         if (!key.text().isEmpty()) {
             fieldValidator.validateString(key, Labels::key);
-        } else if (!operator.hasValue("Exists")) {
-            fieldValidator.invalidString(
+        } else if (!operator.textEquals("Exists")) {
+            fieldValidator.reportInvalidString(
                     operator,
                     "operator must be Exists when `key` is empty, which means \"match all values and all keys\"");
         }
-        if (toleration.get("tolerationSeconds").isPresent() && !effect.hasValue("NoExecute")) {
-            fieldValidator.invalidString(effect, "effect must be 'NoExecute' when `tolerationSeconds` is set");
+        if (toleration.get("tolerationSeconds").isPresent() && !effect.textEquals("NoExecute")) {
+            fieldValidator.reportInvalidString(effect, "effect must be 'NoExecute' when `tolerationSeconds` is set");
         }
         switch (operator.text()) {
             case "", "Equal" -> {
@@ -237,7 +237,7 @@ public final class SchedulingRules {
         Field domains = constraint.get("minDomains");
         if (domains.isPresent()) {
             validatePositive(domains, fieldValidator);
-            if (!action.hasValue("DoNotSchedule")) {
+            if (!action.textEquals("DoNotSchedule")) {
                 fieldValidator.invalid(
                         domains, "can only use minDomains if whenUnsatisfiable=DoNotSchedule, not " + action.text());
             }

@@ -32,7 +32,7 @@ final class SecurityRules {
         Field procMount = context.get("procMount");
         if (procMount.isPresent()) {
             fieldValidator.validateOneOf(procMount, "Default", "Unmasked");
-            if (podContext.usesHostUsers() && procMount.hasValue("Unmasked")) {
+            if (podContext.usesHostUsers() && procMount.textEquals("Unmasked")) {
                 fieldValidator.invalid(procMount, "`hostUsers` must be false to use `Unmasked`");
             }
         }
@@ -145,7 +145,7 @@ final class SecurityRules {
         } else {
             fieldValidator.validateOneOf(type, "Localhost", "RuntimeDefault", "Unconfined");
         }
-        if (type.hasValue("Localhost")) {
+        if (type.textEquals("Localhost")) {
             if (localhostProfile.isAbsent()) {
                 fieldValidator.required(localhostProfile, "must be set when seccomp type is Localhost");
             } else {

@@ -30,21 +30,21 @@ public final class SignerNames {
         if (parts[0].length() > MAX_DOMAIN_LENGTH) {
             fieldValidator.errors().tooLong(signer.path(), MAX_DOMAIN_LENGTH);
         }
-        validateLabels(signer, parts[0], Names::dns1123Label, fieldValidator);
+        validateDnsLabels(signer, parts[0], Names::dns1123Label, fieldValidator);
         if (parts[0].indexOf('.') < 0) {
             fieldValidator
                     .errors()
                     .invalid(
                             signer.path(), parts[0], "should be a domain with at least two segments separated by dots");
         }
-        validateLabels(signer, parts[1], Names::dns1123Subdomain, fieldValidator);
+        validateDnsLabels(signer, parts[1], Names::dns1123Subdomain, fieldValidator);
         if (name.length() > MAX_SIGNER_NAME_LENGTH) {
             fieldValidator.errors().tooLong(signer.path(), MAX_SIGNER_NAME_LENGTH);
         }
     }
 
     /** Reports the first invalid label. */
-    private static void validateLabels(
+    private static void validateDnsLabels(
             Field signer, String part, Function<String, List<String>> labelValidator, FieldValidator fieldValidator) {
         for (String label : part.split("\\.", -1)) {
             List<String> problems = labelValidator.apply(label);

@@ -29,7 +29,7 @@ public final class VolumeClaimTemplateRules {
                 "ownerReferences",
                 "finalizers",
                 "managedFields")) {
-            if (!ALLOWED_METADATA_FIELDS.contains(field) && !metadata.get(field).isZero()) {
+            if (!ALLOWED_METADATA_FIELDS.contains(field) && !metadata.get(field).isZeroValue()) {
                 fieldValidator.forbidden(metadata.get(field), "cannot be set");
             }
         }
@@ -75,7 +75,7 @@ public final class VolumeClaimTemplateRules {
         }
         fieldValidator.requireNonEmpty(source.get("name"));
         fieldValidator.requireNonEmpty(source.get("kind"));
-        if (source.get("apiGroup").text().isEmpty() && !source.get("kind").hasValue("PersistentVolumeClaim")) {
+        if (source.get("apiGroup").text().isEmpty() && !source.get("kind").textEquals("PersistentVolumeClaim")) {
             fieldValidator.invalid(source, "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
         }
     }

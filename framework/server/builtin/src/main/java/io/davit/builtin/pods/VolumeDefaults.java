@@ -27,32 +27,32 @@ final class VolumeDefaults {
         ifPresent(
                 volume,
                 "projected",
-                source -> Defaulting.objectItems(source, "sources").forEach(VolumeDefaults::setProjectionDefaults));
+                source -> Defaulting.objectsInList(source, "sources").forEach(VolumeDefaults::setProjectionDefaults));
         ifPresent(volume, "hostPath", source -> {
             if (!source.path("type").isString()) {
                 source.put("type", "");
             }
         });
-        ifPresent(volume, "iscsi", source -> Defaulting.defaultString(source, "iscsiInterface", "default"));
+        ifPresent(volume, "iscsi", source -> Defaulting.defaultStringIfEmpty(source, "iscsiInterface", "default"));
         ifPresent(volume, "rbd", source -> {
-            Defaulting.defaultString(source, "pool", "rbd");
-            Defaulting.defaultString(source, "user", "admin");
-            Defaulting.defaultString(source, "keyring", "/etc/ceph/keyring");
+            Defaulting.defaultStringIfEmpty(source, "pool", "rbd");
+            Defaulting.defaultStringIfEmpty(source, "user", "admin");
+            Defaulting.defaultStringIfEmpty(source, "keyring", "/etc/ceph/keyring");
         });
         ifPresent(volume, "azureDisk", source -> {
-            Defaulting.defaultStringPointer(source, "cachingMode", "ReadWrite");
-            Defaulting.defaultStringPointer(source, "kind", "Shared");
-            Defaulting.defaultStringPointer(source, "fsType", "ext4");
+            Defaulting.defaultStringIfAbsent(source, "cachingMode", "ReadWrite");
+            Defaulting.defaultStringIfAbsent(source, "kind", "Shared");
+            Defaulting.defaultStringIfAbsent(source, "fsType", "ext4");
             Defaulting.defaultBoolean(source, "readOnly", false);
         });
         ifPresent(volume, "scaleIO", source -> {
-            Defaulting.defaultString(source, "storageMode", "ThinProvisioned");
-            Defaulting.defaultString(source, "fsType", "xfs");
+            Defaulting.defaultStringIfEmpty(source, "storageMode", "ThinProvisioned");
+            Defaulting.defaultStringIfEmpty(source, "fsType", "xfs");
         });
         ifPresent(
                 volume,
                 "image",
-                source -> Defaulting.defaultString(
+                source -> Defaulting.defaultStringIfEmpty(
                         source,
                         "pullPolicy",
                         PullPolicyDefault.forImage(source.path("reference").asString(""))));
@@ -64,7 +64,7 @@ final class VolumeDefaults {
 
     /** Defaults the {@code volumeMode} of a PVC template to {@code Filesystem}. */
     static void setPvcTemplateDefaults(ObjectNode template) {
-        Defaulting.defaultStringPointer(Defaulting.ensureObject(template, "spec"), "volumeMode", "Filesystem");
+        Defaulting.defaultStringIfAbsent(Defaulting.ensureObject(template, "spec"), "volumeMode", "Filesystem");
     }
 
     private static void setProjectionDefaults(ObjectNode source) {
@@ -80,7 +80,7 @@ final class VolumeDefaults {
     }
 
     private static void setDownwardApiFileDefaults(ObjectNode source) {
-        for (ObjectNode file : Defaulting.objectItems(source, "items")) {
+        for (ObjectNode file : Defaulting.objectsInList(source, "items")) {
             PodSpecDefaults.setFieldRefDefaults(Defaulting.objectOrNull(file, "fieldRef"));
             PodSpecDefaults.setDefaultDivisor(Defaulting.objectOrNull(file, "resourceFieldRef"));
         }

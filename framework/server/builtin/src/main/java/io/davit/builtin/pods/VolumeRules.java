@@ -54,7 +54,7 @@ final class VolumeRules {
             "image");
 
     /** The spellings that Kubernetes uses in the error for a second volume source. */
-    private static final Map<String, String> ERROR_FIELD_NAMES =
+    private static final Map<String, String> TYPE_NAMES_IN_ERRORS =
             Map.of("cephfs", "cephFS", "downwardAPI", "downwarAPI");
 
     private VolumeRules() {}
@@ -77,7 +77,7 @@ final class VolumeRules {
             FieldValidator volumeValidator = FieldValidator.reportingTo(volumeErrors);
             Field name = volume.get("name");
             validateSource(volume, isPod, podName, volumeValidator);
-            volumeValidator.requireString(name, Names::dns1123Label);
+            volumeValidator.validateRequiredString(name, Names::dns1123Label);
             if (names.contains(name.text())) {
                 volumeErrors.duplicate(name.path(), name.text());
             }
@@ -106,7 +106,7 @@ final class VolumeRules {
                 fieldValidator
                         .errors()
                         .forbidden(
-                                volume.path().child(ERROR_FIELD_NAMES.getOrDefault(type, type)),
+                                volume.path().child(TYPE_NAMES_IN_ERRORS.getOrDefault(type, type)),
                                 MULTIPLE_TYPES_MESSAGE);
             } else {
                 validate(type, source, isPod, fieldValidator);
@@ -151,11 +151,11 @@ final class VolumeRules {
             case "emptyDir" -> validateEmptyDir(source, fieldValidator);
             case "secret" -> {
                 fieldValidator.requireNonEmpty(source.get("secretName"));
-                validateModeAndItems(source, fieldValidator);
+                validateDefaultModeAndItems(source, fieldValidator);
             }
             case "configMap" -> {
                 fieldValidator.requireNonEmpty(source.get("name"));
-                validateModeAndItems(source, fieldValidator);
+                validateDefaultModeAndItems(source, fieldValidator);
             }
             case "persistentVolumeClaim" -> fieldValidator.requireNonEmpty(source.get("claimName"));
             case "downwardAPI" -> {
@@ -182,7 +182,7 @@ final class VolumeRules {
         }
     }
 
-    private static void validateModeAndItems(Field source, FieldValidator fieldValidator) {
+    private static void validateDefaultModeAndItems(Field source, FieldValidator fieldValidator) {
         PodFieldChecks.validateFileMode(source.get("defaultMode"), fieldValidator);
         source.get("items").items().forEach(item -> validateKeyToPath(item, fieldValidator));
     }
@@ -190,7 +190,7 @@ final class VolumeRules {
     static void validateKeyToPath(Field item, FieldValidator fieldValidator) {
         fieldValidator.requireNonEmpty(item.get("key"));
         fieldValidator.requireNonEmpty(item.get("path"));
-        PodFieldChecks.validateNonReservedRelativePath(item.get("path"), fieldValidator);
+        PodFieldChecks.validateLocalNonReservedPath(item.get("path"), fieldValidator);
         PodFieldChecks.validateFileMode(item.get("mode"), fieldValidator);
     }
 

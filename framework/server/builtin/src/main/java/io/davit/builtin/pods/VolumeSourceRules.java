@@ -52,12 +52,13 @@ public final class VolumeSourceRules {
                 PodFieldChecks.validateRelativePath(source.get("directory"), fieldValidator);
             }
             case "gcePersistentDisk" ->
-                validateDisk(source.withPath(replaceLastPathSegment(source, type, "persistentDisk")), "pdName");
-            case "awsElasticBlockStore" -> validateDisk(source, "volumeID");
+                validateDiskIdAndPartition(
+                        source.withPath(replaceLastPathSegment(source, type, "persistentDisk")), "pdName");
+            case "awsElasticBlockStore" -> validateDiskIdAndPartition(source, "volumeID");
             case "nfs" -> {
                 requireFields(source, "server", "path");
                 if (!source.get("path").text().startsWith("/")) {
-                    fieldValidator.invalidString(source.get("path"), "must be an absolute path");
+                    fieldValidator.reportInvalidString(source.get("path"), "must be an absolute path");
                 }
             }
             case "iscsi" -> validateIscsi(source);
@@ -103,7 +104,7 @@ public final class VolumeSourceRules {
         return FieldPath.of(path.substring(0, path.length() - name.length()) + other);
     }
 
-    private void validateDisk(Field source, String id) {
+    private void validateDiskIdAndPartition(Field source, String id) {
         fieldValidator.requireNonEmpty(source.get(id));
         Field partition = source.get("partition");
         if (partition.longValue() < 0 || partition.longValue() > 255) {
@@ -283,10 +284,10 @@ public final class VolumeSourceRules {
         Field kind = source.get("kind");
         PodFieldChecks.validateOneOfIfSet(kind, fieldValidator, "Dedicated", "Managed", "Shared");
         Field uri = source.get("diskURI");
-        if (kind.hasValue("Managed") && !uri.text().startsWith("/subscriptions/")) {
+        if (kind.textEquals("Managed") && !uri.text().startsWith("/subscriptions/")) {
             fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(AZURE_MANAGED_DISK_URI_FORMAT));
         }
-        if (kind.isPresent() && !kind.hasValue("Managed") && !uri.text().startsWith("https://")) {
+        if (kind.isPresent() && !kind.textEquals("Managed") && !uri.text().startsWith("https://")) {
             fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(AZURE_BLOB_DISK_URI_FORMAT));
         }
     }

@@ -25,7 +25,7 @@ final class PriorityClassStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        Defaulting.defaultStringPointer(object, "preemptionPolicy", "PreemptLowerPriority");
+        Defaulting.defaultStringIfAbsent(object, "preemptionPolicy", "PreemptLowerPriority");
     }
 
     @Override
@@ -39,7 +39,7 @@ final class PriorityClassStrategy extends KindStrategy {
         long value = priority.get("value").longValue();
         String name = Meta.of(object).name();
         if (name.startsWith(SYSTEM_NAME_PREFIX)) {
-            String problem = validateSystemClass(
+            String problem = findSystemClassError(
                     name, value, priority.get("globalDefault").isTrue());
             if (!problem.isEmpty()) {
                 errors.forbidden(
@@ -57,7 +57,7 @@ final class PriorityClassStrategy extends KindStrategy {
         }
     }
 
-    private static String validateSystemClass(String name, long value, boolean globalDefault) {
+    private static String findSystemClassError(String name, long value, boolean globalDefault) {
         Long expected = SYSTEM_PRIORITIES_BY_NAME.get(name);
         if (expected == null) {
             return name + " is not a known system priority class";

@@ -23,11 +23,11 @@ final class RoleBindingStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        Defaulting.defaultString(Defaulting.ensureObject(object, "roleRef"), "apiGroup", RBAC_API_GROUP);
-        for (ObjectNode subject : Defaulting.objectItems(object, "subjects")) {
+        Defaulting.defaultStringIfEmpty(Defaulting.ensureObject(object, "roleRef"), "apiGroup", RBAC_API_GROUP);
+        for (ObjectNode subject : Defaulting.objectsInList(object, "subjects")) {
             String kind = Field.of(subject).get("kind").text();
             if (kind.equals("User") || kind.equals("Group")) {
-                Defaulting.defaultString(subject, "apiGroup", RBAC_API_GROUP);
+                Defaulting.defaultStringIfEmpty(subject, "apiGroup", RBAC_API_GROUP);
             }
         }
     }
@@ -42,7 +42,7 @@ final class RoleBindingStrategy extends KindStrategy {
         } else {
             fieldValidator.validateOneOf(role.get("kind"), "ClusterRole");
         }
-        fieldValidator.requireString(role.get("name"), Names::pathSegment);
+        fieldValidator.validateRequiredString(role.get("name"), Names::pathSegment);
         Field.of(object).get("subjects").items().forEach(subject -> validateSubject(subject, fieldValidator));
     }
 
@@ -51,10 +51,10 @@ final class RoleBindingStrategy extends KindStrategy {
         fieldValidator.requireNonEmpty(name);
         switch (subject.get("kind").text()) {
             case "ServiceAccount" -> {
-                if (!name.isZero()) {
+                if (!name.isZeroValue()) {
                     fieldValidator.validateString(name, Names::dns1123Subdomain);
                 }
-                if (!subject.get("apiGroup").isZero()) {
+                if (!subject.get("apiGroup").isZeroValue()) {
                     fieldValidator.validateOneOf(subject.get("apiGroup"), "");
                 }
                 if (!namespaced) {

@@ -13,14 +13,14 @@ public final class Defaulting {
 
     private Defaulting() {}
 
-    public static void defaultString(ObjectNode parent, String field, String value) {
+    public static void defaultStringIfEmpty(ObjectNode parent, String field, String value) {
         if (isEmpty(parent.get(field))) {
             parent.put(field, value);
         }
     }
 
-    /** Like {@link #defaultString}, for a Go pointer field, in which an empty string counts as set. */
-    public static void defaultStringPointer(ObjectNode parent, String field, String value) {
+    /** Like {@link #defaultStringIfEmpty}, for a Go pointer field, in which an empty string counts as set. */
+    public static void defaultStringIfAbsent(ObjectNode parent, String field, String value) {
         if (isAbsent(parent.get(field))) {
             parent.put(field, value);
         }
@@ -33,7 +33,7 @@ public final class Defaulting {
     }
 
     /** Like {@link #defaultNumber}, but 0 also counts as absent. */
-    public static void defaultIfZero(ObjectNode parent, String field, int value) {
+    public static void defaultNumberIfZero(ObjectNode parent, String field, int value) {
         JsonNode now = parent.get(field);
         if (isAbsent(now) || (now.isNumber() && now.longValue() == 0)) {
             parent.put(field, value);
@@ -46,7 +46,7 @@ public final class Defaulting {
         }
     }
 
-    public static void defaultStrings(ObjectNode parent, String field, String... values) {
+    public static void defaultListIfEmpty(ObjectNode parent, String field, String... values) {
         JsonNode now = parent.get(field);
         if (isAbsent(now) || now.isEmpty()) {
             ArrayNode list = Json.array();
@@ -71,7 +71,7 @@ public final class Defaulting {
     }
 
     /** Returns the objects in a list field. */
-    public static List<ObjectNode> objectItems(@Nullable JsonNode parent, String field) {
+    public static List<ObjectNode> objectsInList(@Nullable JsonNode parent, String field) {
         List<ObjectNode> all = new ArrayList<>();
         if (parent != null && parent.get(field) instanceof ArrayNode list) {
             list.forEach(each -> {

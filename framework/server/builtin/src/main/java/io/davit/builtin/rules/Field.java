@@ -78,7 +78,7 @@ public final class Field {
     }
 
     /** Returns whether the field has Go's zero value: absent, 0, or an empty string, list or map. */
-    public boolean isZero() {
+    public boolean isZeroValue() {
         return value.isMissingNode()
                 || (value.isString() && value.stringValue().isEmpty())
                 || (value.isContainer() && value.isEmpty())
@@ -91,7 +91,7 @@ public final class Field {
         return value.isString() ? value.stringValue() : value.isValueNode() ? value.asString("") : "";
     }
 
-    public boolean hasValue(String expected) {
+    public boolean textEquals(String expected) {
         return value.isString() && value.stringValue().equals(expected);
     }
 
@@ -154,7 +154,7 @@ public final class Field {
     /**
      * Returns the value for error messages, or null if it is absent. Empty lists and maps inside an object are omitted.
      */
-    public @Nullable Object errorValue() {
+    public @Nullable Object valueForError() {
         if (isAbsent()) {
             return null;
         }

@@ -40,11 +40,11 @@ public final class FieldValidator {
     }
 
     public void invalid(Field field, String detail) {
-        errors.invalid(field.path(), field.errorValue(), detail);
+        errors.invalid(field.path(), field.valueForError(), detail);
     }
 
     /** Like {@link #invalid}, but shows an absent value as an empty string. */
-    public void invalidString(Field field, String detail) {
+    public void reportInvalidString(Field field, String detail) {
         errors.invalid(field.path(), field.text(), detail);
     }
 
@@ -60,12 +60,12 @@ public final class FieldValidator {
     /** Reports each error that {@code rule} finds in the string, and returns whether it is valid. */
     public boolean validateString(Field field, Function<String, List<String>> rule) {
         List<String> problems = rule.apply(field.text());
-        problems.forEach(each -> invalidString(field, each));
+        problems.forEach(each -> reportInvalidString(field, each));
         return problems.isEmpty();
     }
 
     /** Requires the string to be set and to satisfy {@code rule}. */
-    public boolean requireString(Field field, Function<String, List<String>> rule) {
+    public boolean validateRequiredString(Field field, Function<String, List<String>> rule) {
         return requireNonEmpty(field) && validateString(field, rule);
     }
 
@@ -119,7 +119,7 @@ public final class FieldValidator {
     public boolean validateImmutable(Field updated, Field before) {
         boolean same = updated.semanticallyEquals(before);
         if (!same) {
-            errors.invalid(updated.path(), updated.errorValue(), "field is immutable");
+            errors.invalid(updated.path(), updated.valueForError(), "field is immutable");
         }
         return same;
     }
@@ -164,7 +164,7 @@ public final class FieldValidator {
                     forbidden(values, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
                 }
             }
-            default -> invalidString(operator, "not a valid selector operator");
+            default -> reportInvalidString(operator, "not a valid selector operator");
         }
         validateString(expression.get("key"), Labels::key);
         for (Field value : values.items()) {

@@ -10,7 +10,7 @@ public final class GoJson {
     private GoJson() {}
 
     /** Returns the reason why the string is not a JSON object; empty if it is one. */
-    public static String validateObject(String json) {
+    public static String findJsonObjectError(String json) {
         String syntax = new Scanner(json).findError();
         if (!syntax.isEmpty()) {
             return syntax;

@@ -83,7 +83,7 @@ public final class IpValidation {
     }
 
     /** Rejects the addresses that endpoints must not have: unspecified, loopback and link-local. */
-    public static List<String> validateNonSpecial(String text) {
+    public static List<String> validateEndpointIp(String text) {
         Ip address = Ip.lenient(text);
         if (address == null) {
             return List.of("must be a valid IP address");

@@ -91,10 +91,10 @@ public final class SemanticEquality {
         names.addAll(b.propertyNames());
         return names.stream()
                 .allMatch(name -> equal(a.get(name), b.get(name))
-                        || (hasNoEntries(a, name) && hasNoEntries(b, name) && MapFieldIndex.isMap(name, names)));
+                        || (isEmptyMapField(a, name) && isEmptyMapField(b, name) && MapFieldIndex.isMap(name, names)));
     }
 
-    private static boolean hasNoEntries(JsonNode object, String name) {
+    private static boolean isEmptyMapField(JsonNode object, String name) {
         JsonNode map = object.get(name);
         return isEmpty(map) || (map != null && map.isObject() && map.isEmpty());
     }

@@ -21,7 +21,7 @@ final class ClusterIpRules {
         }
         Field spec = ServiceFields.spec(service);
         FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
-        validateConsistency(spec, fieldValidator);
+        validateClusterIpMatchesList(spec, fieldValidator);
         Set<String> seen = new HashSet<>();
         for (Field family : spec.get("ipFamilies").items()) {
             fieldValidator.validateOneOf(family, "IPv4", "IPv6");
@@ -36,10 +36,10 @@ final class ClusterIpRules {
         validateAddresses(service, spec, fieldValidator);
     }
 
-    private static void validateConsistency(Field spec, FieldValidator fieldValidator) {
+    private static void validateClusterIpMatchesList(Field spec, FieldValidator fieldValidator) {
         Field one = spec.get("clusterIP");
         Field all = spec.get("clusterIPs");
-        if (one.isZero()) {
+        if (one.isZeroValue()) {
             if (all.size() > 0) {
                 fieldValidator.invalid(all, "must be empty when `clusterIP` is not specified");
             }
@@ -55,7 +55,7 @@ final class ClusterIpRules {
         boolean valid = true;
         List<Field> items = all.items();
         for (int i = 0; i < items.size(); i++) {
-            if (i == 0 && items.get(i).hasValue(ServiceFields.NONE)) {
+            if (i == 0 && items.get(i).textEquals(ServiceFields.NONE)) {
                 if (items.size() > 1) {
                     valid = false;
                     fieldValidator.invalid(all, "'None' must be the first and only value");
@@ -101,14 +101,14 @@ final class ClusterIpRules {
         }
         boolean headless = ServiceFields.isHeadless(service) && ServiceFields.isHeadless(old);
         if (!headless) {
-            validateFieldUpdate(service, old, "clusterIPs", "clusterIP", errors);
+            validateDualStackFieldUpdate(service, old, "clusterIPs", "clusterIP", errors);
         }
         if (!(headless && ServiceFields.spec(service).get("selector").size() == 0)) {
-            validateFieldUpdate(service, old, "ipFamilies", "ipFamily", errors);
+            validateDualStackFieldUpdate(service, old, "ipFamilies", "ipFamily", errors);
         }
     }
 
-    private static void validateFieldUpdate(
+    private static void validateDualStackFieldUpdate(
             ObjectNode service, ObjectNode old, String field, String singular, FieldErrors errors) {
         Field now = ServiceFields.spec(service).get(field);
         List<String> values = now.strings();
@@ -117,20 +117,20 @@ final class ClusterIpRules {
                 values.size() == before.size() ? values.size() : Math.min(1, Math.min(values.size(), before.size()));
         for (int i = 0; i < compared; i++) {
             if (!values.get(i).equals(before.get(i))) {
-                errors.invalid(now.path().index(i), now.errorValue(), "may not change once set");
+                errors.invalid(now.path().index(i), now.valueForError(), "may not change once set");
             }
         }
         if (values.size() >= before.size()) {
             return;
         }
         if (values.isEmpty()) {
-            errors.invalid(now.path().index(0), now.errorValue(), "primary " + singular + " can not be unset");
+            errors.invalid(now.path().index(0), now.valueForError(), "primary " + singular + " can not be unset");
         }
         Field policy = ServiceFields.spec(service).get("ipFamilyPolicy");
-        if (values.size() == 1 && !policy.hasValue("SingleStack")) {
+        if (values.size() == 1 && !policy.textEquals("SingleStack")) {
             errors.invalid(
                     policy.path(),
-                    policy.errorValue(),
+                    policy.valueForError(),
                     "must be set to 'SingleStack' when releasing the secondary " + singular);
         }
     }

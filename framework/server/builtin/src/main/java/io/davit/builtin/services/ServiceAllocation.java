@@ -55,7 +55,7 @@ public final class ServiceAllocation {
     private void allocate() {
         if (ServiceFields.needsClusterIp(service)) {
             assignIpFamilies();
-            allocateAddresses();
+            allocateClusterIps();
         }
         if (ServiceFields.needsNodePorts(service)) {
             allocateNodePorts();
@@ -101,8 +101,8 @@ public final class ServiceAllocation {
 
     private void inheritIpFamilies(ObjectNode before) {
         Field was = ServiceFields.spec(before);
-        boolean single = spec().get("ipFamilyPolicy").hasValue("SingleStack")
-                && !was.get("ipFamilyPolicy").hasValue("SingleStack");
+        boolean single = spec().get("ipFamilyPolicy").textEquals("SingleStack")
+                && !was.get("ipFamilyPolicy").textEquals("SingleStack");
         if (spec().get("ipFamilyPolicy").isAbsent()) {
             Defaulting.copyField("ipFamilyPolicy", mutableSpec(), Defaulting.ensureObject(before, "spec"));
         }
@@ -121,7 +121,7 @@ public final class ServiceAllocation {
 
     private void validateIpFamilyPolicy(FieldErrors errors) {
         Field policy = spec().get("ipFamilyPolicy");
-        if (policy.hasValue("SingleStack")) {
+        if (policy.textEquals("SingleStack")) {
             String reason = "must be 'RequireDualStack' or 'PreferDualStack' when multiple ";
             if (spec().get("clusterIPs").size() == 2) {
                 errors.invalid(policy.path(), policy.text(), reason + "cluster IPs are specified");
@@ -136,14 +136,14 @@ public final class ServiceAllocation {
         List<String> families = new ArrayList<>(spec().get("ipFamilies").strings());
         Field addresses = spec().get("clusterIPs");
         List<Field> items = addresses.items();
-        for (int i = families.size(); i < items.size() && !items.get(i).hasValue(ServiceFields.NONE); i++) {
+        for (int i = families.size(); i < items.size() && !items.get(i).textEquals(ServiceFields.NONE); i++) {
             String family = items.get(i).text().indexOf(':') >= 0 ? "IPv6" : "IPv4";
             if (allocators.ipFamilies().contains(family)) {
                 families.add(family);
             } else {
                 errors.invalid(
                         addresses.path().index(i),
-                        addresses.errorValue(),
+                        addresses.valueForError(),
                         family + " is not configured on this cluster");
             }
         }
@@ -156,16 +156,16 @@ public final class ServiceAllocation {
         if (families.isEmpty()) {
             families.add(allocators.ipFamilies().getFirst());
         }
-        if (families.size() == 1 && !spec().get("ipFamilyPolicy").hasValue("SingleStack")) {
+        if (families.size() == 1 && !spec().get("ipFamilyPolicy").textEquals("SingleStack")) {
             families.add(otherFamily(families.getFirst()));
         }
-        Defaulting.defaultString(mutableSpec(), "ipFamilyPolicy", "RequireDualStack");
+        Defaulting.defaultStringIfEmpty(mutableSpec(), "ipFamilyPolicy", "RequireDualStack");
         return families;
     }
 
     private void validateConfiguredFamilies(List<String> families, FieldErrors errors) {
         Field policy = spec().get("ipFamilyPolicy");
-        if (policy.hasValue("RequireDualStack") && allocators.ipFamilies().size() < 2) {
+        if (policy.textEquals("RequireDualStack") && allocators.ipFamilies().size() < 2) {
             errors.invalid(policy.path(), policy.text(), "this cluster is not configured for dual-stack services");
         }
         for (int i = 0; i < families.size(); i++) {
@@ -184,7 +184,7 @@ public final class ServiceAllocation {
         if (spec().get("ipFamilyPolicy").isAbsent()) {
             mutableSpec().put("ipFamilyPolicy", families.size() == 2 ? "RequireDualStack" : "SingleStack");
         }
-        boolean dual = !spec().get("ipFamilyPolicy").hasValue("SingleStack");
+        boolean dual = !spec().get("ipFamilyPolicy").textEquals("SingleStack");
         if (dual && families.size() == 1 && allocators.ipFamilies().contains(otherFamily(families.getFirst()))) {
             families.add(otherFamily(families.getFirst()));
         }
@@ -195,7 +195,7 @@ public final class ServiceAllocation {
         return family.equals("IPv4") ? "IPv6" : "IPv4";
     }
 
-    private void allocateAddresses() {
+    private void allocateClusterIps() {
         if (ServiceFields.isHeadless(service)) {
             return;
         }
@@ -221,10 +221,10 @@ public final class ServiceAllocation {
         if (requested.isEmpty()) {
             return allocators.allocateNextAddress(family);
         }
-        String reason = allocators.allocateAddress(requested);
+        String reason = allocators.allocateAddressOrGetError(requested);
         if (!reason.isEmpty()) {
             FieldErrors errors = new FieldErrors();
-            errors.invalid(field.path(), field.errorValue(), "failed to allocate IP " + requested + ": " + reason);
+            errors.invalid(field.path(), field.valueForError(), "failed to allocate IP " + requested + ": " + reason);
             throwIfInvalid(errors);
         }
         return requested;
@@ -233,7 +233,7 @@ public final class ServiceAllocation {
     private void allocateNodePorts() {
         AllocatedValues held = oldService == null ? null : AllocatedValues.of(oldService);
         Map<Integer, Integer> byPort = new HashMap<>();
-        List<ObjectNode> ports = Defaulting.objectItems(mutableSpec(), "ports");
+        List<ObjectNode> ports = Defaulting.objectsInList(mutableSpec(), "ports");
         for (int i = 0; i < ports.size(); i++) {
             ObjectNode port = ports.get(i);
             int number = port.path("port").asInt(0);
@@ -248,7 +248,7 @@ public final class ServiceAllocation {
                 requested = shared != null && oldService == null ? shared : allocators.allocateNextPort();
             } else if (!byPort.containsValue(requested)
                     && (held == null || !held.nodePorts().contains(requested))) {
-                allocatePort(requested, i);
+                allocateNodePortOrThrow(requested, i);
             }
             port.put("nodePort", requested);
             byPort.putIfAbsent(number, requested);
@@ -261,14 +261,14 @@ public final class ServiceAllocation {
             return;
         }
         AllocatedValues held = oldService == null ? null : AllocatedValues.of(oldService);
-        List<ObjectNode> ports = Defaulting.objectItems(mutableSpec(), "ports");
+        List<ObjectNode> ports = Defaulting.objectsInList(mutableSpec(), "ports");
         List<Integer> allocated = new ArrayList<>();
         for (int i = 0; i < ports.size(); i++) {
             int requested = ports.get(i).path("nodePort").asInt(0);
             if (requested != 0
                     && !allocated.contains(requested)
                     && (held == null || !held.nodePorts().contains(requested))) {
-                allocatePort(requested, i);
+                allocateNodePortOrThrow(requested, i);
                 allocated.add(requested);
             }
         }
@@ -283,8 +283,8 @@ public final class ServiceAllocation {
                 .orElse(0);
     }
 
-    private void allocatePort(int requested, int index) {
-        String reason = allocators.allocatePort(requested);
+    private void allocateNodePortOrThrow(int requested, int index) {
+        String reason = allocators.allocatePortOrGetError(requested);
         if (!reason.isEmpty()) {
             FieldErrors errors = new FieldErrors();
             errors.invalid(spec().get("ports").path().index(index).child("nodePort"), requested, reason);
@@ -305,7 +305,7 @@ public final class ServiceAllocation {
         if (requested == 0) {
             mutableSpec().put("healthCheckNodePort", allocators.allocateNextPort());
         } else if (!retained) {
-            String reason = allocators.allocatePort(requested);
+            String reason = allocators.allocatePortOrGetError(requested);
             if (!reason.isEmpty()) {
                 throw ApiException.internal(
                         "failed to allocate requested HealthCheck NodePort " + requested + ": " + reason);

@@ -15,11 +15,11 @@ public interface ServiceAllocators {
     String allocateNextAddress(String family);
 
     /** Allocates this address. Returns the error message, or an empty string on success. */
-    String allocateAddress(String address);
+    String allocateAddressOrGetError(String address);
 
     /** Allocates any free port. */
     int allocateNextPort();
 
     /** Allocates this port. Returns the error message, or an empty string on success. */
-    String allocatePort(int port);
+    String allocatePortOrGetError(int port);
 }

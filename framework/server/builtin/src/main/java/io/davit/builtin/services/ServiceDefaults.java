@@ -13,34 +13,34 @@ final class ServiceDefaults {
 
     static void apply(ObjectNode service) {
         ObjectNode spec = Defaulting.ensureObject(service, "spec");
-        Defaulting.defaultString(spec, "sessionAffinity", ServiceFields.NONE);
+        Defaulting.defaultStringIfEmpty(spec, "sessionAffinity", ServiceFields.NONE);
         setSessionAffinityDefaults(spec);
-        Defaulting.defaultString(spec, "type", ServiceFields.TYPE_CLUSTER_IP);
-        Defaulting.objectItems(spec, "ports").forEach(ServiceDefaults::setPortDefaults);
+        Defaulting.defaultStringIfEmpty(spec, "type", ServiceFields.TYPE_CLUSTER_IP);
+        Defaulting.objectsInList(spec, "ports").forEach(ServiceDefaults::setPortDefaults);
         if (ServiceFields.isExternallyAccessible(service)) {
-            Defaulting.defaultString(spec, "externalTrafficPolicy", "Cluster");
+            Defaulting.defaultStringIfEmpty(spec, "externalTrafficPolicy", "Cluster");
         }
         if (ServiceFields.needsClusterIp(service)) {
-            Defaulting.defaultStringPointer(spec, "internalTrafficPolicy", "Cluster");
+            Defaulting.defaultStringIfAbsent(spec, "internalTrafficPolicy", "Cluster");
         }
         if (ServiceFields.type(service).equals(ServiceFields.TYPE_LOAD_BALANCER)) {
             Defaulting.defaultBoolean(spec, "allocateLoadBalancerNodePorts", true);
         }
         ObjectNode balancer = Defaulting.objectOrNull(Defaulting.objectOrNull(service, "status"), "loadBalancer");
-        for (ObjectNode ingress : Defaulting.objectItems(balancer, "ingress")) {
+        for (ObjectNode ingress : Defaulting.objectsInList(balancer, "ingress")) {
             if (ServiceFields.type(service).equals(ServiceFields.TYPE_LOAD_BALANCER)
-                    && !Field.of(ingress).get("ip").isZero()) {
-                Defaulting.defaultStringPointer(ingress, "ipMode", "VIP");
+                    && !Field.of(ingress).get("ip").isZeroValue()) {
+                Defaulting.defaultStringIfAbsent(ingress, "ipMode", "VIP");
             }
         }
     }
 
     private static void setSessionAffinityDefaults(ObjectNode spec) {
         Field affinity = Field.of(spec).get("sessionAffinity");
-        if (affinity.hasValue(ServiceFields.NONE)) {
+        if (affinity.textEquals(ServiceFields.NONE)) {
             spec.remove("sessionAffinityConfig");
         }
-        if (affinity.hasValue("ClientIP")) {
+        if (affinity.textEquals("ClientIP")) {
             Field seconds = Field.of(spec).get("sessionAffinityConfig", "clientIP", "timeoutSeconds");
             if (seconds.isAbsent()) {
                 ObjectNode config = Defaulting.ensureObject(spec, "sessionAffinityConfig");
@@ -53,8 +53,8 @@ final class ServiceDefaults {
     }
 
     private static void setPortDefaults(ObjectNode port) {
-        Defaulting.defaultString(port, "protocol", "TCP");
-        if (Field.of(port).get("targetPort").isZero()) {
+        Defaulting.defaultStringIfEmpty(port, "protocol", "TCP");
+        if (Field.of(port).get("targetPort").isZeroValue()) {
             port.put("targetPort", Field.of(port).get("port").value().asInt(0));
         }
     }

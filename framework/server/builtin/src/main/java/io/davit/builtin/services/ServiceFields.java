@@ -44,7 +44,7 @@ final class ServiceFields {
 
     static boolean needsHealthCheckPort(ObjectNode service) {
         return type(service).equals(TYPE_LOAD_BALANCER)
-                && spec(service).get("externalTrafficPolicy").hasValue("Local");
+                && spec(service).get("externalTrafficPolicy").textEquals("Local");
     }
 
     static boolean isExternallyAccessible(ObjectNode service) {

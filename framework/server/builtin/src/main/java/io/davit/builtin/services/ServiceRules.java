@@ -72,7 +72,7 @@ final class ServiceRules {
         Field mode = annotations.getMapValue(TOPOLOGY_MODE_ANNOTATION);
         Field hints = annotations.getMapValue(TOPOLOGY_HINTS_ANNOTATION);
         if (mode.isPresent() && hints.isPresent() && !mode.text().equals(hints.text())) {
-            fieldValidator.invalidString(
+            fieldValidator.reportInvalidString(
                     mode, "must match annotations[" + TOPOLOGY_HINTS_ANNOTATION + "] when both are specified");
         }
     }
@@ -137,7 +137,7 @@ final class ServiceRules {
         Set<String> names = new HashSet<>();
         for (Field port : ports.items()) {
             Field name = port.get("name");
-            if (name.isZero()) {
+            if (name.isZeroValue()) {
                 if (ports.size() > 1) {
                     fieldValidator.required(name);
                 }
@@ -164,10 +164,10 @@ final class ServiceRules {
             fieldValidator.validateOneOf(affinity, "ClientIP", "None");
         }
         Field config = spec.get("sessionAffinityConfig");
-        if (affinity.hasValue(ServiceFields.NONE) && config.isPresent()) {
+        if (affinity.textEquals(ServiceFields.NONE) && config.isPresent()) {
             fieldValidator.forbidden(config, "must not be set when session affinity is None");
         }
-        if (affinity.hasValue("ClientIP")) {
+        if (affinity.textEquals("ClientIP")) {
             validateAffinityConfig(config);
         }
     }
@@ -190,7 +190,7 @@ final class ServiceRules {
     private void validateExternalIps() {
         for (Field address : spec.get("externalIPs").items()) {
             if (fieldValidator.validateString(address, IpValidation::validateAddress)) {
-                fieldValidator.validateString(address, IpValidation::validateNonSpecial);
+                fieldValidator.validateString(address, IpValidation::validateEndpointIp);
             }
         }
     }
@@ -199,14 +199,14 @@ final class ServiceRules {
         Set<String> seen = new HashSet<>();
         if (serviceType.equals(ServiceFields.TYPE_CLUSTER_IP)) {
             for (Field port : spec.get("ports").items()) {
-                if (!port.get("nodePort").isZero()) {
+                if (!port.get("nodePort").isZeroValue()) {
                     fieldValidator.forbidden(port.get("nodePort"), "may not be used when `type` is 'ClusterIP'");
                 }
             }
         }
         for (Field port : spec.get("ports").items()) {
             Field number = port.get("nodePort");
-            if (!number.isZero() && !seen.add(port.get("protocol").text() + number.longValue())) {
+            if (!number.isZeroValue() && !seen.add(port.get("protocol").text() + number.longValue())) {
                 fieldValidator.errors().duplicate(number.path(), number.value());
             }
         }
@@ -266,7 +266,7 @@ final class ServiceRules {
     private void validateTrafficPolicies() {
         Field external = spec.get("externalTrafficPolicy");
         if (!ServiceFields.isExternallyAccessible(service)) {
-            if (!external.isZero()) {
+            if (!external.isZeroValue()) {
                 fieldValidator.invalid(external, "may only be set for externally-accessible services");
             }
         } else if (fieldValidator.requireNonEmpty(external)) {
@@ -274,12 +274,12 @@ final class ServiceRules {
         }
         Field health = spec.get("healthCheckNodePort");
         if (ServiceFields.needsHealthCheckPort(service)) {
-            if (health.isZero()) {
+            if (health.isZeroValue()) {
                 fieldValidator.required(health);
             } else {
                 fieldValidator.validatePort(health);
             }
-        } else if (!health.isZero()) {
+        } else if (!health.isZeroValue()) {
             fieldValidator.invalid(
                     health, "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'");
         }
@@ -305,18 +305,18 @@ final class ServiceRules {
         for (Field ingress : ingresses.items()) {
             Field address = ingress.get("ip");
             Field mode = ingress.get("ipMode");
-            if (!address.isZero()) {
+            if (!address.isZeroValue()) {
                 fieldValidator.validateString(address, IpValidation::validateAddress);
             }
-            if (mode.isAbsent() && !address.isZero()) {
+            if (mode.isAbsent() && !address.isZeroValue()) {
                 fieldValidator.required(mode, "must be specified when `ip` is set");
-            } else if (mode.isPresent() && address.isZero()) {
+            } else if (mode.isPresent() && address.isZeroValue()) {
                 fieldValidator.forbidden(mode, "may not be specified when `ip` is not set");
             } else if (mode.isPresent()) {
                 fieldValidator.validateOneOf(mode, "Proxy", "VIP");
             }
             Field host = ingress.get("hostname");
-            if (!host.isZero()) {
+            if (!host.isZeroValue()) {
                 fieldValidator.validateString(host, Names::dns1123Subdomain);
                 if (Ip.lenient(host.text()) != null) {
                     fieldValidator.invalid(host, "must be a DNS name, not an IP address");

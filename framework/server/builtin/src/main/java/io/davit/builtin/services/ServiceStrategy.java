@@ -4,7 +4,7 @@ import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.IpValidation;
-import io.davit.kinds.HiddenFields;
+import io.davit.kinds.HiddenFieldsStrategy;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Defaults and validation for Services. {@link ServiceAllocation} assigns cluster IPs and node ports before validation.
  */
-final class ServiceStrategy extends KindStrategy implements HiddenFields {
+final class ServiceStrategy extends KindStrategy implements HiddenFieldsStrategy {
 
     private static final String TOPOLOGY_HINTS_ANNOTATION = "service.kubernetes.io/topology-aware-hints";
     private static final String TOPOLOGY_MODE_ANNOTATION = "service.kubernetes.io/topology-mode";
@@ -63,7 +63,7 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
         boolean balanced = ServiceFields.type(object).equals(ServiceFields.TYPE_LOAD_BALANCER)
                 && ServiceFields.type(old).equals(ServiceFields.TYPE_LOAD_BALANCER);
         if (balanced && !now.semanticallyEquals(ServiceFields.spec(old).get("loadBalancerClass"))) {
-            errors.invalid(now.path(), now.errorValue(), "may not change once set");
+            errors.invalid(now.path(), now.valueForError(), "may not change once set");
         }
         new ServiceRules(object, errors).validateLoadBalancerClass();
         if (ServiceFields.needsHealthCheckPort(old)
@@ -103,23 +103,23 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
         for (Field range : spec.get("loadBalancerSourceRanges").items()) {
             IpValidation.cidrWarnings(range.path().toString(), range.text()).forEach(warn);
         }
-        boolean external = spec.get("type").hasValue(ServiceFields.TYPE_EXTERNAL_NAME);
+        boolean external = spec.get("type").textEquals(ServiceFields.TYPE_EXTERNAL_NAME);
         if (external && spec.get("externalIPs").size() > 0) {
             warn.accept("spec.externalIPs is ignored when spec.type is \"ExternalName\"");
         }
-        if (!external && !spec.get("externalName").isZero()) {
+        if (!external && !spec.get("externalName").isZeroValue()) {
             warn.accept("spec.externalName is ignored when spec.type is not \"ExternalName\"");
         }
     }
 
     private static void addHeadlessWarnings(Field spec, Consumer<String> warn) {
-        if (!spec.get("loadBalancerIP").isZero()) {
+        if (!spec.get("loadBalancerIP").isZeroValue()) {
             warn.accept("spec.loadBalancerIP is ignored when spec.clusterIP is \"None\"");
         }
         if (spec.get("externalIPs").size() > 0) {
             warn.accept("spec.externalIPs is ignored when spec.clusterIP is \"None\"");
         }
-        if (!spec.get("sessionAffinity").hasValue(ServiceFields.NONE)) {
+        if (!spec.get("sessionAffinity").textEquals(ServiceFields.NONE)) {
             warn.accept("spec.SessionAffinity is ignored for headless services");
         }
     }

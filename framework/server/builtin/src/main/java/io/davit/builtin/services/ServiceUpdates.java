@@ -23,10 +23,10 @@ final class ServiceUpdates {
         ObjectNode spec = Defaulting.ensureObject(service, "spec");
         ObjectNode before = Defaulting.ensureObject(old, "spec");
         if (ServiceFields.needsClusterIp(old) && ServiceFields.needsClusterIp(service)) {
-            if (ServiceFields.spec(service).get("clusterIP").isZero()) {
+            if (ServiceFields.spec(service).get("clusterIP").isZeroValue()) {
                 Defaulting.copyField("clusterIP", spec, before);
             }
-            if (ServiceFields.spec(service).get("clusterIPs").isZero()
+            if (ServiceFields.spec(service).get("clusterIPs").isZeroValue()
                     && ServiceFields.isUnchanged("clusterIP", service, old)) {
                 Defaulting.copyField("clusterIPs", spec, before);
             }
@@ -36,7 +36,7 @@ final class ServiceUpdates {
         }
         if (ServiceFields.needsHealthCheckPort(old)
                 && ServiceFields.needsHealthCheckPort(service)
-                && ServiceFields.spec(service).get("healthCheckNodePort").isZero()) {
+                && ServiceFields.spec(service).get("healthCheckNodePort").isZeroValue()) {
             Defaulting.copyField("healthCheckNodePort", spec, before);
         }
     }
@@ -45,12 +45,12 @@ final class ServiceUpdates {
     private static void preserveNodePorts(ObjectNode spec, ObjectNode before) {
         Set<Long> used = nodePorts(spec);
         used.retainAll(nodePorts(before));
-        for (ObjectNode port : Defaulting.objectItems(spec, "ports")) {
+        for (ObjectNode port : Defaulting.objectsInList(spec, "ports")) {
             Field now = Field.of(port);
-            if (!now.get("nodePort").isZero()) {
+            if (!now.get("nodePort").isZeroValue()) {
                 continue;
             }
-            for (ObjectNode previous : Defaulting.objectItems(before, "ports")) {
+            for (ObjectNode previous : Defaulting.objectsInList(before, "ports")) {
                 Field was = Field.of(previous);
                 boolean match = was.get("name").text().equals(now.get("name").text());
                 if (match && !used.contains(was.get("nodePort").longValue())) {
@@ -63,7 +63,7 @@ final class ServiceUpdates {
     private static Set<Long> nodePorts(ObjectNode spec) {
         Set<Long> ports = new TreeSet<>();
         for (Field port : Field.of(spec).get("ports").items()) {
-            if (!port.get("nodePort").isZero()) {
+            if (!port.get("nodePort").isZeroValue()) {
                 ports.add(port.get("nodePort").longValue());
             }
         }
@@ -73,7 +73,7 @@ final class ServiceUpdates {
     /** Synchronizes {@code clusterIP} and {@code clusterIPs} if the client set only one of them. */
     static void syncClusterIps(ObjectNode service) {
         Field spec = ServiceFields.spec(service);
-        if (!spec.get("clusterIP").isZero() && spec.get("clusterIPs").size() == 0) {
+        if (!spec.get("clusterIP").isZeroValue() && spec.get("clusterIPs").size() == 0) {
             setClusterIpsFromClusterIp(service);
         }
     }
@@ -121,7 +121,7 @@ final class ServiceUpdates {
         }
         boolean dropsNodePorts = ServiceFields.allowsNodePorts(old) && !ServiceFields.allowsNodePorts(service);
         if (dropsNodePorts && nodePorts(Defaulting.ensureObject(old, "spec")).containsAll(nodePorts(spec))) {
-            Defaulting.objectItems(spec, "ports").forEach(port -> port.remove("nodePort"));
+            Defaulting.objectsInList(spec, "ports").forEach(port -> port.remove("nodePort"));
         }
         if (ServiceFields.needsHealthCheckPort(old) && !ServiceFields.needsHealthCheckPort(service)) {
             dropIfUnchanged("healthCheckNodePort", service, old);

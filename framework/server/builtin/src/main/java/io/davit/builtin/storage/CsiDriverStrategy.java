@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults and validation for CSIDrivers. */
 final class CsiDriverStrategy extends KindStrategy {
 
-    private static final List<String> GENERATION_FIELDS = List.of(
+    private static final List<String> FIELDS_INCREMENTING_GENERATION = List.of(
             "tokenRequests",
             "requiresRepublish",
             "seLinuxMount",
@@ -41,8 +41,8 @@ final class CsiDriverStrategy extends KindStrategy {
         Defaulting.defaultBoolean(spec, "attachRequired", true);
         Defaulting.defaultBoolean(spec, "podInfoOnMount", false);
         Defaulting.defaultBoolean(spec, "storageCapacity", false);
-        Defaulting.defaultStringPointer(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
-        Defaulting.defaultStrings(spec, "volumeLifecycleModes", "Persistent");
+        Defaulting.defaultStringIfAbsent(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
+        Defaulting.defaultListIfEmpty(spec, "volumeLifecycleModes", "Persistent");
         Defaulting.defaultBoolean(spec, "requiresRepublish", false);
         Defaulting.defaultBoolean(spec, "seLinuxMount", false);
     }
@@ -51,7 +51,8 @@ final class CsiDriverStrategy extends KindStrategy {
     protected void beforeUpdate(ObjectNode object, ObjectNode old) {
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
-        if (GENERATION_FIELDS.stream().anyMatch(field -> !now.get(field).semanticallyEquals(before.get(field)))) {
+        if (FIELDS_INCREMENTING_GENERATION.stream()
+                .anyMatch(field -> !now.get(field).semanticallyEquals(before.get(field)))) {
             Meta.of(object).generation(Meta.of(old).generation() + 1);
         }
     }
@@ -65,7 +66,7 @@ final class CsiDriverStrategy extends KindStrategy {
 
     private static void validateVolumeLifecycleModes(Field modes, FieldValidator fieldValidator) {
         for (Field mode : modes.items()) {
-            if (!mode.hasValue("Persistent") && !mode.hasValue("Ephemeral")) {
+            if (!mode.textEquals("Persistent") && !mode.textEquals("Ephemeral")) {
                 fieldValidator.errors().notSupported(modes.path(), mode.text(), List.of("Persistent", "Ephemeral"));
             }
         }

@@ -44,8 +44,8 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements FirstU
 
     @Override
     public void setDefaults(ObjectNode object) {
-        Defaulting.defaultStringPointer(Defaulting.ensureObject(object, "spec"), "volumeMode", "Filesystem");
-        Defaulting.defaultString(Defaulting.ensureObject(object, "status"), "phase", "Pending");
+        Defaulting.defaultStringIfAbsent(Defaulting.ensureObject(object, "spec"), "volumeMode", "Filesystem");
+        Defaulting.defaultStringIfEmpty(Defaulting.ensureObject(object, "status"), "phase", "Pending");
     }
 
     @Override
@@ -97,7 +97,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements FirstU
         validateClassAnnotation(object, old, errors);
         ObjectNode spec = Defaulting.ensureObject(object.deepCopy(), "spec");
         ObjectNode previous = Defaulting.ensureObject(old.deepCopy(), "spec");
-        if (before.get("volumeName").isZero()) {
+        if (before.get("volumeName").isZeroValue()) {
             Defaulting.copyField("volumeName", previous, spec);
         }
         if (before.get("storageClassName").isAbsent()
@@ -108,7 +108,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements FirstU
             Defaulting.copyField("storageClassName", previous, spec);
         }
         ObjectNode requests = Defaulting.objectOrNull(Defaulting.objectOrNull(spec, "resources"), "requests");
-        boolean bound = Field.of(object).get("status", "phase").hasValue("Bound");
+        boolean bound = Field.of(object).get("status", "phase").textEquals("Bound");
         if (bound && requests != null) {
             Defaulting.copyField(
                     "storage",
@@ -154,7 +154,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements FirstU
         FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         status.get("capacity")
                 .entries()
-                .forEach(entry -> StorageRules.validateBasicResource(entry.value(), fieldValidator));
+                .forEach(entry -> StorageRules.validateNonNegativeQuantity(entry.value(), fieldValidator));
         Field statuses = status.get("allocatedResourceStatuses");
         for (Field.Entry entry : statuses.entries()) {
             validateResourceName(statuses, entry.key(), fieldValidator);
@@ -165,7 +165,7 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements FirstU
         Field amounts = status.get("allocatedResources");
         for (Field.Entry entry : amounts.entries()) {
             if (validateResourceName(amounts, entry.key(), fieldValidator)) {
-                StorageRules.validateBasicResource(entry.value(), fieldValidator);
+                StorageRules.validateNonNegativeQuantity(entry.value(), fieldValidator);
             }
         }
     }

@@ -11,8 +11,8 @@ final class PersistentVolumeDefaults {
     private PersistentVolumeDefaults() {}
 
     static void apply(ObjectNode spec) {
-        Defaulting.defaultString(spec, "persistentVolumeReclaimPolicy", "Retain");
-        Defaulting.defaultStringPointer(spec, "volumeMode", "Filesystem");
+        Defaulting.defaultStringIfEmpty(spec, "persistentVolumeReclaimPolicy", "Retain");
+        Defaulting.defaultStringIfAbsent(spec, "volumeMode", "Filesystem");
         setSourceDefaults(spec);
     }
 
@@ -25,21 +25,21 @@ final class PersistentVolumeDefaults {
         });
         ifPresent(
                 Defaulting.objectOrNull(spec, "iscsi"),
-                iscsi -> Defaulting.defaultString(iscsi, "iscsiInterface", "default"));
+                iscsi -> Defaulting.defaultStringIfEmpty(iscsi, "iscsiInterface", "default"));
         ifPresent(Defaulting.objectOrNull(spec, "rbd"), rbd -> {
-            Defaulting.defaultString(rbd, "pool", "rbd");
-            Defaulting.defaultString(rbd, "user", "admin");
-            Defaulting.defaultString(rbd, "keyring", "/etc/ceph/keyring");
+            Defaulting.defaultStringIfEmpty(rbd, "pool", "rbd");
+            Defaulting.defaultStringIfEmpty(rbd, "user", "admin");
+            Defaulting.defaultStringIfEmpty(rbd, "keyring", "/etc/ceph/keyring");
         });
         ifPresent(Defaulting.objectOrNull(spec, "scaleIO"), scaleIo -> {
-            Defaulting.defaultString(scaleIo, "storageMode", "ThinProvisioned");
-            Defaulting.defaultString(scaleIo, "fsType", "xfs");
+            Defaulting.defaultStringIfEmpty(scaleIo, "storageMode", "ThinProvisioned");
+            Defaulting.defaultStringIfEmpty(scaleIo, "fsType", "xfs");
         });
         ifPresent(Defaulting.objectOrNull(spec, "azureDisk"), disk -> {
-            Defaulting.defaultStringPointer(disk, "cachingMode", "ReadWrite");
-            Defaulting.defaultStringPointer(disk, "fsType", "ext4");
+            Defaulting.defaultStringIfAbsent(disk, "cachingMode", "ReadWrite");
+            Defaulting.defaultStringIfAbsent(disk, "fsType", "ext4");
             Defaulting.defaultBoolean(disk, "readOnly", false);
-            Defaulting.defaultStringPointer(disk, "kind", "Shared");
+            Defaulting.defaultStringIfAbsent(disk, "kind", "Shared");
         });
     }
 

@@ -12,17 +12,17 @@ final class PersistentVolumeRules {
     private static final String INLINE_FORBIDDEN_MESSAGE = "may not be specified in the context of inline volumes";
 
     private final Field spec;
-    private final boolean inline;
+    private final boolean isInlineVolumeSpec;
     private final FieldValidator fieldValidator;
 
-    PersistentVolumeRules(Field spec, boolean inline, FieldValidator fieldValidator) {
+    PersistentVolumeRules(Field spec, boolean isInlineVolumeSpec, FieldValidator fieldValidator) {
         this.spec = spec;
-        this.inline = inline;
+        this.isInlineVolumeSpec = isInlineVolumeSpec;
         this.fieldValidator = fieldValidator;
     }
 
     void validate() {
-        if (inline) {
+        if (isInlineVolumeSpec) {
             forbidForInlineVolume("claimRef");
             forbidForInlineVolume("capacity");
             if (spec.get("csi").isAbsent()) {
@@ -33,7 +33,7 @@ final class PersistentVolumeRules {
             fieldValidator.required(spec.get("accessModes"));
         }
         StorageRules.validateAccessModes(spec.get("accessModes"), fieldValidator);
-        if (!inline) {
+        if (!isInlineVolumeSpec) {
             validateCapacity();
         }
         validateReclaimPolicy();
@@ -41,7 +41,7 @@ final class PersistentVolumeRules {
         PersistentVolumeSources.validateSource(spec, fieldValidator);
         boolean isRootPath = spec.get("hostPath", "path").text().matches("(/\\.?)+")
                 && spec.get("hostPath").isPresent();
-        if (isRootPath && spec.get("persistentVolumeReclaimPolicy").hasValue("Recycle")) {
+        if (isRootPath && spec.get("persistentVolumeReclaimPolicy").textEquals("Recycle")) {
             fieldValidator.forbidden(
                     spec.get("persistentVolumeReclaimPolicy"), "may not be 'recycle' for a hostPath mount of '/'");
         }
@@ -49,7 +49,7 @@ final class PersistentVolumeRules {
     }
 
     private void forbidForInlineVolume(String field) {
-        if (!spec.get(field).isZero()) {
+        if (!spec.get(field).isZeroValue()) {
             fieldValidator.forbidden(spec.get(field), INLINE_FORBIDDEN_MESSAGE);
         }
     }
@@ -60,22 +60,22 @@ final class PersistentVolumeRules {
             fieldValidator.required(capacity);
         }
         if (capacity.get("storage").isAbsent() || capacity.size() > 1) {
-            fieldValidator.errors().notSupported(capacity.path(), capacity.errorValue(), List.of("storage"));
+            fieldValidator.errors().notSupported(capacity.path(), capacity.valueForError(), List.of("storage"));
         }
         for (Field.Entry entry : capacity.entries()) {
-            StorageRules.validateBasicResource(entry.value(), fieldValidator);
+            StorageRules.validateNonNegativeQuantity(entry.value(), fieldValidator);
             fieldValidator.validatePositiveQuantity(entry.value());
         }
     }
 
     private void validateReclaimPolicy() {
         Field policy = spec.get("persistentVolumeReclaimPolicy");
-        if (policy.isZero()) {
+        if (policy.isZeroValue()) {
             return;
         }
-        if (!inline) {
+        if (!isInlineVolumeSpec) {
             fieldValidator.validateOneOf(policy, "Delete", "Recycle", "Retain");
-        } else if (!policy.hasValue("Retain")) {
+        } else if (!policy.textEquals("Retain")) {
             fieldValidator.forbidden(policy, "may only be Retain in the context of inline volumes");
         }
     }
@@ -85,7 +85,7 @@ final class PersistentVolumeRules {
         if (affinity.isAbsent()) {
             return;
         }
-        if (inline) {
+        if (isInlineVolumeSpec) {
             fieldValidator.forbidden(affinity, INLINE_FORBIDDEN_MESSAGE);
         } else if (affinity.get("required").isPresent()) {
             SchedulingRules.validateNodeSelector(affinity.get("required"), fieldValidator);
@@ -96,21 +96,21 @@ final class PersistentVolumeRules {
 
     private void validateClassNamesAndVolumeMode() {
         Field storageClass = spec.get("storageClassName");
-        if (inline) {
+        if (isInlineVolumeSpec) {
             forbidForInlineVolume("storageClassName");
         } else {
             StorageRules.validateClassName(storageClass, fieldValidator);
         }
         Field mode = spec.get("volumeMode");
-        if (!inline) {
+        if (!isInlineVolumeSpec) {
             StorageRules.validateVolumeMode(mode, fieldValidator);
-        } else if (!mode.isZero() && !mode.hasValue("Filesystem")) {
+        } else if (!mode.isZeroValue() && !mode.textEquals("Filesystem")) {
             fieldValidator.forbidden(
                     mode, "may not specify volumeMode other than Filesystem in the context of inline volumes");
         }
         Field attributes = spec.get("volumeAttributesClassName");
         if (attributes.isPresent()) {
-            if (attributes.isZero()) {
+            if (attributes.isZeroValue()) {
                 fieldValidator.required(attributes, "an empty string is disallowed");
             } else {
                 fieldValidator.validateString(attributes, Names::dns1123Subdomain);

@@ -82,8 +82,8 @@ final class PersistentVolumeSources {
                 "nodePublishSecretRef",
                 "nodeExpandSecretRef")) {
             if (source.get(secret).isPresent()) {
-                fieldValidator.requireString(source.get(secret, "name"), Names::dns1123Subdomain);
-                fieldValidator.requireString(source.get(secret, "namespace"), Names::dns1123Label);
+                fieldValidator.validateRequiredString(source.get(secret, "name"), Names::dns1123Subdomain);
+                fieldValidator.validateRequiredString(source.get(secret, "namespace"), Names::dns1123Label);
             }
         }
     }

@@ -50,7 +50,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
     @Override
     public void setDefaults(ObjectNode object) {
         PersistentVolumeDefaults.apply(Defaulting.ensureObject(object, "spec"));
-        Defaulting.defaultString(Defaulting.ensureObject(object, "status"), "phase", "Pending");
+        Defaulting.defaultStringIfEmpty(Defaulting.ensureObject(object, "status"), "phase", "Pending");
     }
 
     @Override
@@ -141,7 +141,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
     public void addWarnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         VolumeClasses.addDeprecatedAnnotationWarnings(object, warn);
         Field spec = Field.of(object).get("spec");
-        if (spec.get("persistentVolumeReclaimPolicy").hasValue("Recycle")) {
+        if (spec.get("persistentVolumeReclaimPolicy").textEquals("Recycle")) {
             warn.accept(
                     "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended"
                             + " approach is to use dynamic provisioning.");

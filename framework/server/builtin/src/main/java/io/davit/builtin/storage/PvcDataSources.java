@@ -33,9 +33,9 @@ final class PvcDataSources {
 
     private static boolean isPvcOrSnapshot(Field source) {
         String group = source.get("apiGroup").text();
-        return (group.isEmpty() && source.get("kind").hasValue("PersistentVolumeClaim"))
+        return (group.isEmpty() && source.get("kind").textEquals("PersistentVolumeClaim"))
                 || (group.equals("snapshot.storage.k8s.io")
-                        && source.get("kind").hasValue("VolumeSnapshot"));
+                        && source.get("kind").textEquals("VolumeSnapshot"));
     }
 
     static void validate(Field spec, FieldValidator fieldValidator) {
@@ -58,9 +58,9 @@ final class PvcDataSources {
 
     private static void validateApiGroup(Field source, FieldValidator fieldValidator) {
         Field group = source.get("apiGroup");
-        if (!group.isZero()) {
+        if (!group.isZeroValue()) {
             fieldValidator.validateString(group, Names::dns1123Subdomain);
-        } else if (!source.get("kind").hasValue("PersistentVolumeClaim")) {
+        } else if (!source.get("kind").textEquals("PersistentVolumeClaim")) {
             fieldValidator
                     .errors()
                     .invalid(

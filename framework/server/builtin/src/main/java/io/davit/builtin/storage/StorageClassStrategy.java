@@ -29,8 +29,8 @@ final class StorageClassStrategy extends KindStrategy {
 
     @Override
     public void setDefaults(ObjectNode object) {
-        Defaulting.defaultStringPointer(object, "reclaimPolicy", "Delete");
-        Defaulting.defaultStringPointer(object, "volumeBindingMode", "Immediate");
+        Defaulting.defaultStringIfAbsent(object, "reclaimPolicy", "Delete");
+        Defaulting.defaultStringIfAbsent(object, "volumeBindingMode", "Immediate");
     }
 
     @Override
@@ -39,7 +39,7 @@ final class StorageClassStrategy extends KindStrategy {
         FieldValidator fieldValidator = FieldValidator.reportingTo(errors);
         StorageRules.validateProvisioner(storageClass.get("provisioner"), fieldValidator);
         StorageRules.validateParameters(storageClass.get("parameters"), fieldValidator);
-        if (!storageClass.get("reclaimPolicy").isZero()) {
+        if (!storageClass.get("reclaimPolicy").isZeroValue()) {
             fieldValidator.validateOneOf(storageClass.get("reclaimPolicy"), "Delete", "Retain");
         }
         fieldValidator.validateOneOf(storageClass.get("volumeBindingMode"), "Immediate", "WaitForFirstConsumer");

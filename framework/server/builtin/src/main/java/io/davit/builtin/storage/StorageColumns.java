@@ -198,7 +198,7 @@ final class StorageColumns {
                         "RequiresRepublish",
                         "Whether volumes are republished periodically.",
                         d -> Cells.booleanAt(d, "spec", "requiresRepublish"))
-                .textColumn("Modes", "The supported volume lifecycle modes.", StorageColumns::formatModes)
+                .textColumn("Modes", "The supported volume lifecycle modes.", StorageColumns::formatLifecycleModes)
                 .ageColumn()
                 .build();
     }
@@ -208,7 +208,7 @@ final class StorageColumns {
         return requests.isArray() ? Cells.join(requests, "audience") : Cells.UNSET;
     }
 
-    private static String formatModes(ObjectNode driver) {
+    private static String formatLifecycleModes(ObjectNode driver) {
         String modes = Cells.join(Cells.nodeAt(driver, "spec", "volumeLifecycleModes"));
         return modes.isEmpty() ? Cells.NONE : modes;
     }

@@ -49,7 +49,7 @@ final class StorageRules {
     }
 
     static void validateClassName(Field name, FieldValidator fieldValidator) {
-        if (!name.isZero()) {
+        if (!name.isZeroValue()) {
             fieldValidator.validateString(name, Names::dns1123Subdomain);
         }
     }
@@ -100,7 +100,7 @@ final class StorageRules {
     }
 
     /** Rejects a negative quantity. */
-    static void validateBasicResource(Field quantity, FieldValidator fieldValidator) {
+    static void validateNonNegativeQuantity(Field quantity, FieldValidator fieldValidator) {
         long value = quantity.quantity().value();
         if (value < 0) {
             fieldValidator.errors().invalid(quantity.path(), value, "must be a valid resource quantity");

@@ -48,7 +48,7 @@ final class VolumeAttachmentStrategy extends KindStrategy {
         } else if (name.isAbsent() && inline.isAbsent()) {
             fieldValidator.required(source, EXACTLY_ONE_SOURCE_MESSAGE);
         } else if (name.isPresent()) {
-            if (name.isZero()) {
+            if (name.isZeroValue()) {
                 fieldValidator.required(name, "must specify non empty persistentVolumeName");
             }
         } else {

@@ -16,7 +16,7 @@ final class VolumeClasses {
     /** The VolumeAttributesClass of a volume can be replaced but not removed. */
     static void validatePvAttributesClassUpdate(Field spec, Field before, FieldErrors errors) {
         Field name = spec.get("volumeAttributesClassName");
-        if (name.isAbsent() && !before.get("volumeAttributesClassName").isZero()) {
+        if (name.isAbsent() && !before.get("volumeAttributesClassName").isZeroValue()) {
             errors.forbidden(name.path(), "update from non-nil value to nil is forbidden");
         }
     }
@@ -26,7 +26,9 @@ final class VolumeClasses {
         Field name = spec.get("volumeAttributesClassName");
         boolean applied =
                 oldPvc.get("status", "currentVolumeAttributesClassName").isPresent();
-        if (applied && name.isZero() && !name.semanticallyEquals(oldPvc.get("spec", "volumeAttributesClassName"))) {
+        if (applied
+                && name.isZeroValue()
+                && !name.semanticallyEquals(oldPvc.get("spec", "volumeAttributesClassName"))) {
             errors.forbidden(
                     name.path(),
                     "update to %s is forbidden when status.currentVolumeAttributesClassName is not nil"

@@ -7,7 +7,7 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.FieldValidator;
 import io.davit.builtin.rules.GoStructFormat;
 import io.davit.builtin.rules.SemanticEquality;
-import io.davit.kinds.DecodingCheck;
+import io.davit.kinds.DecodingValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.meta.Meta;
@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/">DaemonSet</a>
  */
-final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck {
+final class DaemonSetStrategy extends WorkloadStrategy implements DecodingValidator {
 
     private static final String TEMPLATE_GENERATION_ANNOTATION = "deprecated.daemonset.template.generation";
     private static final List<String> STATUS_COUNT_FIELDS = List.of(
@@ -43,7 +43,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
     public void setDefaults(ObjectNode object) {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
         ObjectNode strategy = Defaulting.ensureObject(spec, "updateStrategy");
-        Defaulting.defaultString(strategy, "type", "RollingUpdate");
+        Defaulting.defaultStringIfEmpty(strategy, "type", "RollingUpdate");
         boolean rolls = strategy.path("type").asString("").equals("RollingUpdate");
         ObjectNode rollingUpdate = rolls
                 ? Defaulting.ensureObject(strategy, "rollingUpdate")
@@ -94,7 +94,7 @@ final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck 
     }
 
     @Override
-    public String decodingError(ObjectNode body) {
+    public String findDecodingError(ObjectNode body) {
         String text = Meta.of(body).annotations().get(TEMPLATE_GENERATION_ANNOTATION);
         return text == null ? "" : NumericAnnotation.findParseError(text);
     }

@@ -6,7 +6,7 @@ import io.davit.builtin.rules.Field;
 import io.davit.builtin.rules.FieldValidator;
 import io.davit.builtin.rules.GoStructFormat;
 import io.davit.builtin.rules.SemanticEquality;
-import io.davit.kinds.DecodingCheck;
+import io.davit.kinds.DecodingValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.meta.Meta;
 import io.davit.model.name.Names;
@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/deployment/">Deployments</a>
  */
-final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck {
+final class DeploymentStrategy extends WorkloadStrategy implements DecodingValidator {
 
     private static final String ROLLBACK_ANNOTATION = "deprecated.deployment.rollback.to";
     private static final List<String> STATUS_COUNT_FIELDS = List.of(
@@ -41,7 +41,7 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
         Defaulting.defaultNumber(spec, "replicas", 1);
         ObjectNode strategy = Defaulting.ensureObject(spec, "strategy");
-        Defaulting.defaultString(strategy, "type", "RollingUpdate");
+        Defaulting.defaultStringIfEmpty(strategy, "type", "RollingUpdate");
         if (strategy.path("type").asString("").equals("RollingUpdate")) {
             ObjectNode rollingUpdate = Defaulting.ensureObject(strategy, "rollingUpdate");
             defaultTo25Percent(rollingUpdate, "maxUnavailable");
@@ -53,7 +53,7 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
     }
 
     @Override
-    public String decodingError(ObjectNode body) {
+    public String findDecodingError(ObjectNode body) {
         String revision = Meta.of(body).annotations().getOrDefault(ROLLBACK_ANNOTATION, "");
         String problem = revision.isEmpty() ? "" : NumericAnnotation.findParseError(revision);
         return problem.isEmpty()
@@ -134,7 +134,7 @@ final class DeploymentStrategy extends WorkloadStrategy implements DecodingCheck
     void validateReplicaCounts(Field status, Field old, FieldValidator fieldValidator) {
         ReplicaCounts.validateAtMostReplicas(
                 status, List.of("updatedReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
-        ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
+        ReplicaCounts.validateAvailableReplicasAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
         ReplicaCounts.validateCollisionCount(status, old, fieldValidator);
     }
 }

@@ -25,7 +25,7 @@ final class ReplicaCounts {
         }
     }
 
-    static void validateAvailableAtMost(
+    static void validateAvailableReplicasAtMost(
             Field status, String limitField, String displayName, FieldValidator fieldValidator) {
         Field available = status.get("availableReplicas");
         if (available.longValue() > status.get(limitField).longValue()) {

@@ -51,6 +51,6 @@ final class ReplicaSetStrategy extends WorkloadStrategy {
     void validateReplicaCounts(Field status, Field old, FieldValidator fieldValidator) {
         ReplicaCounts.validateAtMostReplicas(
                 status, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
-        ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
+        ReplicaCounts.validateAvailableReplicasAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
     }
 }

@@ -88,7 +88,7 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
     void validateReplicaCounts(Field status, Field old, FieldValidator fieldValidator) {
         ReplicaCounts.validateAtMostReplicas(
                 status, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
-        ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
+        ReplicaCounts.validateAvailableReplicasAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
     }
 
     @Override

@@ -55,18 +55,18 @@ final class StatefulSetStrategy extends KindStrategy {
     @Override
     public void setDefaults(ObjectNode object) {
         ObjectNode spec = Defaulting.ensureObject(object, "spec");
-        Defaulting.defaultString(spec, "podManagementPolicy", "OrderedReady");
+        Defaulting.defaultStringIfEmpty(spec, "podManagementPolicy", "OrderedReady");
         setUpdateStrategyDefaults(Defaulting.ensureObject(spec, "updateStrategy"));
         ObjectNode retention = Defaulting.ensureObject(spec, "persistentVolumeClaimRetentionPolicy");
-        Defaulting.defaultString(retention, "whenDeleted", "Retain");
-        Defaulting.defaultString(retention, "whenScaled", "Retain");
+        Defaulting.defaultStringIfEmpty(retention, "whenDeleted", "Retain");
+        Defaulting.defaultStringIfEmpty(retention, "whenScaled", "Retain");
         Defaulting.defaultNumber(spec, "replicas", 1);
         Defaulting.defaultNumber(spec, "revisionHistoryLimit", 10);
-        for (ObjectNode claim : Defaulting.objectItems(spec, "volumeClaimTemplates")) {
+        for (ObjectNode claim : Defaulting.objectsInList(spec, "volumeClaimTemplates")) {
             claim.put("apiVersion", "v1");
             claim.put("kind", "PersistentVolumeClaim");
-            Defaulting.defaultStringPointer(Defaulting.ensureObject(claim, "spec"), "volumeMode", "Filesystem");
-            Defaulting.defaultString(Defaulting.ensureObject(claim, "status"), "phase", "Pending");
+            Defaulting.defaultStringIfAbsent(Defaulting.ensureObject(claim, "spec"), "volumeMode", "Filesystem");
+            Defaulting.defaultStringIfEmpty(Defaulting.ensureObject(claim, "status"), "phase", "Pending");
         }
         PodSpecDefaults.apply(Defaulting.ensureObject(Defaulting.ensureObject(spec, "template"), "spec"));
     }
@@ -106,8 +106,8 @@ final class StatefulSetStrategy extends KindStrategy {
 
     /** Earlier releases stored whatever type a claim template named, and the templates are immutable. */
     private static void preservePvcTemplateTypeMeta(ObjectNode object, ObjectNode old) {
-        List<ObjectNode> claims = Defaulting.objectItems(object.get("spec"), "volumeClaimTemplates");
-        List<ObjectNode> stored = Defaulting.objectItems(old.get("spec"), "volumeClaimTemplates");
+        List<ObjectNode> claims = Defaulting.objectsInList(object.get("spec"), "volumeClaimTemplates");
+        List<ObjectNode> stored = Defaulting.objectsInList(old.get("spec"), "volumeClaimTemplates");
         for (int i = 0; i < Math.min(claims.size(), stored.size()); i++) {
             Defaulting.copyField("apiVersion", claims.get(i), stored.get(i));
             Defaulting.copyField("kind", claims.get(i), stored.get(i));
@@ -165,8 +165,8 @@ final class StatefulSetStrategy extends KindStrategy {
     private static void validatePodManagementPolicy(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("podManagementPolicy");
         if (fieldValidator.requireNonEmpty(policy)
-                && !policy.hasValue("OrderedReady")
-                && !policy.hasValue("Parallel")) {
+                && !policy.textEquals("OrderedReady")
+                && !policy.textEquals("Parallel")) {
             fieldValidator.invalid(policy, "must be 'OrderedReady' or 'Parallel'");
         }
         Field strategy = spec.get("updateStrategy");
@@ -271,7 +271,7 @@ final class StatefulSetStrategy extends KindStrategy {
                 status,
                 List.of("readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"),
                 fieldValidator);
-        ReplicaCounts.validateAvailableAtMost(status, "readyReplicas", "status.readyReplicas", fieldValidator);
+        ReplicaCounts.validateAvailableReplicasAtMost(status, "readyReplicas", "status.readyReplicas", fieldValidator);
         ReplicaCounts.validateCollisionCount(status, Field.of(old).get("status"), fieldValidator);
     }
 

@@ -56,7 +56,7 @@ class JobStrategyTest {
     }
 
     @Test
-    void onlyAnElasticIndexedJobMayDecreaseSucceeded() {
+    void rejectsLowerSucceededCountUnlessElasticIndexedJob() {
         String spec = "{'completionMode': '%s', 'completions': 2, 'parallelism': %d}";
         assertThat(rejectedStatusFields(spec.formatted("Indexed", 2), "{'succeeded': 1}", "{}"))
                 .isEmpty();

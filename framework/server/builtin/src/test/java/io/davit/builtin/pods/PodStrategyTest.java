@@ -48,7 +48,7 @@ class PodStrategyTest {
     }
 
     @Test
-    void reportsDuplicateInitContainerPortsAtTheFirstIndex() {
+    void duplicateHostPortErrorPointsAtFirstInitContainer() {
         String twice = "'ports':[{'containerPort':80,'hostPort':90,'protocol':'TCP'},"
                 + "{'containerPort':81,'hostPort':90,'protocol':'TCP'}]";
         FieldErrors errors = new FieldErrors();

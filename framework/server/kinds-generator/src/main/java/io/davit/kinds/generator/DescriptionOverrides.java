@@ -43,7 +43,8 @@ final class DescriptionOverrides {
     String applyTo(String name, String text) {
         String replacement = replacements.get(name);
         Map<Integer, String> wordGaps = whitespaceOverrides.get(name);
-        String corrected = replacement != null ? replacement : wordGaps != null ? withWhitespace(text, wordGaps) : text;
+        String corrected =
+                replacement != null ? replacement : wordGaps != null ? applyWhitespaceOverrides(text, wordGaps) : text;
         if (!corrected.equals(text)) {
             unusedOverrides.remove(name);
         }
@@ -59,7 +60,7 @@ final class DescriptionOverrides {
      * @param gaps the whitespace to put before each zero-based word index; the index after the last word sets trailing
      *     whitespace
      */
-    private static String withWhitespace(String text, Map<Integer, String> gaps) {
+    private static String applyWhitespaceOverrides(String text, Map<Integer, String> gaps) {
         String[] words = text.split("\\s+");
         String[] between = text.split("\\S+");
         StringBuilder spaced = new StringBuilder(words[0]);

@@ -104,7 +104,7 @@ final class DescriptionsTableWriter {
     private static String restoreParagraphs(String documented, String comment) {
         return documented.isEmpty()
                 ? comment
-                : Paragraphs.restore(documented, comment).orElse(documented);
+                : ParagraphRestorer.restore(documented, comment).orElse(documented);
     }
 
     /** Collects the comments on a type's fields, with an empty string for a field that has none. */

@@ -18,20 +18,21 @@ import tools.jackson.databind.JsonNode;
 final class EnumDescriptions {
 
     private final LegacyClientModels legacyModels;
-    private final Map<String, Map<String, String>> overlay = new HashMap<>();
-    private final Set<String> unusedOverlayKeys = new HashSet<>();
+    private final Map<String, Map<String, String>> valueDescriptionOverrides = new HashMap<>();
+    private final Set<String> unusedOverrideKeys = new HashSet<>();
 
-    EnumDescriptions(LegacyClientModels legacyModels, JsonNode overlay) {
+    EnumDescriptions(LegacyClientModels legacyModels, JsonNode valueDescriptionOverrides) {
         this.legacyModels = legacyModels;
-        for (JsonNode entry : overlay) {
+        for (JsonNode entry : valueDescriptionOverrides) {
             Map<String, String> descriptionsByValue = new HashMap<>();
             entry.path("texts")
                     .properties()
                     .forEach(text -> descriptionsByValue.put(
                             text.getKey(), text.getValue().asString()));
-            entry.path("fields").forEach(field -> this.overlay.put(field.asString(), descriptionsByValue));
+            entry.path("fields")
+                    .forEach(field -> this.valueDescriptionOverrides.put(field.asString(), descriptionsByValue));
         }
-        unusedOverlayKeys.addAll(this.overlay.keySet());
+        unusedOverrideKeys.addAll(this.valueDescriptionOverrides.keySet());
     }
 
     /** Reads the sources on the class path and the overlay file. */
@@ -60,13 +61,13 @@ final class EnumDescriptions {
     }
 
     /** Returns the overlay fields that were never looked up, or that the client models already describe. */
-    Set<String> unusedOverlayKeys() {
-        return Set.copyOf(unusedOverlayKeys);
+    Set<String> unusedOverrideKeys() {
+        return Set.copyOf(unusedOverrideKeys);
     }
 
     private Optional<Map<String, String>> valueDescriptions(String definition, String field, Set<String> values) {
         String name = definition + "." + field;
-        Map<String, String> overrides = overlay.get(name);
+        Map<String, String> overrides = valueDescriptionOverrides.get(name);
         Optional<Map<String, String>> documented = legacyModels.valueDescriptions(definition, field, values);
         if (overrides == null) {
             return documented;
@@ -75,7 +76,7 @@ final class EnumDescriptions {
                 || values.stream()
                         .anyMatch(value ->
                                 !describeValue(overrides, value).equals(describeValue(documented.get(), value)))) {
-            unusedOverlayKeys.remove(name);
+            unusedOverrideKeys.remove(name);
         }
         return Optional.of(overrides);
     }

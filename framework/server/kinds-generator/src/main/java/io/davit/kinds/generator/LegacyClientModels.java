@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 final class LegacyClientModels {
 
-    private static final String ANCHOR_SOURCE_FILE = "/io/kubernetes/client/openapi/models/V1Pod.java";
+    private static final String SOURCE_JAR_MARKER_FILE = "/io/kubernetes/client/openapi/models/V1Pod.java";
     private static final String ENUM_VALUES_HEADING = "Possible enum values:";
     private static final Pattern ENUM_VALUE_PATTERN = Pattern.compile("- `\\\\\"(.*?)\\\\\"`(.*?)(?=\\s+- `|\"[,)]*$)");
     private static final Pattern CLASS_PATTERN = Pattern.compile("public class (\\w+).*");
@@ -32,7 +32,7 @@ final class LegacyClientModels {
     /** Reads the sources on the class path. */
     static LegacyClientModels read() throws IOException {
         LegacyClientModels models = new LegacyClientModels();
-        for (List<String> source : SourceJar.readSiblingFiles(ANCHOR_SOURCE_FILE)) {
+        for (List<String> source : SourceJar.readSiblingFiles(SOURCE_JAR_MARKER_FILE)) {
             models.parseSource(source);
         }
         return models;

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 final class ProtoComments {
 
-    private static final String ANCHOR_SOURCE_FILE = "/io/kubernetes/client/proto/Meta.java";
+    private static final String SOURCE_JAR_MARKER_FILE = "/io/kubernetes/client/proto/Meta.java";
     private static final Pattern INTERFACE_PATTERN = Pattern.compile("\\(interface_extends:(k8s\\.io\\.[\\w.]+)\\)");
     private static final Pattern CLASS_PATTERN = Pattern.compile("Protobuf type \\{@code (k8s\\.io\\.[\\w.]+)\\}");
     private static final Pattern FIELD_PATTERN =
@@ -24,7 +24,7 @@ final class ProtoComments {
             Map.of("&lt;", "<", "&gt;", ">", "&#64;", "@", "&#42;", "*", "&#47;", "/", "&#92;", "\\", "&quot;", "\"");
 
     /** Matches to-do notes and markers, which the API's descriptions also omit. */
-    private static final Pattern AUTHOR_NOTE_PATTERN = Pattern.compile("[T]ODO|\\+");
+    private static final Pattern TODO_OR_MARKER_PATTERN = Pattern.compile("[T]ODO|\\+");
 
     private static final List<String> CUSTOM_TYPES =
             List.of("io.k8s.apimachinery.pkg.util.intstr.IntOrString", "io.k8s.apimachinery.pkg.api.resource.Quantity");
@@ -37,7 +37,7 @@ final class ProtoComments {
     /** Reads the sources on the class path. */
     static ProtoComments read() throws IOException {
         ProtoComments comments = new ProtoComments();
-        for (List<String> source : SourceJar.readSiblingFiles(ANCHOR_SOURCE_FILE)) {
+        for (List<String> source : SourceJar.readSiblingFiles(SOURCE_JAR_MARKER_FILE)) {
             comments.parseSource(source);
         }
         return comments;
@@ -122,7 +122,7 @@ final class ProtoComments {
             if (stripped.equals("---")) {
                 break;
             }
-            if (AUTHOR_NOTE_PATTERN.matcher(stripped).lookingAt()) {
+            if (TODO_OR_MARKER_PATTERN.matcher(stripped).lookingAt()) {
                 continue;
             }
             if (stripped.isEmpty()) {

@@ -17,20 +17,23 @@ final class SchemaAttributes {
 
     private final JsonNode attributes;
     private final JsonNode v3Attributes;
-    private final JsonNode elementEnums;
+    private final JsonNode enumValuesByElementType;
 
     /** Maps each embedded struct that is not itself a definition to a struct that embeds it. */
-    private final Map<String, String> embeddingStructs = new HashMap<>();
+    private final Map<String, String> outerStructByEmbeddedStruct = new HashMap<>();
 
     SchemaAttributes(
-            JsonNode attributes, JsonNode v3Attributes, JsonNode elementEnums, Collection<GoTypes.Type> types) {
+            JsonNode attributes,
+            JsonNode v3Attributes,
+            JsonNode enumValuesByElementType,
+            Collection<GoTypes.Type> types) {
         this.attributes = attributes;
         this.v3Attributes = v3Attributes;
-        this.elementEnums = elementEnums;
+        this.enumValuesByElementType = enumValuesByElementType;
         for (GoTypes.Type type : types) {
             type.fields().stream()
                     .filter(field -> field.isInline() && !hasDefinition(field.type()))
-                    .forEach(field -> embeddingStructs.putIfAbsent(field.type(), type.name()));
+                    .forEach(field -> outerStructByEmbeddedStruct.putIfAbsent(field.type(), type.name()));
         }
     }
 
@@ -48,7 +51,7 @@ final class SchemaAttributes {
     }
 
     List<String> requiredFields(String definition) {
-        return toStrings(attributes.path(sourceDefinition(definition)).path("required"));
+        return toStrings(attributes.path(definitionOrOuterStruct(definition)).path("required"));
     }
 
     /** Returns the enum values of a field; empty if any value is allowed. */
@@ -77,26 +80,30 @@ final class SchemaAttributes {
      */
     ObjectNode fieldAttributes(String definition, String field, String type) {
         ObjectNode result = JSON_MAPPER.createObjectNode();
-        JsonNode both =
-                attributes.path(sourceDefinition(definition)).path("fields").path(field);
+        JsonNode both = attributes
+                .path(definitionOrOuterStruct(definition))
+                .path("fields")
+                .path(field);
         if (both instanceof ObjectNode object) {
             result.setAll(object);
         }
-        JsonNode v3 = v3Attributes.path(sourceDefinition(definition)).path(field);
+        JsonNode v3 = v3Attributes.path(definitionOrOuterStruct(definition)).path(field);
         for (Map.Entry<String, JsonNode> attribute : v3.properties()) {
             if (!attribute.getValue().equals(result.get(attribute.getKey()))) {
                 result.set(attribute.getKey() + "3", attribute.getValue());
             }
         }
         String element = type.replaceFirst("^(\\[\\]|map\\[.*\\])", "");
-        if (!element.equals(type) && elementEnums.has(element)) {
-            result.set("elementEnum", elementEnums.path(element));
+        if (!element.equals(type) && enumValuesByElementType.has(element)) {
+            result.set("elementEnum", enumValuesByElementType.path(element));
         }
         return result;
     }
 
-    private String sourceDefinition(String definition) {
-        return hasDefinition(definition) ? definition : embeddingStructs.getOrDefault(definition, definition);
+    private String definitionOrOuterStruct(String definition) {
+        return hasDefinition(definition)
+                ? definition
+                : outerStructByEmbeddedStruct.getOrDefault(definition, definition);
     }
 
     private static List<String> toStrings(JsonNode array) {

@@ -23,7 +23,7 @@ class DescriptionOverridesTest {
     }
 
     @Test
-    void keepsOtherDescriptionsAndReportsUnusedOverrides() {
+    void reportsOverridesThatWereNotApplied() {
         assertThat(overrides.applyTo("a.D", "A text.")).isEqualTo("A text.");
         assertThat(overrides.applyTo("a.C", "Another text.")).isEqualTo("Another text.");
         assertThat(overrides.unusedOverrides()).containsExactlyInAnyOrder("a.B", "a.C");

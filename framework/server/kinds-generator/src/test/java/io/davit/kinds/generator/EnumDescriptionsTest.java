@@ -48,7 +48,7 @@ class EnumDescriptionsTest {
     }
 
     @Test
-    void theOverlayOverridesLegacyModels() {
+    void prefersOverridesToLegacyModelDescriptions() {
         assertThat(descriptions.appendEnumValues(
                         "", SERVICE_SPEC_DEFINITION, "externalTrafficPolicy", List.of("Cluster", "Local")))
                 .contains("routes traffic to all endpoints");
@@ -63,7 +63,7 @@ class EnumDescriptionsTest {
     }
 
     @Test
-    void findsLegacyEnumDescriptionsByFieldOrValueSet() throws IOException {
+    void findsEnumDescriptionsInLegacyClientModels() throws IOException {
         LegacyClientModels previous = LegacyClientModels.read();
         Map<String, String> protocols = previous.valueDescriptions(
                         CONTAINER_PORT_DEFINITION, "protocol", Set.of("SCTP", "TCP", "UDP"))
@@ -76,14 +76,14 @@ class EnumDescriptionsTest {
     }
 
     @Test
-    void overlaysContainOnlyUnpublishedDescriptions() throws IOException {
+    void everyDescriptionOverrideIsUsed() throws IOException {
         Map<String, GoTypes.Type> types = GoTypes.parse(OverlayFiles.readLines("go-types.txt"));
         DescriptionOverrides overrides = DescriptionOverrides.read();
         SchemaAttributes attributes = SchemaAttributes.read(types.values());
         DescriptionsTableWriter table =
                 new DescriptionsTableWriter(attributes, ProtoComments.read(), descriptions, overrides);
         table.write(types, OutputStream.nullOutputStream());
-        assertThat(descriptions.unusedOverlayKeys()).isEmpty();
+        assertThat(descriptions.unusedOverrideKeys()).isEmpty();
         assertThat(overrides.unusedOverrides()).isEmpty();
     }
 }

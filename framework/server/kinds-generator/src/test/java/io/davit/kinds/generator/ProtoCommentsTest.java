@@ -30,7 +30,7 @@ class ProtoCommentsTest {
     /** That the two libraries are of one release shows in that they say the same. */
     @Test
     @Tag("slow")
-    void mostCommentsMatchTheClientModels() throws IOException {
+    void protoCommentsAgreeWithJavaClientDescriptions() throws IOException {
         ProtoComments comments = ProtoComments.read();
         int same = 0;
         int other = 0;
@@ -49,7 +49,7 @@ class ProtoCommentsTest {
                                 .isPresent()) {
                     continue;
                 }
-                if (Paragraphs.restore(clientDescription, text).isPresent()) {
+                if (ParagraphRestorer.restore(clientDescription, text).isPresent()) {
                     same++;
                 } else {
                     other++;

@@ -95,7 +95,7 @@ class TableConsistencyTest {
     }
 
     @Test
-    void everyOpenApiDefinitionHasAPublishedModel() throws IOException {
+    void everyOpenApiDefinitionHasAJavaClientModel() throws IOException {
         SchemaAttributes attributes = SchemaAttributes.read(types.values());
         List<String> missing = new ArrayList<>();
         for (GoTypes.Type type : types.values()) {

@@ -134,7 +134,7 @@ public final class KindCodec {
     }
 
     /** Like {@link #normalize}, for an object that is not stored yet, in which an empty list does not become null. */
-    public void normalizeUnstored(ObjectNode object) {
+    public void normalizeKeepingEmptyLists(ObjectNode object) {
         Normalization.UNSTORED.normalize(object, type);
     }
 
@@ -151,9 +151,9 @@ public final class KindCodec {
         return ordered.setAll(result);
     }
 
-    /** Applies {@link UnstructuredConverter#coerce} to an object of this kind. */
-    public String coerce(ObjectNode object) {
-        return UnstructuredConverter.coerce(object, type);
+    /** Applies {@link UnstructuredConverter#coerceOrGetError} to an object of this kind. */
+    public String coerceOrGetError(ObjectNode object) {
+        return UnstructuredConverter.coerceOrGetError(object, type);
     }
 
     private DecodedObject decodeTree(JsonNode tree, byte @Nullable [] body, List<String> yamlErrors) {

@@ -29,7 +29,7 @@ final class TypeMetaValidator {
     private static final String META_PACKAGE = ".meta.v1.";
     private static final GroupVersionKind LEGACY_EVICTION_KIND = new GroupVersionKind("policy", "v1beta1", "Eviction");
     private static final List<String> TYPE_META_FIELDS = List.of("apiVersion", "kind");
-    private static final Set<String> META_VERSIONS = Set.of("v1", "meta.k8s.io/v1");
+    private static final Set<String> META_API_VERSIONS = Set.of("v1", "meta.k8s.io/v1");
 
     /** The {@code apiVersion} and {@code kind} of a body. */
     record TypeMeta(String apiVersion, String kind, byte[] body) {}
@@ -114,7 +114,7 @@ final class TypeMetaValidator {
         throw kindMismatchError(
                 expected,
                 actual,
-                "converting (" + actual.version() + "." + actual.kind() + ") to (" + internalPackage(expected.group())
+                "converting (" + actual.version() + "." + actual.kind() + ") to (" + goPackageOfGroup(expected.group())
                         + "." + expected.kind() + "): unknown conversion");
     }
 
@@ -138,7 +138,7 @@ final class TypeMetaValidator {
     }
 
     private static boolean isKnownVersion(TypeTable table, GroupVersion groupVersion) {
-        return META_VERSIONS.contains(groupVersion.toString()) || table.hasGroupVersion(groupVersion);
+        return META_API_VERSIONS.contains(groupVersion.toString()) || table.hasGroupVersion(groupVersion);
     }
 
     /** Returns whether both kinds represent the same object: versions of one group, or Events in their two groups. */
@@ -160,7 +160,7 @@ final class TypeMetaValidator {
         }
     }
 
-    private static String internalPackage(String group) {
+    private static String goPackageOfGroup(String group) {
         int dot = group.indexOf('.');
         return group.isEmpty() ? "core" : dot < 0 ? group : group.substring(0, dot);
     }

@@ -108,7 +108,7 @@ final class TypedReader {
                 if (token != JsonToken.VALUE_STRING) {
                     yield recordTypeMismatch(type, token);
                 }
-                String text = toWellFormed(parser.getString());
+                String text = toWellFormedUnicode(parser.getString());
                 yield text.isEmpty() ? null : StringNode.valueOf(text);
             }
             case BOOL ->
@@ -253,7 +253,7 @@ final class TypedReader {
         String last = "";
         boolean sorted = object.isEmpty();
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-            String name = toWellFormed(parser.currentName());
+            String name = toWellFormedUnicode(parser.currentName());
             parser.nextToken();
             path.append(length == 0 ? "" : ".").append(name);
             if (!seen.add(name)) {
@@ -282,9 +282,9 @@ final class TypedReader {
             case VALUE_NULL -> null;
             case VALUE_STRING -> {
                 String text = parser.getString();
-                String canonical = GoBytes.canonicalize(text);
+                String canonical = GoBase64.canonicalize(text);
                 if (canonical == null) {
-                    recordError(new DecodingError.Malformed(GoBytes.findDecodingError(text)));
+                    recordError(new DecodingError.Malformed(GoBase64.findDecodingError(text)));
                     yield null;
                 }
                 yield StringNode.valueOf(canonical);
@@ -351,7 +351,7 @@ final class TypedReader {
 
     private @Nullable JsonNode readIntOrString(JsonToken token) {
         if (token == JsonToken.VALUE_STRING) {
-            return StringNode.valueOf(toWellFormed(parser.getString()));
+            return StringNode.valueOf(toWellFormedUnicode(parser.getString()));
         }
         if (token == JsonToken.VALUE_NULL) {
             return null;
@@ -450,7 +450,7 @@ final class TypedReader {
     }
 
     /** Replaces unpaired surrogates, which UTF-8 cannot encode, with U+FFFD, as Go does. */
-    private static String toWellFormed(String text) {
+    private static String toWellFormedUnicode(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isSurrogate(c)) {

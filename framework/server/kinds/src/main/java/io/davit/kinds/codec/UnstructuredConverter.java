@@ -29,7 +29,7 @@ final class UnstructuredConverter {
     private UnstructuredConverter() {}
 
     /** Coerces the tree in place, and returns the first type mismatch; empty on success. */
-    static String coerce(ObjectNode tree, StructType type) {
+    static String coerceOrGetError(ObjectNode tree, StructType type) {
         try {
             convertStruct(tree, type);
             return "";
@@ -90,8 +90,8 @@ final class UnstructuredConverter {
 
     private static JsonNode convertBytes(JsonNode value) {
         if (value.isString()) {
-            String problem = GoBytes.canonicalize(value.stringValue()) == null
-                    ? GoBytes.findDecodingError(value.stringValue())
+            String problem = GoBase64.canonicalize(value.stringValue()) == null
+                    ? GoBase64.findDecodingError(value.stringValue())
                     : "";
             if (!problem.isEmpty()) {
                 throw new TypeMismatchException("error decoding from json: " + problem);

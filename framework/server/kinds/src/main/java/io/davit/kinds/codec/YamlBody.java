@@ -41,7 +41,7 @@ public final class YamlBody {
     private static final int MAX_NODES = 1_000_000;
 
     /** Equivalent to half a million collections at depth 20, which takes seconds to parse. */
-    private static final long MAX_TOTAL_DEPTH = 10_000_000;
+    private static final long MAX_FLOW_DEPTH_SUM = 10_000_000;
 
     private static final int MAX_BYTES = 64 << 20;
     private static final String MAX_DEPTH_MESSAGE = "yaml: exceeded max depth of " + Json.MAX_DEPTH;
@@ -60,7 +60,7 @@ public final class YamlBody {
     private int depth;
 
     /** The sum of the depths of all flow-style collections. */
-    private long totalDepth;
+    private long flowDepthSum;
 
     private boolean depthLimitExceeded;
 
@@ -99,7 +99,7 @@ public final class YamlBody {
             all.add(body);
             YamlBody next = new YamlBody(events);
             next.nodeCount = body.nodeCount;
-            next.totalDepth = body.totalDepth;
+            next.flowDepthSum = body.flowDepthSum;
             body = next;
         }
         return all;
@@ -156,8 +156,8 @@ public final class YamlBody {
         lastEvent = events.next();
         if (lastEvent instanceof CollectionStartEvent start) {
             depth++;
-            totalDepth += start.isFlow() ? depth : 0;
-            depthLimitExceeded = depth > Json.MAX_DEPTH || totalDepth > MAX_TOTAL_DEPTH;
+            flowDepthSum += start.isFlow() ? depth : 0;
+            depthLimitExceeded = depth > Json.MAX_DEPTH || flowDepthSum > MAX_FLOW_DEPTH_SUM;
             if (depthLimitExceeded) {
                 throw new InvalidYamlException(
                         depth > Json.MAX_DEPTH ? MAX_DEPTH_MESSAGE : "yaml: too many nested lists and maps");

@@ -66,7 +66,7 @@ final class YamlCharset {
     private static String decodeUtf8(byte[] bytes) throws YamlBody.InvalidYamlException {
         for (int offset = 0; offset < bytes.length; ) {
             int lead = bytes[offset] & 0xff;
-            int width = sequenceLength(lead);
+            int width = utf8SequenceLength(lead);
             if (width == 0) {
                 throw new YamlBody.InvalidYamlException("yaml: invalid leading UTF-8 octet");
             }
@@ -80,7 +80,7 @@ final class YamlCharset {
     }
 
     /** Returns the length of the UTF-8 sequence with this lead byte, or 0 if the byte is invalid. */
-    private static int sequenceLength(int lead) {
+    private static int utf8SequenceLength(int lead) {
         if (lead < 0x80) {
             return 1;
         }

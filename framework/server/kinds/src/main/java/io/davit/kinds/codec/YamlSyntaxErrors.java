@@ -59,7 +59,7 @@ final class YamlSyntaxErrors {
      * the first line.
      */
     private static String formatLine(MarkedYamlEngineException e) {
-        int line = e.getProblemMark().map(Mark::getLine).orElse(0) + (endsMidLine(e) ? 1 : 0);
+        int line = e.getProblemMark().map(Mark::getLine).orElse(0) + (lacksTrailingNewline(e) ? 1 : 0);
         if (line == 0) {
             return "";
         }
@@ -67,7 +67,7 @@ final class YamlSyntaxErrors {
     }
 
     /** Returns whether the input ends without a line break. libyaml still places the end on the following line. */
-    private static boolean endsMidLine(MarkedYamlEngineException e) {
+    private static boolean lacksTrailingNewline(MarkedYamlEngineException e) {
         @Nullable String problem = e.getProblem();
         return problem != null
                 && problem.contains("<stream end>")
@@ -75,7 +75,7 @@ final class YamlSyntaxErrors {
     }
 
     /** Returns whether only line breaks lie between the scalar and the error. */
-    private static boolean isAdjacentTo(ScalarEvent scalar, MarkedYamlEngineException e) {
+    private static boolean isErrorRightAfterScalar(ScalarEvent scalar, MarkedYamlEngineException e) {
         Optional<Mark> end = scalar.getEndMark();
         Optional<Mark> problem = e.getProblemMark();
         if (end.isEmpty() || problem.isEmpty()) {
@@ -91,7 +91,7 @@ final class YamlSyntaxErrors {
         String problem = parserProblem == null ? "" : parserProblem;
         if (problem.startsWith("found character '\\t")
                 && lastEvent instanceof ScalarEvent scalar
-                && isAdjacentTo(scalar, e)) {
+                && isErrorRightAfterScalar(scalar, e)) {
             // The scalar could have continued on this line.
             switch (scalar.getScalarStyle()) {
                 case PLAIN -> {

@@ -19,7 +19,7 @@ public final class ZeroValues {
 
     /** Returns the JSON of a field with the zero value, or null if the field is omitted. */
     public static @Nullable JsonNode ofField(Field field) {
-        return field.isAlwaysWritten() ? ofType(field.type()) : null;
+        return field.isSerializedWhenEmpty() ? ofType(field.type()) : null;
     }
 
     /** Returns the JSON of a type's zero value. */

@@ -26,7 +26,8 @@ final class BuiltInDefinitions {
     static final String PATCH_DEFINITION = META_PREFIX + "Patch";
 
     /** The kinds that are registered in every group and version, and list them all. */
-    private static final Set<String> COMMON_KINDS = Set.of(META_PREFIX + "DeleteOptions", META_PREFIX + "WatchEvent");
+    private static final Set<String> KINDS_IN_EVERY_GROUP =
+            Set.of(META_PREFIX + "DeleteOptions", META_PREFIX + "WatchEvent");
 
     private final OpenApiVersion dialect;
     private final List<GroupVersion> groupVersions;
@@ -43,7 +44,7 @@ final class BuiltInDefinitions {
     }
 
     /** Returns the {@code $ref} value of a definition, and adds the definition to {@link #buildDefinitions}. */
-    String referenceDefinition(String definition) {
+    String registerAndGetRef(String definition) {
         if (!definitions.containsKey(definition) && !pendingDefinitions.contains(definition)) {
             pendingDefinitions.add(definition);
         }
@@ -70,7 +71,7 @@ final class BuiltInDefinitions {
         }
         return name.equals(PATCH_DEFINITION)
                 ? schemaWithDescription(StaticDescriptions.PATCH_DESCRIPTION).put("type", "object")
-                : customSchema((GoType.Custom) typeTable.resolveType(name));
+                : customEncodingSchema((GoType.Custom) typeTable.resolveType(name));
     }
 
     private ObjectNode structSchema(StructType type) {
@@ -103,13 +104,13 @@ final class BuiltInDefinitions {
     }
 
     private void addGroupVersionKinds(StructType type, JsonNode attributes, ObjectNode schema) {
-        if (COMMON_KINDS.contains(type.name())) {
+        if (KINDS_IN_EVERY_GROUP.contains(type.name())) {
             Set<GroupVersion> allVersions =
                     new TreeSet<>(Comparator.comparing(GroupVersion::group).thenComparing(GroupVersion::version));
             allVersions.add(new GroupVersion("", "v1"));
             allVersions.addAll(groupVersions);
             ArrayNode kinds = schema.putArray("x-kubernetes-group-version-kind");
-            allVersions.forEach(groupVersion -> kinds.add(KindExtension.toJson(groupVersion.kind(type.simpleName()))));
+            allVersions.forEach(groupVersion -> kinds.add(GvkExtension.toJson(groupVersion.kind(type.simpleName()))));
         } else if (attributes.path("kind").isObject()) {
             schema.putArray("x-kubernetes-group-version-kind").add(attributes.path("kind"));
         }
@@ -177,7 +178,7 @@ final class BuiltInDefinitions {
      * any.
      */
     private void addReference(String definition, ObjectNode schema, boolean hasSiblings) {
-        String reference = referenceDefinition(definition);
+        String reference = registerAndGetRef(definition);
         if (dialect == OpenApiVersion.V3 && hasSiblings) {
             schema.putArray("allOf").addObject().put("$ref", reference);
         } else {
@@ -213,7 +214,7 @@ final class BuiltInDefinitions {
         }
     }
 
-    private ObjectNode customSchema(GoType.Custom type) {
+    private ObjectNode customEncodingSchema(GoType.Custom type) {
         String description = Descriptions.get().forDefinition(type.name()).text();
         ObjectNode schema = schemaWithDescription(
                 description.isEmpty() ? StaticDescriptions.descriptionOf(type.encoding()) : description);

@@ -21,7 +21,7 @@ final class DocumentWriter {
 
     private final OpenApiVersion dialect;
     private final BuiltInDefinitions builtInDefinitions;
-    private final CustomDefinitions customDefinitionBuilder;
+    private final CustomResourceSchemaBuilder customDefinitionBuilder;
     private final PathWriter pathWriter;
     private final Map<String, ObjectNode> customDefinitions = new TreeMap<>();
     private final ObjectNode paths = Json.object();
@@ -29,19 +29,19 @@ final class DocumentWriter {
     DocumentWriter(OpenApiVersion dialect, List<GroupVersion> groupVersions) {
         this.dialect = dialect;
         this.builtInDefinitions = new BuiltInDefinitions(dialect, groupVersions);
-        this.customDefinitionBuilder = new CustomDefinitions(dialect, builtInDefinitions);
-        this.pathWriter = new PathWriter(dialect, this::referenceDefinition);
+        this.customDefinitionBuilder = new CustomResourceSchemaBuilder(dialect, builtInDefinitions);
+        this.pathWriter = new PathWriter(dialect, this::registerAndGetRef);
     }
 
-    private String referenceDefinition(String definition) {
+    private String registerAndGetRef(String definition) {
         return customDefinitions.containsKey(definition)
                 ? dialect.toRef(definition)
-                : builtInDefinitions.referenceDefinition(definition);
+                : builtInDefinitions.registerAndGetRef(definition);
     }
 
     /** Adds the discovery path of a group version, such as {@code /apis/apps/v1/}. */
     void writeGroupVersionPath(GroupVersion groupVersion) {
-        String id = "get" + OperationNames.groupVersionIdPart(groupVersion) + "APIResources";
+        String id = "get" + OperationNames.camelCaseGroupVersion(groupVersion) + "APIResources";
         String tag = OperationNames.tag(groupVersion);
         addDiscoveryPath(
                 ResourceOperations.groupVersionPath(groupVersion) + "/",
@@ -52,7 +52,7 @@ final class DocumentWriter {
     }
 
     void writeGroupPath(String group) {
-        String id = "get" + OperationNames.groupIdPart(group) + "APIGroup";
+        String id = "get" + OperationNames.camelCaseGroup(group) + "APIGroup";
         addDiscoveryPath(
                 "/apis/" + group + "/",
                 id,
@@ -93,10 +93,11 @@ final class DocumentWriter {
     void writeResourcePaths(ResourceDefinition definition) {
         if (definition.isCustomResource()) {
             customDefinitions.put(
-                    CustomDefinitions.definitionName(definition.kind()),
+                    CustomResourceSchemaBuilder.definitionName(definition.kind()),
                     customDefinitionBuilder.objectSchema(definition));
             customDefinitions.put(
-                    CustomDefinitions.listDefinitionName(definition), customDefinitionBuilder.listSchema(definition));
+                    CustomResourceSchemaBuilder.listDefinitionName(definition),
+                    customDefinitionBuilder.listSchema(definition));
         }
         String tag = OperationNames.tag(definition.groupVersion());
         ResourceOperations.operationsByPath(definition).forEach((path, operations) -> addPath(path, tag, operations));

@@ -103,15 +103,15 @@ public final class OpenApi {
                 .computeIfAbsent(definition.groupVersion(), unused -> new ArrayList<>())
                 .add(definition));
         Map<String, LazyDocument> documents = new TreeMap<>();
-        reuseOrAdd(documents, cached, new LazyDocument("api", List.of()));
-        reuseOrAdd(documents, cached, new LazyDocument("apis", List.of()));
-        reuseOrAdd(documents, cached, new LazyDocument("version", List.of()));
+        putCachedOrNewDocument(documents, cached, new LazyDocument("api", List.of()));
+        putCachedOrNewDocument(documents, cached, new LazyDocument("apis", List.of()));
+        putCachedOrNewDocument(documents, cached, new LazyDocument("version", List.of()));
         for (String group : DocumentWriter.groups(builtInResources(resources))) {
             if (!group.isEmpty()) {
-                reuseOrAdd(documents, cached, new LazyDocument("apis/" + group, List.of()));
+                putCachedOrNewDocument(documents, cached, new LazyDocument("apis/" + group, List.of()));
             }
         }
-        byVersion.forEach((groupVersion, definitions) -> reuseOrAdd(
+        byVersion.forEach((groupVersion, definitions) -> putCachedOrNewDocument(
                 documents,
                 cached,
                 new LazyDocument(
@@ -126,7 +126,7 @@ public final class OpenApi {
                 .toList();
     }
 
-    private static void reuseOrAdd(
+    private static void putCachedOrNewDocument(
             Map<String, LazyDocument> documents, Map<String, LazyDocument> cached, LazyDocument created) {
         LazyDocument before = cached.get(created.path);
         documents.put(
@@ -136,7 +136,7 @@ public final class OpenApi {
     private static String computeHash(String path, List<ResourceDefinition> definitions) {
         MessageDigest digest = sha256();
         digest.update((FORMAT_VERSION + path).getBytes(StandardCharsets.UTF_8));
-        digest.update(BuiltInTables.fingerprint());
+        digest.update(BuiltInTypesFingerprint.fingerprint());
         for (ResourceDefinition definition : definitions) {
             digest.update(fingerprint(definition).getBytes(StandardCharsets.UTF_8));
         }
@@ -152,7 +152,7 @@ public final class OpenApi {
                 definition.listKind(),
                 String.valueOf(definition.namespaced()),
                 definition.verbs().toString(),
-                String.valueOf(definition.documentsDeletedObject()),
+                String.valueOf(definition.openApiReturnsDeletedObject()),
                 definition.subresources().values().stream()
                         .map(OpenApi::fingerprint)
                         .toList()

@@ -8,11 +8,11 @@ final class OperationNames {
     private OperationNames() {}
 
     /** Returns a name such as {@code CoreV1}, {@code RbacAuthorizationV1} or {@code StableExampleComV1}. */
-    static String groupVersionIdPart(GroupVersion groupVersion) {
-        return groupIdPart(groupVersion.group()) + capitalize(groupVersion.version());
+    static String camelCaseGroupVersion(GroupVersion groupVersion) {
+        return camelCaseGroup(groupVersion.group()) + capitalize(groupVersion.version());
     }
 
-    static String groupIdPart(String group) {
+    static String camelCaseGroup(String group) {
         StringBuilder name = new StringBuilder();
         for (String part : shortGroup(group).split("[.-]")) {
             name.append(capitalize(part));
@@ -26,7 +26,7 @@ final class OperationNames {
     }
 
     static String groupTag(String group) {
-        String name = groupIdPart(group);
+        String name = camelCaseGroup(group);
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 
@@ -39,7 +39,7 @@ final class OperationNames {
     }
 
     /** Adds the indefinite article, as in {@code a Pod} and {@code an Event}. {@code Endpoints} has none. */
-    static String withArticle(String kind) {
+    static String withIndefiniteArticle(String kind) {
         if (kind.endsWith("s") && !kind.endsWith("ss")) {
             return kind;
         }

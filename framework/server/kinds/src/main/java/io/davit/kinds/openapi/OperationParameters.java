@@ -69,7 +69,7 @@ final class OperationParameters {
         List<Parameter> parameters = new ArrayList<>();
         for (Field field : type.fields()) {
             if (filter.test(field.name())) {
-                QueryTypes.parameterType(field.type())
+                QueryParameterTypes.parameterType(field.type())
                         .ifPresent(parameterType -> parameters.add(
                                 Parameter.query(field.name(), parameterType, descriptions.field(field.name()))));
             }

@@ -75,7 +75,7 @@ final class PathWriter {
             node.put("x-kubernetes-action", operation.action());
         }
         if (operation.kind() != null) {
-            node.set("x-kubernetes-group-version-kind", KindExtension.toJson(operation.kind()));
+            node.set("x-kubernetes-group-version-kind", GvkExtension.toJson(operation.kind()));
         }
         return node;
     }

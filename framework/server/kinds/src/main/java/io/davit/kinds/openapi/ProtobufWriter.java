@@ -1,6 +1,6 @@
 package io.davit.kinds.openapi;
 
-import io.davit.kinds.openapi.MessageLayout.FieldLayout;
+import io.davit.kinds.openapi.OpenApiProtobufLayout.FieldLayout;
 import io.davit.kinds.protobuf.WireWriter;
 import io.davit.model.json.Json;
 import java.util.ArrayList;
@@ -19,15 +19,15 @@ final class ProtobufWriter {
     private static final int WIRE_TYPE_VARINT = 0;
     private static final int WIRE_TYPE_FIXED64 = 1;
 
-    private final MessageLayout layout;
+    private final OpenApiProtobufLayout layout;
     private final WireWriter out = new WireWriter();
 
-    private ProtobufWriter(MessageLayout layout) {
+    private ProtobufWriter(OpenApiProtobufLayout layout) {
         this.layout = layout;
     }
 
     static byte[] write(JsonNode document, OpenApiVersion dialect) {
-        ProtobufWriter writer = new ProtobufWriter(MessageLayout.of(dialect));
+        ProtobufWriter writer = new ProtobufWriter(OpenApiProtobufLayout.of(dialect));
         writer.writeMessage("Document", document);
         return writer.out.toBytes();
     }

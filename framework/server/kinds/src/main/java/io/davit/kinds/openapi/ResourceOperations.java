@@ -39,8 +39,8 @@ final class ResourceOperations {
             List.of("get", "put", "post", "delete", "options", "head", "patch");
 
     private final ResourceDefinition definition;
-    private final String objectDefinition;
-    private final String listDefinition;
+    private final String objectSchemaName;
+    private final String listSchemaName;
     private final String pathPrefix;
     private final Map<String, List<Operation>> operationsByPath = new LinkedHashMap<>();
 
@@ -49,11 +49,11 @@ final class ResourceOperations {
         GroupVersion groupVersion = definition.groupVersion();
         this.pathPrefix = groupVersionPath(groupVersion);
         if (definition.isCustomResource()) {
-            objectDefinition = CustomDefinitions.definitionName(definition.kind());
-            listDefinition = CustomDefinitions.listDefinitionName(definition);
+            objectSchemaName = CustomResourceSchemaBuilder.definitionName(definition.kind());
+            listSchemaName = CustomResourceSchemaBuilder.listDefinitionName(definition);
         } else {
-            objectDefinition = builtInDefinitionName(definition.kind());
-            listDefinition = definition.supportsVerb("list")
+            objectSchemaName = builtInDefinitionName(definition.kind());
+            listSchemaName = definition.supportsVerb("list")
                     ? builtInDefinitionName(groupVersion.kind(definition.listKind()))
                     : "";
         }
@@ -90,10 +90,10 @@ final class ResourceOperations {
         addItemOperations(
                 pathPrefix + scope + plural + "/{name}", concat(pathParameters, nameParameter(definition.kind())));
         if (namespaced && definition.supportsVerb("list")) {
-            String name = "list" + groupVersionName() + kindName() + "ForAllNamespaces";
+            String name = "list" + camelCaseGroupVersion() + kindName() + "ForAllNamespaces";
             addOperation(
                     pathPrefix + "/" + plural,
-                    readOperation("get", name, "list", LIST_PARAMETERS, listDefinition, true));
+                    readOperation("get", name, "list", LIST_PARAMETERS, listSchemaName, true));
         }
         for (Subresource subresource : definition.subresources().values()) {
             addSubresourceOperations(
@@ -113,7 +113,7 @@ final class ResourceOperations {
                             "list" + operationIdSuffix(),
                             "list",
                             concat(LIST_PARAMETERS, pathParameters),
-                            listDefinition,
+                            listSchemaName,
                             true));
         }
         if (definition.supportsVerb("create")) {
@@ -123,12 +123,12 @@ final class ResourceOperations {
                             "create" + operationIdSuffix(),
                             "",
                             definition.kind(),
-                            objectDefinition,
+                            objectSchemaName,
                             concat(WRITE_PARAMETERS, pathParameters)));
         }
         if (definition.supportsVerb("deletecollection")) {
-            String name = "delete" + groupVersionName() + "Collection" + (definition.namespaced() ? "Namespaced" : "")
-                    + kindName();
+            String name = "delete" + camelCaseGroupVersion() + "Collection"
+                    + (definition.namespaced() ? "Namespaced" : "") + kindName();
             // For custom resources, Kubernetes documents the list parameters here.
             List<Parameter> parameters = concat(
                     definition.isCustomResource() ? LIST_PARAMETERS : DELETE_COLLECTION_PARAMETERS, pathParameters);
@@ -148,7 +148,7 @@ final class ResourceOperations {
                             "read" + operationIdSuffix(),
                             "get",
                             readParameters(pathParameters),
-                            objectDefinition,
+                            objectSchemaName,
                             false));
         }
         if (definition.supportsVerb("update")) {
@@ -158,11 +158,11 @@ final class ResourceOperations {
                             "replace" + operationIdSuffix(),
                             "",
                             definition.kind(),
-                            objectDefinition,
+                            objectSchemaName,
                             concat(WRITE_PARAMETERS, pathParameters)));
         }
         if (definition.supportsVerb("delete")) {
-            String responseSchema = definition.documentsDeletedObject() ? objectDefinition : STATUS_DEFINITION;
+            String responseSchema = definition.openApiReturnsDeletedObject() ? objectSchemaName : STATUS_DEFINITION;
             List<Response> responses =
                     List.of(response("200", "OK", responseSchema), response("202", "Accepted", responseSchema));
             addOperation(
@@ -177,7 +177,7 @@ final class ResourceOperations {
             addOperation(
                     path,
                     patchOperation(
-                            "patch" + operationIdSuffix(), "", definition.kind(), objectDefinition, pathParameters));
+                            "patch" + operationIdSuffix(), "", definition.kind(), objectSchemaName, pathParameters));
         }
     }
 
@@ -190,7 +190,7 @@ final class ResourceOperations {
             return;
         }
         boolean isMainKind = kind.equals(definition.kind());
-        String schemaName = isMainKind ? objectDefinition : builtInDefinitionName(kind);
+        String schemaName = isMainKind ? objectSchemaName : builtInDefinitionName(kind);
         // All operations of a custom resource name its own kind, regardless of their request and response kinds.
         GroupVersionKind gvk = definition.isCustomResource() ? definition.kind() : kind;
         List<Parameter> all = concat(pathParameters, nameParameter(gvk));
@@ -267,7 +267,8 @@ final class ResourceOperations {
             }
         }
         for (String method : methods) {
-            String name = "connect" + groupVersionName() + OperationNames.capitalize(method) + scopedKind() + suffix;
+            String name = "connect" + camelCaseGroupVersion() + OperationNames.capitalize(method)
+                    + kindWithNamespacedPrefix() + suffix;
             addOperation(path, connectOperation(method, name, target, kind, parameters));
             if (verbs.contains("delete")) {
                 List<Parameter> withPath =
@@ -318,7 +319,7 @@ final class ResourceOperations {
                             "watchlist",
                             concat(LIST_PARAMETERS, pathParameters)));
             if (definition.namespaced()) {
-                String name = "watch" + groupVersionName() + kindName() + "ListForAllNamespaces";
+                String name = "watch" + camelCaseGroupVersion() + kindName() + "ListForAllNamespaces";
                 addOperation(watch + "/" + plural, watchOperation(name, "watchlist", LIST_PARAMETERS));
             }
         }
@@ -373,8 +374,8 @@ final class ResourceOperations {
                 response("201", "Created", schemaName),
                 response("202", "Accepted", schemaName));
         String description = subresource.isEmpty()
-                ? "create " + OperationNames.withArticle(kind.kind())
-                : "create " + subresource + " of " + OperationNames.withArticle(kindName());
+                ? "create " + OperationNames.withIndefiniteArticle(kind.kind())
+                : "create " + subresource + " of " + OperationNames.withIndefiniteArticle(kindName());
         return writeOperation("post", name, description, "post", kind, schemaName, parameters, responses);
     }
 
@@ -439,7 +440,7 @@ final class ResourceOperations {
                 "delete",
                 name,
                 action.equals("delete")
-                        ? "delete " + OperationNames.withArticle(kindName())
+                        ? "delete " + OperationNames.withIndefiniteArticle(kindName())
                         : "delete collection of " + kindName(),
                 action,
                 definition.kind(),
@@ -488,8 +489,8 @@ final class ResourceOperations {
         operationsByPath.computeIfAbsent(path, unused -> new ArrayList<>()).add(operation);
     }
 
-    private String groupVersionName() {
-        return OperationNames.groupVersionIdPart(definition.groupVersion());
+    private String camelCaseGroupVersion() {
+        return OperationNames.camelCaseGroupVersion(definition.groupVersion());
     }
 
     private String kindName() {
@@ -500,11 +501,11 @@ final class ResourceOperations {
         return (subresource.isEmpty() ? "" : subresource + " of ") + "the specified " + kindName();
     }
 
-    private String scopedKind() {
+    private String kindWithNamespacedPrefix() {
         return (definition.namespaced() ? "Namespaced" : "") + kindName();
     }
 
     private String operationIdSuffix() {
-        return groupVersionName() + scopedKind();
+        return camelCaseGroupVersion() + kindWithNamespacedPrefix();
     }
 }

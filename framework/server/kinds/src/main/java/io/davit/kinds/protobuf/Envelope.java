@@ -89,7 +89,7 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
     }
 
     /** Prepends the prefix, version and kind to the message written since {@link #writeTrailer}. */
-    static void finish(WireWriter out, String apiVersion, String kind) {
+    static void prependHeader(WireWriter out, String apiVersion, String kind) {
         out.writeLengthAndTag(2, TRAILER_BYTES);
         writePrefixAndTypeMeta(out, apiVersion, kind);
     }

@@ -20,9 +20,9 @@ final class JsonIndex {
     static final int ROOT_INDEX = 0;
     static final int ABSENT = -1;
 
-    private static final VarHandle LONG_VIEW_HANDLE =
+    private static final VarHandle BYTES_AS_LONG_HANDLE =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long LOW_BITS_MASK = 0x0101010101010101L;
+    private static final long LOW_BIT_OF_EACH_BYTE = 0x0101010101010101L;
 
     /* For each value: its first byte, the byte behind it, and the number of the first value that is not part of it. */
     private int[] startOffsets = new int[128];
@@ -76,8 +76,9 @@ final class JsonIndex {
     private int findQuoteOrEscape(int from) {
         int offset = from;
         for (; offset + Long.BYTES <= json.length; offset += Long.BYTES) {
-            long bytes = (long) LONG_VIEW_HANDLE.get(json, offset);
-            long found = zeroByteMask(bytes ^ (LOW_BITS_MASK * '"')) | zeroByteMask(bytes ^ (LOW_BITS_MASK * '\\'));
+            long bytes = (long) BYTES_AS_LONG_HANDLE.get(json, offset);
+            long found = zeroByteMask(bytes ^ (LOW_BIT_OF_EACH_BYTE * '"'))
+                    | zeroByteMask(bytes ^ (LOW_BIT_OF_EACH_BYTE * '\\'));
             if (found != 0) {
                 return offset + Long.numberOfTrailingZeros(found) / Byte.SIZE;
             }
@@ -90,7 +91,7 @@ final class JsonIndex {
 
     /** Returns a mask whose lowest set bit is in the lowest zero byte, or 0 if no byte is zero. */
     private static long zeroByteMask(long bytes) {
-        return (bytes - LOW_BITS_MASK) & ~bytes & (LOW_BITS_MASK << 7);
+        return (bytes - LOW_BIT_OF_EACH_BYTE) & ~bytes & (LOW_BIT_OF_EACH_BYTE << 7);
     }
 
     private int scanLiteral(int from) {

@@ -23,7 +23,7 @@ public final class Protobuf {
 
     public static final String MEDIA_TYPE = "application/vnd.kubernetes.protobuf";
 
-    private static final String NO_PREFIX_MESSAGE =
+    private static final String MISSING_MAGIC_PREFIX_MESSAGE =
             "provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]";
 
     private Protobuf() {}
@@ -57,7 +57,7 @@ public final class Protobuf {
         Envelope.writeTrailer(out);
         new MessageWriter(index, out)
                 .write(structTypeOf(GroupVersion.parse(apiVersion).kind(kind)));
-        Envelope.finish(out, apiVersion, kind);
+        Envelope.prependHeader(out, apiVersion, kind);
     }
 
     private static String stringField(JsonIndex index, String field) {
@@ -105,7 +105,7 @@ public final class Protobuf {
      */
     public static DecodedObject decode(byte[] body, KindCodec codec) {
         if (!Envelope.hasPrefix(body)) {
-            throw codec.unrecognizedKindError(NO_PREFIX_MESSAGE, body);
+            throw codec.unrecognizedKindError(MISSING_MAGIC_PREFIX_MESSAGE, body);
         }
         try {
             Envelope envelope = Envelope.read(body);

@@ -1,6 +1,6 @@
 package io.davit.kinds.protobuf;
 
-import io.davit.kinds.codec.StoredTimes;
+import io.davit.kinds.codec.FastTimestampParser;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -49,7 +49,7 @@ final class ProtobufTimestamps {
     static void write(String text, boolean micro, WireWriter out) {
         Instant time;
         try {
-            time = StoredTimes.parse(text);
+            time = FastTimestampParser.parse(text);
         } catch (DateTimeException e) {
             throw new IllegalArgumentException("\"" + text + "\" is not a valid timestamp", e);
         }

@@ -10,24 +10,24 @@ import java.util.Arrays;
 public final class WireWriter {
 
     private byte[] buffer = new byte[1024];
-    private int start = buffer.length;
+    private int contentStart = buffer.length;
 
     /** Returns the number of bytes written. */
     public int size() {
-        return buffer.length - start;
+        return buffer.length - contentStart;
     }
 
     /** Discards everything written so far. */
     void clear() {
-        start = buffer.length;
+        contentStart = buffer.length;
     }
 
     public byte[] toBytes() {
-        return Arrays.copyOfRange(buffer, start, buffer.length);
+        return Arrays.copyOfRange(buffer, contentStart, buffer.length);
     }
 
     void copyTo(ByteArrayOutputStream target) {
-        target.write(buffer, start, size());
+        target.write(buffer, contentStart, size());
     }
 
     public void writeRaw(byte[] value) {
@@ -36,8 +36,8 @@ public final class WireWriter {
 
     void writeRaw(byte[] source, int from, int to) {
         ensureCapacity(to - from);
-        start -= to - from;
-        System.arraycopy(source, from, buffer, start, to - from);
+        contentStart -= to - from;
+        System.arraycopy(source, from, buffer, contentStart, to - from);
     }
 
     public void writeString(String value) {
@@ -50,8 +50,8 @@ public final class WireWriter {
             length++;
         }
         ensureCapacity(length);
-        start -= length;
-        int at = start;
+        contentStart -= length;
+        int at = contentStart;
         long rest = value;
         while ((rest & ~0x7fL) != 0) {
             buffer[at++] = (byte) (rest | 0x80);
@@ -62,9 +62,9 @@ public final class WireWriter {
 
     public void writeFixed64(long value) {
         ensureCapacity(8);
-        start -= 8;
+        contentStart -= 8;
         for (int i = 0; i < 8; i++) {
-            buffer[start + i] = (byte) (value >>> (8 * i));
+            buffer[contentStart + i] = (byte) (value >>> (8 * i));
         }
     }
 
@@ -80,11 +80,11 @@ public final class WireWriter {
     }
 
     private void ensureCapacity(int additionalBytes) {
-        if (additionalBytes > start) {
+        if (additionalBytes > contentStart) {
             int used = size();
             byte[] larger = new byte[Math.max(buffer.length * 2, used + additionalBytes)];
-            System.arraycopy(buffer, start, larger, larger.length - used, used);
-            start = larger.length - used;
+            System.arraycopy(buffer, contentStart, larger, larger.length - used, used);
+            contentStart = larger.length - used;
             buffer = larger;
         }
     }

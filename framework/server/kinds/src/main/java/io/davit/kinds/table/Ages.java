@@ -1,6 +1,6 @@
 package io.davit.kinds.table;
 
-import io.davit.kinds.codec.StoredTimes;
+import io.davit.kinds.codec.FastTimestampParser;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ public final class Ages {
             return null;
         }
         try {
-            return StoredTimes.parse(time);
+            return FastTimestampParser.parse(time);
         } catch (DateTimeException e) {
             return null;
         }

@@ -4,7 +4,7 @@ package io.davit.kinds.table;
 final class GoStringLiteral {
 
     private static final String ESCAPE_LETTERS = "abfnrtv";
-    private static final String ESCAPE_VALUES = "\u0007\b\f\n\r\t\u000b";
+    private static final String CONTROL_CHARACTERS = "\u0007\b\f\n\r\t\u000b";
 
     private final String text;
     private final char quote;
@@ -38,7 +38,7 @@ final class GoStringLiteral {
     private int readEscape() throws JsonPathException {
         char c = position < text.length() ? text.charAt(position++) : 0;
         if (ESCAPE_LETTERS.indexOf(c) >= 0) {
-            return ESCAPE_VALUES.charAt(ESCAPE_LETTERS.indexOf(c));
+            return CONTROL_CHARACTERS.charAt(ESCAPE_LETTERS.indexOf(c));
         }
         if (c == '\\' || c == quote) {
             return c;

@@ -110,11 +110,11 @@ public final class TablePrinterBuilder {
             String description,
             BiFunction<ObjectNode, Instant, JsonNode> cell) {
         columns.add(new TableColumn(name, type, format, description, priority));
-        return extraCell(cell);
+        return cellWithoutColumn(cell);
     }
 
     /** Adds a cell without a column definition. */
-    public TablePrinterBuilder extraCell(BiFunction<ObjectNode, Instant, JsonNode> cell) {
+    public TablePrinterBuilder cellWithoutColumn(BiFunction<ObjectNode, Instant, JsonNode> cell) {
         cells.add(cell);
         return this;
     }

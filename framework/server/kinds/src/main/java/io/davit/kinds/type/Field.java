@@ -11,7 +11,7 @@ public final class Field {
 
     private final String name;
     private final GoType type;
-    private final boolean alwaysWritten;
+    private final boolean serializedWhenEmpty;
     private final boolean required;
     private final int protobufNumber;
     private final String attributesJson;
@@ -30,7 +30,7 @@ public final class Field {
         // Go's omitempty never leaves out a struct; only omitzero does.
         boolean struct = type instanceof StructType
                 || (type instanceof GoType.Custom custom && custom.encoding() != GoType.CustomEncoding.JSON);
-        this.alwaysWritten = struct ? !omitZero : !omitEmpty;
+        this.serializedWhenEmpty = struct ? !omitZero : !omitEmpty;
         this.required = required;
         this.protobufNumber = protobufNumber;
         this.attributesJson = attributesJson;
@@ -50,8 +50,8 @@ public final class Field {
     }
 
     /** Returns whether the field is serialized even if it is empty. */
-    public boolean isAlwaysWritten() {
-        return alwaysWritten;
+    public boolean isSerializedWhenEmpty() {
+        return serializedWhenEmpty;
     }
 
     /** Returns whether OpenAPI marks the field as required. */

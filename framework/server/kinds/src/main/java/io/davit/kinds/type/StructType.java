@@ -17,13 +17,13 @@ public final class StructType implements GoType {
     private final String group;
     private final String version;
     private final Supplier<TypeReader.RawStruct> structLoader;
-    private volatile @Nullable Body body;
+    private volatile @Nullable FieldTable fieldTable;
 
     /** The loaded content of a struct, with inlined structs flattened. */
-    record Body(
+    record FieldTable(
             List<Field> declaredFields,
             List<Field> fields,
-            List<List<String>> embeddings,
+            List<List<String>> enclosingStructNames,
             Map<String, Integer> indexes,
             String attributes) {}
 
@@ -65,12 +65,12 @@ public final class StructType implements GoType {
 
     /** Returns the JSON fields in struct order, with inlined structs flattened. */
     public List<Field> fields() {
-        return body().fields;
+        return fieldTable().fields;
     }
 
     /** Returns the fields as declared and as protobuf encodes them: an inlined struct is one field, named {@code -}. */
     public List<Field> declaredFields() {
-        return body().declaredFields;
+        return fieldTable().declaredFields;
     }
 
     public @Nullable Field field(String jsonName) {
@@ -80,7 +80,7 @@ public final class StructType implements GoType {
 
     /** Returns the index of a field in {@link #fields()}, or -1 if there is none. The name is case-sensitive. */
     public int indexOf(String jsonName) {
-        return body().indexes.getOrDefault(jsonName, -1);
+        return fieldTable().indexes.getOrDefault(jsonName, -1);
     }
 
     /**
@@ -88,7 +88,7 @@ public final class StructType implements GoType {
      * error messages.
      */
     public List<String> enclosingStructs(int index) {
-        return body().embeddings.get(index);
+        return fieldTable().enclosingStructNames.get(index);
     }
 
     /**
@@ -96,41 +96,42 @@ public final class StructType implements GoType {
      * {@code unions}.
      */
     public JsonNode attributes() {
-        String text = body().attributes;
+        String text = fieldTable().attributes;
         return text.isEmpty() ? Json.object() : Json.parse(text);
     }
 
-    private Body body() {
-        Body cached = body;
+    private FieldTable fieldTable() {
+        FieldTable cached = fieldTable;
         if (cached == null) {
-            cached = loadBody();
-            body = cached;
+            cached = loadFieldTable();
+            fieldTable = cached;
         }
         return cached;
     }
 
-    private Body loadBody() {
+    private FieldTable loadFieldTable() {
         TypeReader.RawStruct raw = structLoader.get();
         List<Field> all = new ArrayList<>();
-        List<List<String>> embeddings = new ArrayList<>();
+        List<List<String>> enclosingStructNames = new ArrayList<>();
         for (Field field : raw.fields()) {
             if (field.isInline() && field.type() instanceof StructType inlined) {
                 all.addAll(inlined.fields());
                 for (int i = 0; i < inlined.fields().size(); i++) {
                     List<String> names = new ArrayList<>(List.of(inlined.simpleName()));
                     names.addAll(inlined.enclosingStructs(i));
-                    embeddings.add(List.copyOf(names));
+                    enclosingStructNames.add(List.copyOf(names));
                 }
             } else {
                 all.add(field);
-                embeddings.add(List.of());
+                enclosingStructNames.add(List.of());
             }
         }
         Map<String, Integer> indexes = new HashMap<>();
         for (int i = 0; i < all.size(); i++) {
             indexes.putIfAbsent(all.get(i).name(), i);
         }
-        return new Body(raw.fields(), List.copyOf(all), List.copyOf(embeddings), indexes, raw.attributes());
+        return new FieldTable(
+                raw.fields(), List.copyOf(all), List.copyOf(enclosingStructNames), indexes, raw.attributes());
     }
 
     @Override

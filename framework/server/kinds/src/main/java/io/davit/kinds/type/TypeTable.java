@@ -35,7 +35,7 @@ public final class TypeTable {
      * @param fields the Go type of each field by path, such as {@code int32} for {@code spec.size}
      */
     public void registerKind(GroupVersionKind kind, Map<String, String> fields) {
-        for (StructType type : DeclaredTypes.declare(kind, fields, reader)) {
+        for (StructType type : KindTypeBuilder.declare(kind, fields, reader)) {
             reader.structs().putIfAbsent(type.name(), type);
             if (type.isKind()) {
                 structsByKind.putIfAbsent(type.kind(), type);

@@ -45,7 +45,7 @@ class KindCodecTest {
     }
 
     @Test
-    void keepsEmptyCollectionsUntilStorage() {
+    void keepsEmptyMapsUntilNormalized() {
         ObjectNode object = decodeJson(DEPLOYMENT_CODEC, "{'spec':{'template':{'metadata':{'labels':{}}}}}")
                 .object();
         assertThat(object.at("/spec/template/metadata")).isEqualTo(parseTree("{'labels':{}}"));
@@ -54,7 +54,7 @@ class KindCodecTest {
     }
 
     @Test
-    void typeErrorsIncludeInlinedStructs() {
+    void typeErrorPathsIncludeEmbeddedStructNames() {
         KindCodec volumes = codecFor("v1", "PersistentVolume");
         assertThatThrownBy(() -> decodeJson(volumes, "{'spec':{'azureDisk':{'diskName':true}}}"))
                 .hasMessageEndingWith("json: cannot unmarshal bool into Go struct field"
@@ -62,21 +62,21 @@ class KindCodecTest {
     }
 
     @Test
-    void strategicMergeResultsUseConverterErrorMessages() {
-        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'spec':{'replicas':'5'}}")))
+    void coercionReportsGoTypeConversionErrors() {
+        assertThat(DEPLOYMENT_CODEC.coerceOrGetError((ObjectNode) parseTree("{'spec':{'replicas':'5'}}")))
                 .isEqualTo("unrecognized type: int32");
-        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'spec':{'replicas':1.5}}")))
+        assertThat(DEPLOYMENT_CODEC.coerceOrGetError((ObjectNode) parseTree("{'spec':{'replicas':1.5}}")))
                 .isEqualTo("cannot convert float64 to int32");
-        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'spec':{'paused':{}}}")))
+        assertThat(DEPLOYMENT_CODEC.coerceOrGetError((ObjectNode) parseTree("{'spec':{'paused':{}}}")))
                 .isEqualTo("unrecognized type: bool");
-        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'spec':5}")))
+        assertThat(DEPLOYMENT_CODEC.coerceOrGetError((ObjectNode) parseTree("{'spec':5}")))
                 .isEqualTo("cannot restore struct from: int64");
-        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'metadata':{'labels':[]}}")))
+        assertThat(DEPLOYMENT_CODEC.coerceOrGetError((ObjectNode) parseTree("{'metadata':{'labels':[]}}")))
                 .isEqualTo("cannot restore map from slice");
-        assertThat(DEPLOYMENT_CODEC.coerce((ObjectNode) parseTree("{'metadata':{'finalizers':'x'}}")))
+        assertThat(DEPLOYMENT_CODEC.coerceOrGetError((ObjectNode) parseTree("{'metadata':{'finalizers':'x'}}")))
                 .isEqualTo("cannot restore slice from string");
         ObjectNode large = (ObjectNode) parseTree("{'spec':{'replicas':4294967297}}");
-        assertThat(DEPLOYMENT_CODEC.coerce(large)).isEmpty();
+        assertThat(DEPLOYMENT_CODEC.coerceOrGetError(large)).isEmpty();
         assertThat(large.at("/spec/replicas").intValue()).isEqualTo(1);
     }
 
@@ -255,7 +255,7 @@ class KindCodecTest {
     }
 
     @Test
-    void rejectsAnEmptyBodyButReadsNullAsEmpty() {
+    void rejectsEmptyBodyButAcceptsJsonNull() {
         assertRejected(() -> CONFIG_MAP_CODEC.decodeJson(new byte[0]))
                 .hasMessageEndingWith("unexpected end of JSON input (<empty>)");
         assertThat(decodeJson(CONFIG_MAP_CODEC, "null").object())

@@ -141,7 +141,7 @@ class ProtobufTest {
     }
 
     @Test
-    void everyTruncatedBodyParsesOrIsABadRequest() {
+    void truncatedBodiesThrowOnlyBadRequest() {
         StructType pod = Objects.requireNonNull(TypeTable.get().findByKind(new GroupVersionKind("", "v1", "Pod")));
         byte[] encoded = Protobuf.encode(PopulatedObjects.create(pod));
         KindCodec codec = codecFor(pod.kind());
@@ -151,7 +151,7 @@ class ProtobufTest {
     }
 
     @Test
-    void decodesOrRejectsCorruptBodiesAsBadRequest() {
+    void corruptBodiesThrowOnlyBadRequest() {
         Random random = new Random(1);
         StructType pod = Objects.requireNonNull(TypeTable.get().findByKind(new GroupVersionKind("", "v1", "Pod")));
         byte[] encoded = Protobuf.encode(PopulatedObjects.create(pod));

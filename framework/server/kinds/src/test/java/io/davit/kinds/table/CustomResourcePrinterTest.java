@@ -54,7 +54,7 @@ class CustomResourcePrinterTest {
     }
 
     @Test
-    void omitsColumnsFromFirstInvalidJsonPath() {
+    void stopsAddingColumnsAtFirstInvalidJsonPath() {
         TablePrinter printer = CustomResourcePrinter.of(Stream.of(".a", ".a[0", ".b")
                 .map(path -> new PrinterColumn(path, "string", "", "", 0, path))
                 .toList());

@@ -53,7 +53,7 @@ public record Attributes(
      * Returns whether the server itself is writing. Webhooks, policies and quotas do not apply to such writes, because
      * they could prevent the server from starting, and so from serving the request that removes them.
      */
-    public boolean isInternal() {
+    public boolean isSystemRequest() {
         return caller.equals(Caller.SYSTEM);
     }
 

@@ -70,7 +70,7 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
                         MISSING_LABEL_MESSAGE);
             }
         }
-        requireLabel(attributes, kind, object, errors);
+        requireAdminAccessLabel(attributes, kind, object, errors);
     }
 
     private static boolean isResourceClaimStatusUpdate(Attributes attributes) {
@@ -90,10 +90,10 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
                         MISSING_LABEL_MESSAGE);
             }
         }
-        requireLabel(attributes, "ResourceClaim", claim, errors);
+        requireAdminAccessLabel(attributes, "ResourceClaim", claim, errors);
     }
 
-    private void requireLabel(Attributes attributes, String kind, ObjectNode object, FieldErrors errors) {
+    private void requireAdminAccessLabel(Attributes attributes, String kind, ObjectNode object, FieldErrors errors) {
         if (!errors.isEmpty() && !allowsAdminAccess(attributes.target().namespace())) {
             throw ApiException.invalid(API_GROUP, kind, Meta.of(object).name(), errors.causes());
         }

@@ -107,21 +107,25 @@ public final class LimitRanger implements AdmissionPlugin {
             String containerType = field.equals("containers") ? "container " : "init container ";
             for (JsonNode container : pod.path("spec").path(field)) {
                 String name = containerType + container.path("name").asString("");
-                addNote(notes, setMissing((ObjectNode) container, "requests", requests), " request for " + name);
-                addNote(notes, setMissing((ObjectNode) container, "limits", limits), " limit for " + name);
+                recordDefaultedResources(
+                        notes,
+                        setMissingResources((ObjectNode) container, "requests", requests),
+                        " request for " + name);
+                recordDefaultedResources(
+                        notes, setMissingResources((ObjectNode) container, "limits", limits), " limit for " + name);
             }
         }
         return notes;
     }
 
-    private static void addNote(List<String> notes, Set<String> set, String description) {
+    private static void recordDefaultedResources(List<String> notes, Set<String> set, String description) {
         if (!set.isEmpty()) {
             notes.add(String.join(", ", set) + description);
         }
     }
 
     /** Sets missing values and returns their names. */
-    private static Set<String> setMissing(ObjectNode container, String field, ObjectNode defaults) {
+    private static Set<String> setMissingResources(ObjectNode container, String field, ObjectNode defaults) {
         Set<String> created = new TreeSet<>();
         defaults.properties().forEach(e -> {
             if (!container.path("resources").path(field).has(e.getKey())) {

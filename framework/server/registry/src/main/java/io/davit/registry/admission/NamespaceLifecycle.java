@@ -30,7 +30,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     private static final GroupResource ACCESS_REVIEWS_RESOURCE =
             new GroupResource("authorization.k8s.io", "localsubjectaccessreviews");
 
-    private static final Function<ObjectNode, Boolean> TERMINATING_READER =
+    private static final Function<ObjectNode, Boolean> IS_TERMINATING =
             namespace -> namespace.path("status").path("phase").asString("").equals("Terminating");
 
     private final StoredResource namespaceStorage;
@@ -80,7 +80,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     }
 
     private static void rejectIfTerminating(Attributes attributes, String namespace, CachedObject cached) {
-        if (!cached.readMemoized(TERMINATING_READER)) {
+        if (!cached.readMemoized(IS_TERMINATING)) {
             return;
         }
         ApiException plain = attributes.forbidden(

@@ -59,7 +59,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
     /** Merges the namespace's node selector into the pod's. */
     @Override
     public void admit(Attributes attributes) {
-        ObjectNode pod = podIfCreate(attributes);
+        ObjectNode pod = podBeingCreated(attributes);
         if (pod == null || !(pod.get("spec") instanceof ObjectNode spec)) {
             return;
         }
@@ -79,7 +79,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
 
     @Override
     public void validate(Attributes attributes) {
-        ObjectNode pod = podIfCreate(attributes);
+        ObjectNode pod = podBeingCreated(attributes);
         Map<String, String> allowed =
                 settings.allowed().getOrDefault(attributes.target().namespace(), Map.of());
         if (pod != null
@@ -89,7 +89,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
         }
     }
 
-    private static @Nullable ObjectNode podIfCreate(Attributes attributes) {
+    private static @Nullable ObjectNode podBeingCreated(Attributes attributes) {
         return attributes.operation() == Operation.CREATE && attributes.matchesResource("", "pods")
                 ? attributes.object()
                 : null;

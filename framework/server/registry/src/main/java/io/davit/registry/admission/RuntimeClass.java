@@ -32,7 +32,7 @@ public final class RuntimeClass implements AdmissionPlugin {
 
     @Override
     public void admit(Attributes attributes) {
-        ObjectNode spec = podSpecIfCreate(attributes);
+        ObjectNode spec = specOfPodBeingCreated(attributes);
         if (spec == null) {
             return;
         }
@@ -55,7 +55,7 @@ public final class RuntimeClass implements AdmissionPlugin {
 
     @Override
     public void validate(Attributes attributes) {
-        ObjectNode spec = podSpecIfCreate(attributes);
+        ObjectNode spec = specOfPodBeingCreated(attributes);
         if (spec == null || !spec.has("overhead")) {
             return;
         }
@@ -66,7 +66,7 @@ public final class RuntimeClass implements AdmissionPlugin {
         }
     }
 
-    private static @Nullable ObjectNode podSpecIfCreate(Attributes attributes) {
+    private static @Nullable ObjectNode specOfPodBeingCreated(Attributes attributes) {
         ObjectNode pod = attributes.object();
         return attributes.operation() == Operation.CREATE
                         && pod != null

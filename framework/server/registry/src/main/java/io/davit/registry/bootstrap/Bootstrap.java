@@ -242,7 +242,7 @@ public final class Bootstrap {
                 }
             }
             if (left > 0) {
-                awaitOtherServer();
+                sleepBeforeRetry();
             } else {
                 releaseAddress(address);
             }
@@ -250,7 +250,7 @@ public final class Bootstrap {
     }
 
     /** Waits for another server that has allocated the address and is about to create the Service. */
-    private static void awaitOtherServer() {
+    private static void sleepBeforeRetry() {
         try {
             Thread.sleep(RETRY_DELAY);
         } catch (InterruptedException e) {

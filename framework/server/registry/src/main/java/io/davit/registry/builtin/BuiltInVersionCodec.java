@@ -2,8 +2,8 @@ package io.davit.registry.builtin;
 
 import io.davit.builtin.kind.BuiltInKind;
 import io.davit.kinds.Converter;
-import io.davit.kinds.DecodingCheck;
-import io.davit.kinds.HiddenFields;
+import io.davit.kinds.DecodingValidator;
+import io.davit.kinds.HiddenFieldsStrategy;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.Strategy;
 import io.davit.kinds.codec.KindCodec;
@@ -46,13 +46,13 @@ final class BuiltInVersionCodec implements VersionCodec {
         this.strategy = strategy;
         this.view = converter != Converter.IDENTITY
                 ? this::convertToServed
-                : strategy instanceof HiddenFields ? this::render : ObjectView.AS_STORED;
+                : strategy instanceof HiddenFieldsStrategy ? this::render : ObjectView.AS_STORED;
     }
 
     @Override
     public Decoded decode(Body sent) {
         Decoded read = toDecoded(sent.decode(codec));
-        String problem = strategy instanceof DecodingCheck body ? body.decodingError(read.object()) : "";
+        String problem = strategy instanceof DecodingValidator body ? body.findDecodingError(read.object()) : "";
         if (!problem.isEmpty()) {
             throw codec.decodeError(problem);
         }
@@ -88,13 +88,13 @@ final class BuiltInVersionCodec implements VersionCodec {
     }
 
     @Override
-    public ObjectNode inApiOrder(ObjectNode served) {
+    public ObjectNode inApiFieldOrder(ObjectNode served) {
         return codec.orderFields(served);
     }
 
     @Override
-    public String coerce(ObjectNode patched) {
-        return codec.coerce(patched);
+    public String coerceOrDescribeError(ObjectNode patched) {
+        return codec.coerceOrGetError(patched);
     }
 
     @Override
@@ -105,7 +105,7 @@ final class BuiltInVersionCodec implements VersionCodec {
     @Override
     public ObjectNode workingToServed(ObjectNode working) {
         ObjectNode served = converter.toServedVersion(working);
-        codec.normalizeUnstored(served);
+        codec.normalizeKeepingEmptyLists(served);
         return served;
     }
 
@@ -113,7 +113,7 @@ final class BuiltInVersionCodec implements VersionCodec {
     public ObjectNode toResponse(ObjectNode working, byte[] stored) {
         ObjectNode served = workingToServed(working.deepCopy());
         codec.normalize(served);
-        if (strategy instanceof HiddenFields hidden) {
+        if (strategy instanceof HiddenFieldsStrategy hidden) {
             hidden.removeHiddenFields(served);
         }
         return served;
@@ -169,7 +169,7 @@ final class BuiltInVersionCodec implements VersionCodec {
 
     private byte[] render(CachedObject object) {
         ObjectNode tree = object.tree();
-        return strategy instanceof HiddenFields hidden && hidden.removeHiddenFields(tree)
+        return strategy instanceof HiddenFieldsStrategy hidden && hidden.removeHiddenFields(tree)
                 ? Json.bytes(tree)
                 : object.json();
     }

@@ -12,7 +12,7 @@ import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.watchcache.CachedObject;
-import io.davit.registry.watchcache.ChangeSignal;
+import io.davit.registry.watchcache.ChangeNotifier;
 import io.davit.registry.write.DeleteRequest;
 import io.davit.registry.write.Deleter;
 import io.davit.registry.write.Precondition;
@@ -47,12 +47,12 @@ final class ApiServiceRegistration {
     /** The write options, which name the field manager. */
     private static final WriteOptions WRITE_OPTIONS = WriteOptions.system("kube-apiserver");
 
-    private static final Function<ObjectNode, ObjectNode> SPEC_READER = object -> object.withObject("spec");
+    private static final Function<ObjectNode, ObjectNode> SPEC_EXTRACTOR = object -> object.withObject("spec");
 
     private final ServedVersion servedVersion;
     private final Writer writer;
     private final Deleter deleter;
-    private final ChangeSignal changeSignal;
+    private final ChangeNotifier changeSignal;
 
     /** {@code changed} is called when an APIService changes. */
     ApiServiceRegistration(Catalog catalog, Writer writer, Deleter deleter, Runnable onChange) {
@@ -63,12 +63,12 @@ final class ApiServiceRegistration {
         this.servedVersion = version;
         this.writer = writer;
         this.deleter = deleter;
-        this.changeSignal = new ChangeSignal(version.storage().cache(), onChange);
+        this.changeSignal = new ChangeNotifier(version.storage().cache(), onChange);
     }
 
     /** Creates, updates and deletes APIServices to match the given versions. Returns true if a retry is needed. */
     boolean sync(Set<GroupVersion> versions) {
-        changeSignal.acknowledge();
+        changeSignal.acknowledgeChanges();
         Map<String, GroupVersion> missing = new HashMap<>();
         versions.forEach(version -> missing.put(apiServiceName(version), version));
         boolean retry = false;
@@ -80,13 +80,13 @@ final class ApiServiceRegistration {
             GroupVersion desired = missing.remove(existing.name());
             if ("true".equals(existing.labels().get(AUTOMANAGED_LABEL))) {
                 retry |= desired == null
-                        ? writeAndCheckRetry(existing.name(), () -> delete(existing))
-                        : !Json.same(existing.readMemoized(SPEC_READER), desiredSpec(desired))
-                                && writeAndCheckRetry(existing.name(), () -> restoreSpec(existing, desired));
+                        ? writeAndReturnNeedsRetry(existing.name(), () -> delete(existing))
+                        : !Json.same(existing.readMemoized(SPEC_EXTRACTOR), desiredSpec(desired))
+                                && writeAndReturnNeedsRetry(existing.name(), () -> restoreSpec(existing, desired));
             }
         }
         for (GroupVersion version : missing.values()) {
-            retry |= writeAndCheckRetry(apiServiceName(version), () -> create(version));
+            retry |= writeAndReturnNeedsRetry(apiServiceName(version), () -> create(version));
         }
         return retry;
     }
@@ -98,7 +98,7 @@ final class ApiServiceRegistration {
     /**
      * Returns whether a write must be retried. A conflict need not be, because the winning write triggers another sync.
      */
-    private static boolean writeAndCheckRetry(String name, Runnable write) {
+    private static boolean writeAndReturnNeedsRetry(String name, Runnable write) {
         try {
             write.run();
             return false;

@@ -27,7 +27,7 @@ interface Conversion {
     };
 
     /** Leaves objects in their current version. */
-    Conversion NONE = new Conversion() {
+    Conversion IDENTITY = new Conversion() {
         @Override
         public List<ObjectNode> convert(List<ObjectNode> objects, String apiVersion) {
             return objects;

@@ -159,13 +159,14 @@ final class Crd {
     }
 
     /** Returns a version that serves objects as stored, without conversion, pruning or defaulting. */
-    ServedVersion unconvertedVersion(StoredResource storedResource, RenderCache renderCache) {
+    ServedVersion rawStorageVersion(StoredResource storedResource, RenderCache renderCache) {
         Version stored = versions().stream()
                 .filter(Version::isStorage)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the CRD has no storage version"));
         ResourceDefinition resource = toResourceDefinition(stored, false);
-        VersionConverter untouched = new VersionConverter(Map.of(), apiVersion(stored.name()), false, Conversion.NONE);
+        VersionConverter untouched =
+                new VersionConverter(Map.of(), apiVersion(stored.name()), false, Conversion.IDENTITY);
         return new ServedVersion(
                 storedResource, resource, new CustomVersionCodec(resource, untouched, null, renderCache));
     }

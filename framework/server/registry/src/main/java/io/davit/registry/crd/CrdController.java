@@ -15,7 +15,7 @@ import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.StoredResource;
 import io.davit.registry.retry.RetryLoop;
 import io.davit.registry.watchcache.CachedObject;
-import io.davit.registry.watchcache.ChangeSignal;
+import io.davit.registry.watchcache.ChangeNotifier;
 import io.davit.registry.watchcache.StoredJson;
 import io.davit.registry.webhook.WebhookClient;
 import io.davit.registry.write.Deleter;
@@ -73,7 +73,7 @@ public final class CrdController implements AutoCloseable {
     /** The revision at which each CRD was last synced. Confined to the controller thread. */
     private final Map<String, Long> syncedRevisions = new HashMap<>();
 
-    private final ChangeSignal changeSignal;
+    private final ChangeNotifier changeSignal;
     private final ApiServiceRegistration apiServiceRegistration;
 
     public CrdController(
@@ -86,7 +86,7 @@ public final class CrdController implements AutoCloseable {
         this.crdStorage = crdVersion.storage();
         this.servedCrds = new ServedCrds(store, catalog, crdStorage, webhooks);
         this.finalizer = new CrdFinalizer(deleter, servedCrds, retryLoop::trigger);
-        this.changeSignal = new ChangeSignal(crdStorage.cache(), retryLoop::trigger);
+        this.changeSignal = new ChangeNotifier(crdStorage.cache(), retryLoop::trigger);
         this.apiServiceRegistration = new ApiServiceRegistration(catalog, writer, deleter, retryLoop::trigger);
         this.crdVersion =
                 new SingleVersion(FIELD_MANAGER.apiVersion(), crdVersion.codec().type(), FieldSet.ofFields("spec"));
@@ -103,7 +103,7 @@ public final class CrdController implements AutoCloseable {
     }
 
     /** Serves the CRDs that other servers have established, without waiting for the next sync. */
-    public void catchUp() {
+    public void refreshServedCrds() {
         servedCrds.refreshIfChanged();
     }
 
@@ -123,7 +123,7 @@ public final class CrdController implements AutoCloseable {
 
     private boolean runOnce() {
         finalizer.closeWatchers();
-        changeSignal.acknowledge();
+        changeSignal.acknowledgeChanges();
         servedCrds.refresh();
         boolean requeue = syncAll();
         servedCrds.refresh();
@@ -142,7 +142,7 @@ public final class CrdController implements AutoCloseable {
         for (Map.Entry<String, ServedCrd> each : all.entrySet()) {
             CrdSummary crdSummary = each.getValue().summary();
             long revision = crdSummary.cachedObject().revision();
-            if (!crdSummary.isSettled() || syncedRevisions.getOrDefault(each.getKey(), 0L) != revision) {
+            if (!crdSummary.isFullyReconciled() || syncedRevisions.getOrDefault(each.getKey(), 0L) != revision) {
                 requeue |= trySync(each.getKey(), each.getValue(), all.values());
                 syncedRevisions.put(each.getKey(), revision);
             }
@@ -220,7 +220,7 @@ public final class CrdController implements AutoCloseable {
         }
         StoredResource storedResource = servedCrd.storedResource();
         if (storedResource != null) {
-            String problem = finalizer.deleteAll(servedCrd, storedResource);
+            String problem = finalizer.deleteAllAndGetErrors(servedCrd, storedResource);
             if (!problem.isEmpty()) {
                 Conditions.set(
                         crd,

@@ -34,7 +34,7 @@ final class CrdFinalizer {
         this.requeue = requeue;
     }
 
-    /** Stops the watch that {@link #deleteAll} started. */
+    /** Stops the watch that {@link #deleteAllAndGetErrors} started. */
     void closeWatchers() {
         watchers.forEach(CacheWatcher::close);
         watchers.clear();
@@ -44,10 +44,10 @@ final class CrdFinalizer {
      * Deletes all objects in their stored version, so that a broken conversion webhook cannot prevent it. Returns the errors as text; empty
      * when there were none.
      */
-    String deleteAll(ServedCrd servedCrd, StoredResource storedResource) {
+    String deleteAllAndGetErrors(ServedCrd servedCrd, StoredResource storedResource) {
         WatchCache cache = storedResource.cache();
         watchers.add(cache.watch(cache.revision(), requeue));
-        ServedVersion stored = servedCrds.unconvertedVersion(servedCrd, storedResource);
+        ServedVersion stored = servedCrds.rawStorageVersion(servedCrd, storedResource);
         Set<String> problems = new LinkedHashSet<>();
         for (CachedObject object : cache.list(storedResource.prefix()).objects()) {
             ResourceTarget target = ResourceTarget.of(stored, storedResource.namespaceOf(object.key()), object.name());

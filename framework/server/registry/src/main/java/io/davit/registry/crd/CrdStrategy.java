@@ -84,7 +84,7 @@ public final class CrdStrategy implements Strategy, DeletionRules {
     }
 
     @Override
-    public boolean hasCustomDeletionMarking() {
+    public boolean marksDeletedWithoutGracePeriod() {
         return true;
     }
 

@@ -68,7 +68,7 @@ record CrdSummary(CachedObject cachedObject, ObjectNode crd) {
     }
 
     /** Returns whether no sync is needed until the CRD itself changes. */
-    boolean isSettled() {
+    boolean isFullyReconciled() {
         return !isTerminating() && Conditions.isTrue(crd, "NamesAccepted") && isEstablished();
     }
 

@@ -69,7 +69,7 @@ final class CustomResourceStrategy implements Strategy {
         if (hasStatusSubresource) {
             Defaulting.copyField("status", object, old);
         }
-        if (!generationFields(object).equals(generationFields(old))) {
+        if (!fieldsIncrementingGeneration(object).equals(fieldsIncrementingGeneration(old))) {
             Meta.of(object).generation(Meta.of(old).generation() + 1);
         }
     }
@@ -149,7 +149,7 @@ final class CustomResourceStrategy implements Strategy {
      * Returns the fields whose changes increment the generation: all except metadata and, if it is a subresource,
      * status.
      */
-    private ObjectNode generationFields(ObjectNode object) {
+    private ObjectNode fieldsIncrementingGeneration(ObjectNode object) {
         ObjectNode content = Json.object();
         object.properties().forEach(field -> {
             if (!field.getKey().equals("metadata")

@@ -205,7 +205,7 @@ final class CustomVersionCodec implements VersionCodec {
 
     /** Ignores the metadata, which a read does not change. */
     @Override
-    public boolean roundTrips(ObjectNode working) {
+    public boolean isResponseSameAsStored(ObjectNode working) {
         if (!definition.kind().apiVersion().equals(converter.storageVersion())) {
             return false;
         }

@@ -144,8 +144,8 @@ final class ServedCrds {
     }
 
     /** Returns the storage version of a CRD's current revision. */
-    ServedVersion unconvertedVersion(ServedCrd servedCrd, StoredResource storedResource) {
-        return new Crd(servedCrd.summary.cachedObject()).unconvertedVersion(storedResource, renderCache);
+    ServedVersion rawStorageVersion(ServedCrd servedCrd, StoredResource storedResource) {
+        return new Crd(servedCrd.summary.cachedObject()).rawStorageVersion(storedResource, renderCache);
     }
 
     void close() {

@@ -66,7 +66,7 @@ final class WebhookConversion implements Conversion {
     }
 
     private List<ObjectNode> callWebhook(List<ObjectNode> objects, String apiVersion) {
-        Call call = new Call(objects, apiVersion);
+        ConversionCall call = new ConversionCall(objects, apiVersion);
         String version = reviewVersions.isEmpty() ? "" : reviewVersions.getFirst();
         if (version.isEmpty()) {
             throw conversionError("no supported conversion review versions");
@@ -86,7 +86,7 @@ final class WebhookConversion implements Conversion {
     }
 
     /** One webhook call and the validation of its response. */
-    private record Call(List<ObjectNode> objects, String apiVersion) {
+    private record ConversionCall(List<ObjectNode> objects, String apiVersion) {
 
         ObjectNode buildReview(String version, String uid) {
             ObjectNode review =

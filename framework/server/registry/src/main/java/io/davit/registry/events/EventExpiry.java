@@ -40,7 +40,7 @@ public final class EventExpiry implements AutoCloseable {
     private final StoredResource eventStorage;
     private final Duration ttl;
     private final Clock clock;
-    private final ExpiryStart expiryStart;
+    private final ExpiryActivation activation;
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("event-expiry").daemon().factory());
 
@@ -57,7 +57,7 @@ public final class EventExpiry implements AutoCloseable {
         this.eventStorage = servedVersion.storage();
         this.ttl = ttl;
         this.clock = clock;
-        this.expiryStart = ExpiryStart.loadOrCreate(store, clock.instant());
+        this.activation = ExpiryActivation.loadOrCreate(store, clock.instant());
     }
 
     /**
@@ -113,8 +113,8 @@ public final class EventExpiry implements AutoCloseable {
 
     /** Estimates the write time of an Event that predates this process from its timestamps. */
     private Instant estimateWriteTime(CachedObject event, Instant now) {
-        return event.revision() <= expiryStart.revision()
-                ? expiryStart.time()
+        return event.revision() <= activation.revision()
+                ? activation.time()
                 : EventTimes.lastTimestamp(event.tree(), now);
     }
 }

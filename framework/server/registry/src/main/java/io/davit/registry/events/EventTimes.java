@@ -27,15 +27,15 @@ final class EventTimes {
     static Instant lastTimestamp(ObjectNode event, Instant now) {
         Instant last = Instant.EPOCH;
         for (String path : TIMESTAMP_PATHS) {
-            last = laterPastTime(last, event.at(path), now);
+            last = maxIgnoringFutureTime(last, event.at(path), now);
         }
         for (JsonNode manager : event.path("metadata").path("managedFields")) {
-            last = laterPastTime(last, manager.path("time"), now);
+            last = maxIgnoringFutureTime(last, manager.path("time"), now);
         }
         return last;
     }
 
-    private static Instant laterPastTime(Instant last, JsonNode text, Instant now) {
+    private static Instant maxIgnoringFutureTime(Instant last, JsonNode text, Instant now) {
         if (!text.isString()) {
             return last;
         }

@@ -59,6 +59,6 @@ public final class AddedStep implements AdmissionPlugin {
 
     /** The server's own writes are exempt, because rejecting them would prevent startup. */
     private boolean appliesTo(Attributes attributes, AdmissionRequest request) {
-        return !attributes.isInternal() && step.handles(request);
+        return !attributes.isSystemRequest() && step.handles(request);
     }
 }

@@ -65,7 +65,7 @@ public final class ObjectMetaValidation {
         if (meta.generation() < 0) {
             errors.invalid(METADATA_PATH.child("generation"), meta.generation(), "must be greater than or equal to 0");
         }
-        validateContent(meta, errors);
+        validateCommonFieldsAndFinalizers(meta, errors);
         if (!definition.isCustomResource()) {
             validateBuiltInFinalizerNames(meta, errors);
         }
@@ -80,7 +80,7 @@ public final class ObjectMetaValidation {
         Meta meta = Meta.of(object);
         MetadataChecks checks = definition.metadataChecks();
         addGenerateNameErrors(meta, Names.pathSegmentPrefix(meta.generateName()), errors);
-        validateContent(meta, errors);
+        validateCommonFieldsAndFinalizers(meta, errors);
         for (int i = 0; i < checks.immutabilityCheckCount(); i++) {
             validateMetadataUpdate(object, old, errors);
         }
@@ -89,7 +89,7 @@ public final class ObjectMetaValidation {
         }
         for (int i = 0; i < checks.fullCheckCount(); i++) {
             addGenerateNameErrors(meta, strategy.checkName(meta.generateName(), true), errors);
-            validateContent(meta, errors);
+            validateCommonFieldsAndFinalizers(meta, errors);
         }
     }
 
@@ -99,7 +99,7 @@ public final class ObjectMetaValidation {
         if (meta.generation() < 0) {
             errors.invalid(METADATA_PATH.child("generation"), meta.generation(), "must be greater than or equal to 0");
         }
-        validateContent(meta, errors);
+        validateCommonFieldsAndFinalizers(meta, errors);
         validateBuiltInFinalizerNames(meta, errors);
     }
 
@@ -110,7 +110,7 @@ public final class ObjectMetaValidation {
         }
     }
 
-    private static void validateContent(Meta meta, FieldErrors errors) {
+    private static void validateCommonFieldsAndFinalizers(Meta meta, FieldErrors errors) {
         validateCommonFields(meta, errors);
         validateFinalizers(meta, errors);
     }

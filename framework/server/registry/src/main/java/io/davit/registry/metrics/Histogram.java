@@ -11,13 +11,13 @@ public final class Histogram extends Metric<Distribution> {
 
     private final double unitScale;
     private final double[] bounds;
-    private final long[] integerBounds;
+    private final long[] scaledBounds;
 
     private Histogram(double unitScale, double[] bounds, String name, String help, String... labels) {
         super(name, help, labels);
         this.unitScale = unitScale;
         this.bounds = bounds;
-        this.integerBounds = Arrays.stream(bounds)
+        this.scaledBounds = Arrays.stream(bounds)
                 .mapToLong(bound -> Math.round(bound * unitScale))
                 .toArray();
     }
@@ -28,7 +28,7 @@ public final class Histogram extends Metric<Distribution> {
     }
 
     /** Creates a histogram of integers, which are exported unscaled. */
-    static Histogram ofNumbers(double[] bounds, String name, String help, String... labels) {
+    static Histogram ofUnscaledValues(double[] bounds, String name, String help, String... labels) {
         return new Histogram(1, bounds, name, help, labels);
     }
 
@@ -44,6 +44,6 @@ public final class Histogram extends Metric<Distribution> {
 
     @Override
     Distribution newSeries() {
-        return new Distribution(integerBounds);
+        return new Distribution(scaledBounds);
     }
 }

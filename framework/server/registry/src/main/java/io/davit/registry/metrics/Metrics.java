@@ -55,7 +55,7 @@ public final class Metrics {
             "Request latency, excluding long-running requests.",
             requestLabels());
 
-    public static final Histogram RESPONSE_SIZES = Histogram.ofNumbers(
+    public static final Histogram RESPONSE_SIZES = Histogram.ofUnscaledValues(
             SIZE_BUCKETS,
             "apiserver_response_sizes",
             "Size of GET and LIST responses in bytes, before compression.",
@@ -101,7 +101,7 @@ public final class Metrics {
             "name",
             "result");
 
-    public static final Histogram CLIENT_CERTIFICATE_EXPIRATION = Histogram.ofNumbers(
+    public static final Histogram CLIENT_CERTIFICATE_EXPIRATION = Histogram.ofUnscaledValues(
             EXPIRATION_BUCKETS,
             "apiserver_client_certificate_expiration_seconds",
             "Remaining lifetime of the client certificates that authenticate requests.");

@@ -29,7 +29,7 @@ record AddressRange(String cidr, long first, long last) {
      * Returns the bands that are not empty, in the order of dynamic allocation. The lowest addresses come last: they are
      * the static band, which Kubernetes keeps for Services that request an address.
      */
-    List<AddressRange> allocationBands() {
+    List<AddressRange> dynamicAndStaticSubranges() {
         long lastStatic = Math.min(last, first - 1 + Math.clamp((size() + 2) / 16, 16, 256));
         return Stream.of(new AddressRange(cidr, lastStatic + 1, last), new AddressRange(cidr, first, lastStatic))
                 .filter(band -> band.size() > 0)

@@ -101,7 +101,7 @@ final class ClusterIpAllocator {
     /** Allocates any free address. Returns an empty string if all ranges are full. */
     String allocateNext(String namespace, String service) {
         List<AddressRange> bands = listReadyRanges().stream()
-                .flatMap(range -> range.allocationBands().stream())
+                .flatMap(range -> range.dynamicAndStaticSubranges().stream())
                 .toList();
         for (AddressRange band : bands) {
             for (int i = 0; i < MAX_RANDOM_ATTEMPTS; i++) {

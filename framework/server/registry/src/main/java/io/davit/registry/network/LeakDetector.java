@@ -8,9 +8,9 @@ import java.util.Set;
 final class LeakDetector<T> {
 
     private final int roundsBeforeLeak;
-    private Map<T, Suspect> suspects = new HashMap<>();
+    private Map<T, LeakCandidate> leakCandidates = new HashMap<>();
 
-    private record Suspect(long revision, int unusedRounds) {}
+    private record LeakCandidate(long revision, int unusedRounds) {}
 
     LeakDetector(int roundsBeforeLeak) {
         this.roundsBeforeLeak = roundsBeforeLeak;
@@ -23,21 +23,21 @@ final class LeakDetector<T> {
      * @return the leaked allocations, with their revisions
      */
     Map<T, Long> findLeaks(Map<T, Long> allocated, Set<T> used) {
-        Map<T, Suspect> nextSuspects = new HashMap<>();
+        Map<T, LeakCandidate> nextSuspects = new HashMap<>();
         Map<T, Long> found = new HashMap<>();
         allocated.forEach((value, revision) -> {
             if (used.contains(value)) {
                 return;
             }
-            Suspect before = suspects.get(value);
+            LeakCandidate before = leakCandidates.get(value);
             int unusedRoundCount = before != null && before.revision == revision ? before.unusedRounds + 1 : 1;
             if (unusedRoundCount < roundsBeforeLeak) {
-                nextSuspects.put(value, new Suspect(revision, unusedRoundCount));
+                nextSuspects.put(value, new LeakCandidate(revision, unusedRoundCount));
             } else {
                 found.put(value, revision);
             }
         });
-        suspects = nextSuspects;
+        leakCandidates = nextSuspects;
         return found;
     }
 }

@@ -32,13 +32,13 @@ public final class MutatingPolicies implements AdmissionPlugin {
 
     private final Catalog catalog;
     private final Authorizer authorizer;
-    private final StoredParams paramSource;
+    private final CachingParamSource paramSource;
     private final PolicyIndex<MutatingPolicy> policyIndex;
 
     public MutatingPolicies(Catalog catalog, Authorizer authorizer) {
         this.catalog = catalog;
         this.authorizer = authorizer;
-        this.paramSource = new StoredParams(catalog);
+        this.paramSource = new CachingParamSource(catalog);
         this.policyIndex = PolicyResources.createIndex(
                 catalog, "mutatingadmissionpolicies", "mutatingadmissionpolicybindings", MutatingPolicy::of);
     }
@@ -50,7 +50,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
 
     @Override
     public void admit(Attributes attributes) {
-        if (attributes.operation() == Operation.DELETE || attributes.isInternal()) {
+        if (attributes.operation() == Operation.DELETE || attributes.isSystemRequest()) {
             return;
         }
         List<BoundPolicy<MutatingPolicy>> bound =

@@ -59,7 +59,7 @@ public final class TypeCheckingController implements AutoCloseable {
     private final Catalog catalog;
     private final Writer writer;
     private final InstantSource clock;
-    private final ServedVersion policyVersion;
+    private final ServedVersion policyServedVersion;
     private final RetryLoop retryLoop = new RetryLoop("policy-types", this::runOnce, MIN_BACKOFF, MAX_BACKOFF);
     private volatile @Nullable CacheWatcher watcher;
 
@@ -70,7 +70,7 @@ public final class TypeCheckingController implements AutoCloseable {
         this.catalog = catalog;
         this.writer = writer;
         this.clock = clock;
-        this.policyVersion = PolicyResources.requireServedVersion(catalog, "validatingadmissionpolicies");
+        this.policyServedVersion = PolicyResources.requireServedVersion(catalog, "validatingadmissionpolicies");
     }
 
     /** Checks pending policies and starts watching for changes. */
@@ -94,7 +94,7 @@ public final class TypeCheckingController implements AutoCloseable {
 
     /** Returns true if policies remain to be checked. */
     boolean checkAll() {
-        StoredResource storedResource = policyVersion.storage();
+        StoredResource storedResource = policyServedVersion.storage();
         Instant now = clock.instant();
         Map<String, PendingCheck> stillPending = new HashMap<>();
         for (CachedObject state :
@@ -103,7 +103,7 @@ public final class TypeCheckingController implements AutoCloseable {
             boolean same = before != null && before.revision == state.revision();
             Instant since = before != null && same ? before.unchangedSince : now;
             boolean debounced = !now.isBefore(since.plus(DEBOUNCE_DELAY));
-            if (!isChecked(state) && !(debounced && checkPolicy(state))) {
+            if (!hasObservedGeneration(state) && !(debounced && checkPolicy(state))) {
                 stillPending.put(state.name(), new PendingCheck(state.revision(), since));
             }
         }
@@ -115,7 +115,7 @@ public final class TypeCheckingController implements AutoCloseable {
     private void drainWatch() {
         CacheWatcher open = watcher;
         if (open == null || open.isTerminated()) {
-            WatchCache cache = policyVersion.storage().cache();
+            WatchCache cache = policyServedVersion.storage().cache();
             watcher = cache.watch(cache.revision(), retryLoop::trigger);
             return;
         }
@@ -145,7 +145,7 @@ public final class TypeCheckingController implements AutoCloseable {
         LOG.log(Level.WARNING, "failed to type-check the policy " + state.name() + ", will retry", failure);
     }
 
-    private static boolean isChecked(CachedObject state) {
+    private static boolean hasObservedGeneration(CachedObject state) {
         ObjectNode policy = state.tree();
         return Meta.of(policy).generation()
                 <= policy.path("status").path("observedGeneration").asLong(0);
@@ -165,8 +165,9 @@ public final class TypeCheckingController implements AutoCloseable {
                 new PolicyTypeChecker(spec, objects, params == null ? null : paramType(params.definition()));
 
         ObjectNode applied = Json.object();
-        applied.put("apiVersion", policyVersion.definition().groupVersion().toString());
-        applied.put("kind", policyVersion.definition().kind().kind());
+        applied.put(
+                "apiVersion", policyServedVersion.definition().groupVersion().toString());
+        applied.put("kind", policyServedVersion.definition().kind().kind());
         Meta meta = Meta.of(policy);
         applied.putObject("metadata").put("name", meta.name()).put("resourceVersion", meta.resourceVersion());
         ObjectNode status = applied.putObject("status").put("observedGeneration", meta.generation());
@@ -186,7 +187,7 @@ public final class TypeCheckingController implements AutoCloseable {
 
     private void applyStatus(String name, ObjectNode applied) {
         writer.apply(
-                new ResourceTarget(policyVersion, "", name, "status"),
+                new ResourceTarget(policyServedVersion, "", name, "status"),
                 new AppliedBody(applied, List.of()),
                 true,
                 WriteOptions.system(FIELD_MANAGER));

@@ -21,13 +21,13 @@ public final class ValidatingPolicies implements AdmissionPlugin {
 
     private final Catalog catalog;
     private final Authorizer authorizer;
-    private final StoredParams paramSource;
+    private final CachingParamSource paramSource;
     private final PolicyIndex<ValidatingPolicy> policyIndex;
 
     public ValidatingPolicies(Catalog catalog, Authorizer authorizer) {
         this.catalog = catalog;
         this.authorizer = authorizer;
-        this.paramSource = new StoredParams(catalog);
+        this.paramSource = new CachingParamSource(catalog);
         this.policyIndex = PolicyResources.createIndex(
                 catalog, "validatingadmissionpolicies", "validatingadmissionpolicybindings", ValidatingPolicy::of);
     }
@@ -39,7 +39,7 @@ public final class ValidatingPolicies implements AdmissionPlugin {
 
     @Override
     public void validate(Attributes attributes) {
-        if (attributes.isInternal()) {
+        if (attributes.isSystemRequest()) {
             return;
         }
         List<BoundPolicy<ValidatingPolicy>> bound =

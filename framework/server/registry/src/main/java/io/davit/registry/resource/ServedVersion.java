@@ -31,7 +31,7 @@ public record ServedVersion(
 
     /** Returns the current instance of this version, for long-running requests during which the CRD may change. */
     public ServedVersion current() {
-        return storage.currentVersion(this);
+        return storage.latestInstanceOf(this);
     }
 
     public byte[] render(CachedObject object) {

@@ -19,7 +19,7 @@ public final class StoredResource implements AutoCloseable {
     private final String prefix;
     private final boolean namespaced;
     private final Map<GroupVersionResource, ServedVersion> servedVersions = new ConcurrentHashMap<>();
-    private long restartRevision;
+    private long minWatchRevision;
     private volatile @Nullable WatchCache cache;
 
     /**
@@ -71,7 +71,7 @@ public final class StoredResource implements AutoCloseable {
         servedVersions.put(version.definition().resource(), version);
     }
 
-    ServedVersion currentVersion(ServedVersion before) {
+    ServedVersion latestInstanceOf(ServedVersion before) {
         return servedVersions.getOrDefault(before.definition().resource(), before);
     }
 
@@ -90,7 +90,7 @@ public final class StoredResource implements AutoCloseable {
         WatchCache filled = cache;
         if (filled == null) {
             filled = WatchCache.open(store, prefix);
-            filled.restartWatches(restartRevision);
+            filled.restartWatches(minWatchRevision);
             cache = filled;
         }
         return filled;
@@ -101,7 +101,7 @@ public final class StoredResource implements AutoCloseable {
      * an earlier resourceVersion get a "too old" error and relist.
      */
     public synchronized void restartWatches(long revision) {
-        restartRevision = revision;
+        minWatchRevision = revision;
         WatchCache filled = cache;
         if (filled != null) {
             filled.restartWatches(revision);

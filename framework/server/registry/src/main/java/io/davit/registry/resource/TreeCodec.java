@@ -13,7 +13,7 @@ public interface TreeCodec {
     Decoded decode(ObjectNode tree);
 
     /** Returns the object with its fields in API order, which differs from storage order. */
-    ObjectNode inApiOrder(ObjectNode object);
+    ObjectNode inApiFieldOrder(ObjectNode object);
 
     /**
      * Coerces the result of a strategic merge patch to the kind's types where possible: whole floats become integers,
@@ -21,7 +21,7 @@ public interface TreeCodec {
      *
      * @return why the result is not a valid object of the kind; empty if it is
      */
-    default String coerce(ObjectNode patched) {
+    default String coerceOrDescribeError(ObjectNode patched) {
         return "";
     }
 

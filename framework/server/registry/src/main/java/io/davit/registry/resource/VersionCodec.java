@@ -36,7 +36,7 @@ public interface VersionCodec extends TreeCodec {
     ObjectNode emptyObject();
 
     @Override
-    default ObjectNode inApiOrder(ObjectNode served) {
+    default ObjectNode inApiFieldOrder(ObjectNode served) {
         return withSortedKeys(served);
     }
 
@@ -71,7 +71,7 @@ public interface VersionCodec extends TreeCodec {
      * Returns whether {@link #toResponse} is known to equal the stored form. This is cheaper than comparing them, and false
      * if unknown.
      */
-    default boolean roundTrips(ObjectNode working) {
+    default boolean isResponseSameAsStored(ObjectNode working) {
         return false;
     }
 

@@ -79,7 +79,7 @@ public final class RetryLoop implements AutoCloseable {
             waiting.cancel(false);
             scheduledRetry = null;
         }
-        if (runAndCheckRetry()) {
+        if (runAndCheckIfRetryNeeded()) {
             scheduleRetry();
         } else {
             retryCount = 0;
@@ -87,7 +87,7 @@ public final class RetryLoop implements AutoCloseable {
     }
 
     /** Also catches errors, which would otherwise stop the loop silently. */
-    private boolean runAndCheckRetry() {
+    private boolean runAndCheckIfRetryNeeded() {
         try {
             return task.getAsBoolean();
         } catch (StoreException e) {

@@ -67,7 +67,7 @@ public final class BindingSubresource {
         if (!pods.name().isEmpty() && !meta.name().equals(pods.name())) {
             throw ApiException.badRequest("name in URL does not match name in Binding object");
         }
-        BodyNamespace.requireMatch(pods, binding);
+        BodyNamespace.requireMatchesUrl(pods, binding);
         validate(binding);
         admissionChain.validate(attributes);
         requireName(meta.name());

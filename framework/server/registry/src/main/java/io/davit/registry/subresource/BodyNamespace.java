@@ -11,7 +11,7 @@ final class BodyNamespace {
     private BodyNamespace() {}
 
     /** The body may omit its namespace. That of a cluster-scoped object is ignored. */
-    static void requireMatch(ResourceTarget target, ObjectNode body) {
+    static void requireMatchesUrl(ResourceTarget target, ObjectNode body) {
         String namespace = Meta.of(body).namespace();
         if (!namespace.isEmpty() && !target.namespace().isEmpty() && !namespace.equals(target.namespace())) {
             throw ApiException.badRequest(

@@ -79,7 +79,7 @@ public final class EvictionSubresource {
         StrictDecoding.reportErrors(
                 KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictErrorMessage()), options);
         ObjectNode eviction = decoded.object();
-        BodyNamespace.requireMatch(pod, eviction);
+        BodyNamespace.requireMatchesUrl(pod, eviction);
         Attributes attributes = options.attributes(Operation.CREATE, pod, eviction, null);
         admissionChain.admit(attributes);
         if (!Meta.of(eviction).name().equals(pod.name())) {

@@ -85,7 +85,7 @@ final class ScaleConverter {
         return node;
     }
 
-    static boolean changesUid(ObjectNode scale, ObjectNode object) {
+    static boolean hasUidMismatch(ObjectNode scale, ObjectNode object) {
         String uid = Meta.of(scale).uid();
         return !uid.isEmpty() && !uid.equals(Meta.of(object).uid());
     }

@@ -62,13 +62,13 @@ public final class ScaleSubresource {
         }
 
         @Override
-        public ObjectNode inApiOrder(ObjectNode object) {
+        public ObjectNode inApiFieldOrder(ObjectNode object) {
             return requireCodec().orderFields(object);
         }
 
         @Override
-        public String coerce(ObjectNode patched) {
-            return requireCodec().coerce(patched);
+        public String coerceOrDescribeError(ObjectNode patched) {
+            return requireCodec().coerceOrGetError(patched);
         }
     };
 
@@ -191,7 +191,7 @@ public final class ScaleSubresource {
         ObjectNode before = ScaleConverter.toScale(object, paths, false);
         Meta.of(before).node().set("managedFields", owners.ofScale());
         ObjectNode scale = change.apply(before.deepCopy());
-        BodyNamespace.requireMatch(target, scale);
+        BodyNamespace.requireMatchesUrl(target, scale);
         if (!target.servedVersion().definition().isCustomResource()) {
             FieldErrors errors = new FieldErrors();
             ObjectMetaValidation.validateScale(Meta.of(scale), errors);
@@ -203,7 +203,7 @@ public final class ScaleSubresource {
             Manager updater = Manager.updater(options.fieldManager(), KIND.apiVersion(), target.subresource());
             ManagedFields.update(before, scale, SCALE_VERSIONS, updater, writer.currentTimestamp());
         }
-        if (ScaleConverter.changesUid(scale, object)) {
+        if (ScaleConverter.hasUidMismatch(scale, object)) {
             throw ApiException.conflict(
                     target.groupResource(),
                     target.name(),

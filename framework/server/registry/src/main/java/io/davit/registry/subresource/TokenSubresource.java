@@ -46,7 +46,7 @@ public final class TokenSubresource {
     public static final String API_SERVER_AUDIENCE = "https://kubernetes.default.svc";
 
     private static final GroupVersionKind KIND = new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest");
-    private static final GroupResource KIND_AS_RESOURCE = new GroupResource(KIND.group(), KIND.kind());
+    private static final GroupResource TOKEN_REQUEST_RESOURCE = new GroupResource(KIND.group(), KIND.kind());
     private static final FieldPath EXPIRATION_SECONDS_PATH = FieldPath.of("spec", "expirationSeconds");
     private static final Map<String, String> RESOURCE_BY_BINDABLE_KIND =
             Map.of("Pod", "pods", "Secret", "secrets", "Node", "nodes");
@@ -56,7 +56,7 @@ public final class TokenSubresource {
     private static final long DEFAULT_EXPIRATION_SECONDS = 3600;
 
     /* What admission asks for pods. Programs that read their token only once go on for a year; kubelet replaces it after an hour. */
-    private static final long POD_EXPIRATION_SECONDS = 3607;
+    private static final long POD_TOKEN_EXPIRATION_SECONDS = 3607;
     private static final Duration EXTENDED_EXPIRATION = Duration.ofDays(365);
 
     private final AdmissionChain admissionChain;
@@ -78,7 +78,7 @@ public final class TokenSubresource {
                 KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictErrorMessage()), options);
         ObjectNode request = decoded.object();
         Meta meta = Meta.of(request);
-        BodyNamespace.requireMatch(account, request);
+        BodyNamespace.requireMatchesUrl(account, request);
         meta.node().removeIf(field -> field.isContainer() && field.isEmpty());
         Attributes attributes = options.attributes(Operation.CREATE, account, request, null);
         admissionChain.admit(attributes);
@@ -91,7 +91,7 @@ public final class TokenSubresource {
         ObjectNode spec = applySpecDefaults(request);
         admissionChain.validate(attributes);
         String id = UUID.randomUUID().toString();
-        request.set("status", issueTokenStatus(id, account, serviceAccount, spec, now));
+        request.set("status", issueTokenAndBuildStatus(id, account, serviceAccount, spec, now));
         options.annotate().accept("authentication.kubernetes.io/issued-credential-id", "JTI=" + id);
         return request;
     }
@@ -112,7 +112,7 @@ public final class TokenSubresource {
         String uid = Meta.of(cached.tree()).uid();
         if (!requested.uid().isEmpty() && !requested.uid().equals(uid)) {
             throw ApiException.conflict(
-                    KIND_AS_RESOURCE,
+                    TOKEN_REQUEST_RESOURCE,
                     account.name(),
                     "the UID in the token request (" + requested.uid()
                             + ") does not match the UID of the service account (" + uid + ")");
@@ -151,14 +151,14 @@ public final class TokenSubresource {
         }
     }
 
-    private ObjectNode issueTokenStatus(
+    private ObjectNode issueTokenAndBuildStatus(
             String id, ResourceTarget account, BoundObject serviceAccount, ObjectNode spec, Instant now) {
         Map<String, BoundObject> bound = resolveBoundObjects(account, spec.path("boundObjectRef"));
         List<String> audiences = new ArrayList<>();
         spec.path("audiences").forEach(each -> audiences.add(each.asString("")));
         long seconds = spec.path("expirationSeconds").asLong();
         boolean extended = bound.containsKey("pod")
-                && seconds == POD_EXPIRATION_SECONDS
+                && seconds == POD_TOKEN_EXPIRATION_SECONDS
                 && audiences.equals(List.of(API_SERVER_AUDIENCE));
         Duration requested = Duration.ofSeconds(seconds);
         String token = issuer.issue(new TokenGrant(

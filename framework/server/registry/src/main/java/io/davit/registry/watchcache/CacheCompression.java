@@ -16,11 +16,11 @@ final class CacheCompression {
     private static final Logger LOG = System.getLogger(CacheCompression.class.getName());
 
     /** The size of the dictionary's training sample. Training blocks writers for about 30 ms at this size. */
-    private static final int TRAINING_BYTES = 256 * 1024;
+    private static final int DICTIONARY_SAMPLE_BYTES = 256 * 1024;
 
     private static final int MAX_SAMPLE_BYTES = 8 * 1024;
 
-    private final List<byte[]> samples = new ArrayList<>();
+    private final List<byte[]> dictionarySamples = new ArrayList<>();
     private int sampledBytes;
     private long totalBytes;
     private @Nullable CompressionDictionary dictionary;
@@ -31,8 +31,8 @@ final class CacheCompression {
         if (totalBytes <= THRESHOLD_BYTES || !object.isReadable()) {
             return object;
         }
-        if (sampledBytes < TRAINING_BYTES) {
-            addSample(object.json());
+        if (sampledBytes < DICTIONARY_SAMPLE_BYTES) {
+            addDictionarySample(object.json());
         }
         return dictionary == null ? object : object.compressWith(dictionary);
     }
@@ -41,20 +41,20 @@ final class CacheCompression {
         totalBytes -= object.size();
     }
 
-    private void addSample(byte[] json) {
+    private void addDictionarySample(byte[] json) {
         byte[] sample = Arrays.copyOf(json, Math.min(json.length, MAX_SAMPLE_BYTES));
-        samples.add(sample);
+        dictionarySamples.add(sample);
         sampledBytes += sample.length;
-        if (sampledBytes >= TRAINING_BYTES) {
+        if (sampledBytes >= DICTIONARY_SAMPLE_BYTES) {
             try {
-                dictionary = CompressionDictionary.train(samples);
+                dictionary = CompressionDictionary.train(dictionarySamples);
             } catch (LinkageError e) {
                 LOG.log(
                         Level.WARNING,
                         "cannot load Zstandard, so cached objects are uncompressed and use more memory: {0}",
                         e.getMessage());
             }
-            samples.clear();
+            dictionarySamples.clear();
         }
     }
 }

@@ -12,7 +12,7 @@ public final class CacheEvent {
     private static final int OVERHEAD_BYTES = 256;
 
     /** Enough for JSON, protobuf and metadata. */
-    private static final int MAX_FRAMES = 3;
+    private static final int MAX_CACHED_FRAMES = 3;
 
     private final long revision;
     private final String key;
@@ -52,7 +52,7 @@ public final class CacheEvent {
     }
 
     /**
-     * Returns the previous state, or null if the object was created. {@link #deletedState()} returns it with the
+     * Returns the previous state, or null if the object was created. {@link #deletedObject()} returns it with the
      * resourceVersion of a deletion.
      */
     public @Nullable CachedObject previous() {
@@ -60,7 +60,7 @@ public final class CacheEvent {
     }
 
     /** Returns the last state with this event's resourceVersion, as sent in DELETED events. */
-    public @Nullable CachedObject deletedState() {
+    public @Nullable CachedObject deletedObject() {
         return previous == null ? null : previous.withRevision(revision);
     }
 
@@ -90,20 +90,20 @@ public final class CacheEvent {
     /**
      * Returns an encoded frame, cached for all watchers. Concurrent callers may encode it more than once.
      *
-     * @param kind the cache key, equal for watchers that get the same bytes; only the first {@value #MAX_FRAMES} keys are
+     * @param cacheKey the cache key, equal for watchers that get the same bytes; only the first {@value #MAX_CACHED_FRAMES} keys are
      *     cached
      */
-    public byte[] getOrEncodeFrame(Object kind, Supplier<byte[]> encoder) {
+    public byte[] getOrEncodeFrame(Object cacheKey, Supplier<byte[]> encoder) {
         int retained = 0;
         for (Frame cached = cachedFrames; cached != null; cached = cached.nextFrame) {
-            if (cached.cacheKey.equals(kind)) {
+            if (cached.cacheKey.equals(cacheKey)) {
                 return cached.bytes;
             }
             retained++;
         }
         byte[] created = encoder.get();
-        if (retained < MAX_FRAMES) {
-            cachedFrames = new Frame(kind, created, cachedFrames);
+        if (retained < MAX_CACHED_FRAMES) {
+            cachedFrames = new Frame(cacheKey, created, cachedFrames);
         }
         return created;
     }

@@ -11,9 +11,9 @@ public final class CacheWatcher implements AutoCloseable {
 
     private final WatchCache cache;
     private final Runnable onEvent;
-    private final ReplayBuffer replay;
+    private final ReplayBuffer replayBuffer;
     private final long startRevision;
-    private volatile CacheEvent position;
+    private volatile CacheEvent lastReadEvent;
     private volatile boolean terminated;
     private volatile boolean fellBehind;
 
@@ -21,23 +21,28 @@ public final class CacheWatcher implements AutoCloseable {
      * @param startRevision the revision that the reader already has, which may come from another server and be ahead of this
      *     cache
      */
-    CacheWatcher(WatchCache cache, ReplayBuffer replay, CacheEvent position, long startRevision, Runnable onEvent) {
+    CacheWatcher(
+            WatchCache cache,
+            ReplayBuffer replayBuffer,
+            CacheEvent lastReadEvent,
+            long startRevision,
+            Runnable onEvent) {
         this.cache = cache;
-        this.replay = replay;
-        this.position = position;
+        this.replayBuffer = replayBuffer;
+        this.lastReadEvent = lastReadEvent;
         this.startRevision = startRevision;
         this.onEvent = onEvent;
     }
 
     /** The next change; null when there is none yet. */
     public @Nullable CacheEvent next() {
-        CacheEvent replayed = replay.next();
+        CacheEvent replayed = replayBuffer.next();
         if (replayed != null) {
             return replayed;
         }
-        CacheEvent event = position.next();
+        CacheEvent event = lastReadEvent.next();
         while (event != null) {
-            position = event;
+            lastReadEvent = event;
             if (event.revision() > startRevision) {
                 break;
             }
@@ -48,8 +53,8 @@ public final class CacheWatcher implements AutoCloseable {
 
     /** Returns the revision up to which all changes have been read. Valid right after {@link #next()} returns null. */
     public long revision() {
-        long loggedRevision = cache.loggedRevision();
-        return Math.max(startRevision, position.next() == null ? loggedRevision : position.revision());
+        long loggedRevision = cache.changeLogRevision();
+        return Math.max(startRevision, lastReadEvent.next() == null ? loggedRevision : lastReadEvent.revision());
     }
 
     /** Returns whether the watch has terminated, because it was ended or fell behind. */
@@ -64,25 +69,25 @@ public final class CacheWatcher implements AutoCloseable {
 
     /** Returns whether {@link #next()} would return a change. */
     public boolean hasNext() {
-        return !replay.isEmpty() || position.next() != null;
+        return !replayBuffer.isEmpty() || lastReadEvent.next() != null;
     }
 
     /** Returns whether the approximate size of the unread changes is within the given limit. */
     public boolean isBacklogWithin(long bytes) {
         long remainingBytes = bytes;
-        for (CacheEvent event = position.next(); event != null && remainingBytes >= 0; event = event.next()) {
+        for (CacheEvent event = lastReadEvent.next(); event != null && remainingBytes >= 0; event = event.next()) {
             remainingBytes -= event.estimatedSizeBytes();
         }
-        return remainingBytes >= 0 && replay.isEmpty();
+        return remainingBytes >= 0 && replayBuffer.isEmpty();
     }
 
     /** The last event of the log that was read. */
-    CacheEvent position() {
-        return position;
+    CacheEvent lastReadEvent() {
+        return lastReadEvent;
     }
 
     /** Notifies the reader of new events or a state change. */
-    void signal() {
+    void notifyListener() {
         onEvent.run();
     }
 
@@ -106,6 +111,6 @@ public final class CacheWatcher implements AutoCloseable {
     public void close() {
         terminated = true;
         cache.unregister(this);
-        replay.close();
+        replayBuffer.close();
     }
 }

@@ -38,8 +38,8 @@ public final class CachedObject {
 
     private volatile @Nullable Map<String, String> labels;
     private volatile @Nullable Rendering lastRendering;
-    private volatile @Nullable ObjectView identityView;
-    private volatile @Nullable Memoized memoized;
+    private volatile @Nullable ObjectView servedAsStoredView;
+    private volatile @Nullable MemoizedValue memoizedValue;
 
     /** Creates an instance from a store entry. */
     static CachedObject of(Entry entry) {
@@ -168,10 +168,10 @@ public final class CachedObject {
     /** Applies a function to the tree. The result is cached until a different function is passed. */
     @SuppressWarnings("unchecked") // the cached value was produced by this reader
     public <T> T readMemoized(Function<ObjectNode, T> reader) {
-        Memoized cached = memoized;
+        MemoizedValue cached = memoizedValue;
         if (cached == null || cached.reader != reader) {
-            cached = new Memoized(reader, reader.apply(tree()));
-            memoized = cached;
+            cached = new MemoizedValue(reader, reader.apply(tree()));
+            memoizedValue = cached;
         }
         return (T) cached.value;
     }
@@ -201,11 +201,11 @@ public final class CachedObject {
      * Returns whether a view is known to serve the stored bytes unchanged. Only the most recent such view is recorded.
      */
     public boolean isServedAsStored(ObjectView view) {
-        return view.servesStoredBytes() || identityView == view;
+        return view.servesStoredBytes() || servedAsStoredView == view;
     }
 
     public void markServedAsStored(ObjectView view) {
-        identityView = view;
+        servedAsStoredView = view;
     }
 
     private static Map<String, String> readLabels(byte[] json) {
@@ -247,5 +247,5 @@ public final class CachedObject {
 
     private record Rendering(ObjectView view, byte[] json) {}
 
-    private record Memoized(Function<ObjectNode, ?> reader, Object value) {}
+    private record MemoizedValue(Function<ObjectNode, ?> reader, Object value) {}
 }

@@ -66,7 +66,7 @@ final class ChangeLog {
                 dropped += evictOldest();
             }
         }
-        budget.charge(event.estimatedSizeBytes() - dropped);
+        budget.reserve(event.estimatedSizeBytes() - dropped);
     }
 
     private boolean shouldEvict(long now) {
@@ -76,10 +76,10 @@ final class ChangeLog {
     }
 
     /** Evicts about the given number of bytes of the oldest changes. Returns false if there was nothing to evict. */
-    boolean evict(long max) {
+    boolean tryEvictBytes(long targetBytes) {
         long dropped = 0;
         synchronized (this) {
-            while (dropped < max && eventCount > 0) {
+            while (dropped < targetBytes && eventCount > 0) {
                 dropped += evictOldest();
             }
             evictedUpToSequence = oldestEvent.sequence();

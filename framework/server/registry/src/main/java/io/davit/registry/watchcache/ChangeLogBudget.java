@@ -34,9 +34,9 @@ final class ChangeLogBudget {
     }
 
     /** Must be called without holding any log's lock. */
-    void charge(long bytes) {
+    void reserve(long bytes) {
         if (usedBytes.addAndGet(bytes) > limitBytes) {
-            evict();
+            evictFromLargestLogs();
         }
     }
 
@@ -45,13 +45,13 @@ final class ChangeLogBudget {
     }
 
     /** Evicts more than necessary, so that the next changes do not each trigger an eviction. */
-    private synchronized void evict() {
+    private synchronized void evictFromLargestLogs() {
         long goal = limitBytes - limitBytes / 8;
         for (long excess = usedBytes.get() - goal; excess > 0; excess = usedBytes.get() - goal) {
             ChangeLog largest = logs.stream()
                     .max(Comparator.comparingLong(ChangeLog::sizeBytes))
                     .orElse(null);
-            if (largest == null || !largest.evict(excess)) {
+            if (largest == null || !largest.tryEvictBytes(excess)) {
                 return;
             }
         }

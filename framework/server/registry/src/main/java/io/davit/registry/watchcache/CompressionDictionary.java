@@ -22,11 +22,11 @@ final class CompressionDictionary {
     private static final int COMPRESSION_LEVEL = 1;
     private static final Cleaner CLEANER = Cleaner.create();
 
-    private final Contexts contexts;
+    private final ContextPool contextPool;
 
     private CompressionDictionary(byte[] content) {
-        contexts = new Contexts(content);
-        CLEANER.register(this, contexts::close);
+        contextPool = new ContextPool(content);
+        CLEANER.register(this, contextPool::close);
     }
 
     static CompressionDictionary train(List<byte[]> samples) {
@@ -37,31 +37,31 @@ final class CompressionDictionary {
     }
 
     synchronized byte[] compress(byte[] plain) {
-        return contexts.compressor.compress(plain);
+        return contextPool.compressor.compress(plain);
     }
 
     /**
      * @param size the uncompressed size
      */
     byte[] decompress(byte[] compressed, int size) {
-        ZstdDecompressCtx reader = contexts.acquireDecompressor();
+        ZstdDecompressCtx reader = contextPool.acquireDecompressor();
         try {
             return reader.decompress(compressed, size);
         } finally {
-            contexts.idleDecompressors.add(reader);
+            contextPool.idleDecompressors.add(reader);
             Reference.reachabilityFence(this);
         }
     }
 
     /** The native contexts, each used by one thread at a time. */
-    private static final class Contexts {
+    private static final class ContextPool {
 
         private final ZstdDictCompress compressDictionary;
         private final ZstdDictDecompress decompressDictionary;
         private final ZstdCompressCtx compressor;
         private final Queue<ZstdDecompressCtx> idleDecompressors = new ConcurrentLinkedQueue<>();
 
-        Contexts(byte[] content) {
+        ContextPool(byte[] content) {
             compressDictionary = new ZstdDictCompress(content, COMPRESSION_LEVEL);
             decompressDictionary = new ZstdDictDecompress(content);
             compressor = new ZstdCompressCtx().loadDict(compressDictionary).setDictID(false);

@@ -20,8 +20,8 @@ final class SortedObjects {
      * in half; one that a removal leaves small joins a neighbour, when there is room.
      */
 
-    private static final int NODE_WIDTH = 64;
-    private static final int MERGE_THRESHOLD = NODE_WIDTH / 4;
+    private static final int MAX_NODE_SIZE = 64;
+    private static final int MERGE_THRESHOLD = MAX_NODE_SIZE / 4;
 
     static final SortedObjects EMPTY = new SortedObjects(new Leaf(new CachedObject[0]));
 
@@ -34,14 +34,14 @@ final class SortedObjects {
     /** Builds a map from objects that are already sorted by key. */
     static SortedObjects of(List<CachedObject> ordered) {
         List<Node> level = new ArrayList<>();
-        for (int from = 0; from < ordered.size(); from += NODE_WIDTH) {
-            level.add(new Leaf(ordered.subList(from, Math.min(from + NODE_WIDTH, ordered.size()))
+        for (int from = 0; from < ordered.size(); from += MAX_NODE_SIZE) {
+            level.add(new Leaf(ordered.subList(from, Math.min(from + MAX_NODE_SIZE, ordered.size()))
                     .toArray(CachedObject[]::new)));
         }
         while (level.size() > 1) {
             List<Node> above = new ArrayList<>();
-            for (int from = 0; from < level.size(); from += NODE_WIDTH) {
-                above.add(Branch.of(level.subList(from, Math.min(from + NODE_WIDTH, level.size()))
+            for (int from = 0; from < level.size(); from += MAX_NODE_SIZE) {
+                above.add(Branch.of(level.subList(from, Math.min(from + MAX_NODE_SIZE, level.size()))
                         .toArray(Node[]::new)));
             }
             level = above;
@@ -142,7 +142,7 @@ final class SortedObjects {
                 return new Node[] {new Leaf(replaced)};
             }
             CachedObject[] grown = insert(objects, -at - 1, object);
-            if (grown.length <= NODE_WIDTH) {
+            if (grown.length <= MAX_NODE_SIZE) {
                 return new Node[] {new Leaf(grown)};
             }
             int half = grown.length / 2;
@@ -238,7 +238,7 @@ final class SortedObjects {
                 return new Node[] {of(changed)};
             }
             Node[] grown = insert(changed, at + 1, created[1]);
-            if (grown.length <= NODE_WIDTH) {
+            if (grown.length <= MAX_NODE_SIZE) {
                 return new Node[] {of(grown)};
             }
             int half = grown.length / 2;
@@ -298,7 +298,7 @@ final class SortedObjects {
         /** Merges the child at an index with a sibling if both fit in one node. */
         private static Node[] mergeSmallChild(Node[] children, int at) {
             for (int left = Math.max(0, at - 1); left <= Math.min(at, children.length - 2); left++) {
-                if (children[left].width() + children[left + 1].width() <= NODE_WIDTH) {
+                if (children[left].width() + children[left + 1].width() <= MAX_NODE_SIZE) {
                     Node[] fewer = removeAt(children, left + 1);
                     fewer[left] = children[left].merge(children[left + 1]);
                     return fewer;

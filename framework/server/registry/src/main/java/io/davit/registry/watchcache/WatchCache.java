@@ -45,7 +45,7 @@ public final class WatchCache implements AutoCloseable {
     private final Store store;
     private final StoreHistory history;
     private final String prefix;
-    private final PinnedSnapshots pinnedSnapshots = new PinnedSnapshots();
+    private final ListSnapshotCache listSnapshotCache = new ListSnapshotCache();
     private final CacheCompression compression = new CacheCompression();
     private final Set<CacheWatcher> watchers = ConcurrentHashMap.newKeySet();
     private final Subscription subscription;
@@ -55,7 +55,7 @@ public final class WatchCache implements AutoCloseable {
     private volatile long restartRevision;
 
     /** The revision up to which all changes are in the log, and which a watcher may report as its progress. */
-    private volatile long loggedRevision;
+    private volatile long changeLogRevision;
 
     private final ChangeLog changeLog;
     private volatile @Nullable StoreException failure;
@@ -68,7 +68,7 @@ public final class WatchCache implements AutoCloseable {
         CacheEvent start = new CacheEvent(all.revision(), "", null, null, System.nanoTime(), 0);
         changeLog = new ChangeLog(start, budget, this::terminateSlowWatchers);
         state = new State(SortedObjects.of(all.items()), start, all.revision());
-        loggedRevision = all.revision();
+        changeLogRevision = all.revision();
         subscription = store.watch(prefix, all.revision(), new StoreListener());
     }
 
@@ -106,7 +106,7 @@ public final class WatchCache implements AutoCloseable {
         State current = currentState();
         Snapshot page = readPage(current.objects(), keyPrefix, after, limit, current.revision(), filter);
         if (page.hasMore()) {
-            pinnedSnapshots.pin(current.revision(), current.objects());
+            listSnapshotCache.put(current.revision(), current.objects());
         }
         return page;
     }
@@ -120,7 +120,7 @@ public final class WatchCache implements AutoCloseable {
         State current = currentState();
         SortedObjects objectsAtRevision = current.latestEvent().revision() <= at && at <= current.revision()
                 ? current.objects()
-                : pinnedSnapshots.find(at);
+                : listSnapshotCache.find(at);
         return objectsAtRevision == null
                 ? history.list(keyPrefix, after, limit, at, filter)
                 : readPage(objectsAtRevision, keyPrefix, after, limit, at, filter);
@@ -246,8 +246,8 @@ public final class WatchCache implements AutoCloseable {
         return start;
     }
 
-    long loggedRevision() {
-        return loggedRevision;
+    long changeLogRevision() {
+        return changeLogRevision;
     }
 
     void unregister(CacheWatcher watcher) {
@@ -262,11 +262,11 @@ public final class WatchCache implements AutoCloseable {
         // later lists must return a resourceVersion from which a watch can start
         awaitRevision(revision, MAX_RESTART_BACKOFF);
         restartRevision = revision;
-        endWatches();
+        terminateAllWatchers();
     }
 
     /** Ends all watches, for example when the resource is removed. */
-    private void endWatches() {
+    private void terminateAllWatchers() {
         watchers.forEach(CacheWatcher::terminate);
     }
 
@@ -274,14 +274,14 @@ public final class WatchCache implements AutoCloseable {
     private void terminateSlowWatchers() {
         int terminated = 0;
         for (CacheWatcher watcher : watchers) {
-            if (changeLog.hasEvictedAfter(watcher.position()) && watcher.terminateAsTooSlow()) {
+            if (changeLog.hasEvictedAfter(watcher.lastReadEvent()) && watcher.terminateAsTooSlow()) {
                 terminated++;
             }
         }
-        reportTerminated(terminated);
+        recordTerminatedWatchers(terminated);
     }
 
-    private void reportTerminated(int watches) {
+    private void recordTerminatedWatchers(int watches) {
         if (watches > 0) {
             GroupResource resource = history.resource();
             Metrics.TERMINATED_WATCHERS
@@ -298,7 +298,7 @@ public final class WatchCache implements AutoCloseable {
     @Override
     public void close() {
         subscription.close();
-        endWatches();
+        terminateAllWatchers();
         changeLog.close();
     }
 
@@ -306,7 +306,7 @@ public final class WatchCache implements AutoCloseable {
     private CacheWatcher register(CacheWatcher watcher) {
         watchers.add(watcher);
         if (watcher.hasNext()) {
-            watcher.signal();
+            watcher.notifyListener();
         }
         return watcher;
     }
@@ -333,16 +333,16 @@ public final class WatchCache implements AutoCloseable {
             long slowest = event.sequence();
             int terminated = 0;
             for (CacheWatcher watcher : watchers) {
-                CacheEvent cacheEvent = watcher.position();
+                CacheEvent cacheEvent = watcher.lastReadEvent();
                 if (event.sequence() - cacheEvent.sequence() > MAX_LAG_EVENTS
                         || changeLog.hasEvictedAfter(cacheEvent)) {
                     terminated += watcher.terminateAsTooSlow() ? 1 : 0;
                 } else {
                     slowest = Math.min(slowest, cacheEvent.sequence());
-                    watcher.signal();
+                    watcher.notifyListener();
                 }
             }
-            reportTerminated(terminated);
+            recordTerminatedWatchers(terminated);
             changeLog.append(event, slowest);
         }
 
@@ -351,14 +351,14 @@ public final class WatchCache implements AutoCloseable {
             State current = state;
             if (reached > current.revision()) {
                 state = new State(current.objects(), current.latestEvent(), reached);
-                loggedRevision = reached;
+                changeLogRevision = reached;
             }
         }
 
         @Override
         public void failed(StoreException cause) {
             failure = cause;
-            endWatches();
+            terminateAllWatchers();
         }
 
         /** Publishes the new state before linking the event, so that a reader of the event also sees its state. */
@@ -367,7 +367,7 @@ public final class WatchCache implements AutoCloseable {
             Entry entry = change.entry();
             CachedObject before = current.objects().get(change.key());
             if (before != null) {
-                pinnedSnapshots.recordReplaced(before.size());
+                listSnapshotCache.recordSupersededBytes(before.size());
                 compression.untrack(before);
             }
             CachedObject object = entry == null ? null : compression.trackAndCompress(CachedObject.of(entry));
@@ -385,7 +385,7 @@ public final class WatchCache implements AutoCloseable {
                     event,
                     Math.max(current.revision(), change.revision()));
             current.latestEvent().setNext(event);
-            loggedRevision = state.revision();
+            changeLogRevision = state.revision();
             return event;
         }
     }

@@ -59,11 +59,11 @@ final class ApplyUpdater implements ObjectUpdater {
             body.reportStrictErrors(options);
         }
         ObjectNode object = codec.decodeApplied(merged).object();
-        requireSameObject(existing, object);
+        validateUidAndName(existing, object);
         return Decoded.withoutErrors(object);
     }
 
-    private void requireSameObject(ObjectNode existing, ObjectNode object) {
+    private void validateUidAndName(ObjectNode existing, ObjectNode object) {
         Meta meta = Meta.of(object);
         if (Meta.of(existing).uid().isEmpty() && !meta.uid().isEmpty()) {
             throw ApiException.conflict(

@@ -1,6 +1,6 @@
 package io.davit.registry.write;
 
-import io.davit.kinds.EarlyWarnings;
+import io.davit.kinds.PreCreateWarningStrategy;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.meta.Meta;
@@ -34,7 +34,7 @@ final class CreateAttempt extends WriteSteps {
     }
 
     @Override
-    void checkIdentity() {
+    void checkIdentityAndPreconditions() {
         // there is no existing object to check
     }
 
@@ -44,8 +44,8 @@ final class CreateAttempt extends WriteSteps {
     }
 
     @Override
-    void prepare() {
-        if (strategy instanceof EarlyWarnings early) {
+    void prepareForWrite() {
+        if (strategy instanceof PreCreateWarningStrategy early) {
             early.warnBeforeCreate(object, options.warn());
         }
         strategy.prepareForCreate(object);
@@ -83,14 +83,14 @@ final class CreateAttempt extends WriteSteps {
             CachedObject existing = servedVersion.storage().cache().get(key);
             return existing == null ? new Outcome.Committed(0) : existing.toStaleOutcome();
         }
-        if (isRevision(Meta.of(object).resourceVersion())) {
+        if (isValidRevision(Meta.of(object).resourceVersion())) {
             throw ApiException.badRequest("resourceVersion should not be set on objects to be created");
         }
         return write(key, 0, storedBytes);
     }
 
     /** Returns whether a resourceVersion is a valid revision. */
-    private static boolean isRevision(String version) {
+    private static boolean isValidRevision(String version) {
         return !version.isEmpty() && !version.equals("0") && version.chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
@@ -102,7 +102,7 @@ final class CreateAttempt extends WriteSteps {
 
     WriteResult toResult(long revision) {
         byte[] json = options.dryRun()
-                ? WriteResponses.renderUnstored(
+                ? WriteResponses.renderWithoutStoring(
                         servedVersion, object, storedBytes, Meta.of(object).resourceVersion())
                 : WriteResponses.renderStored(servedVersion, object, storedBytes, revision);
         return new WriteResult(json, true);

@@ -108,7 +108,7 @@ public final class Deleter {
     }
 
     private static void checkPrecondition(ResourceTarget target, Precondition precondition, ObjectNode old) {
-        if (deletionRules(target).hasCustomDeletionMarking()) {
+        if (deletionRules(target).marksDeletedWithoutGracePeriod()) {
             precondition.checkUid(old, target.groupResource(), target.name());
         } else {
             precondition.check(old, target.servedVersion().definition().kind(), target.name());

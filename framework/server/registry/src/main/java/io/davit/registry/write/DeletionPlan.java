@@ -43,7 +43,7 @@ sealed interface DeletionPlan {
             markForDeletion(next, rules, grace, now);
             return grace > 0 || blocked ? new Mark(next) : new MarkAndRemove(next);
         }
-        if (!blocked && !rules.hasCustomDeletionMarking()) {
+        if (!blocked && !rules.marksDeletedWithoutGracePeriod()) {
             return new Remove();
         }
         markForDeletion(next, rules, 0, now);
@@ -81,7 +81,7 @@ sealed interface DeletionPlan {
         meta.set(
                 "deletionTimestamp",
                 now.plusSeconds(grace).truncatedTo(ChronoUnit.SECONDS).toString());
-        if (!rules.hasCustomDeletionMarking()) {
+        if (!rules.marksDeletedWithoutGracePeriod()) {
             meta.node().put("deletionGracePeriodSeconds", grace);
             if (meta.generation() > 0) {
                 meta.generation(meta.generation() + 1);

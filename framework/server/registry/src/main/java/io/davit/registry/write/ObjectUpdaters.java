@@ -63,7 +63,7 @@ public final class ObjectUpdaters {
             TreeCodec codec, Patch patch, ObjectNode existing, WriteOptions options, boolean report) {
         ObjectNode before = existing.deepCopy();
         ObjectNode patched = patch.applyTo(existing);
-        Supplier<String> errorValue = () -> patch.errorValue(codec.inApiOrder(before));
+        Supplier<String> errorValue = () -> patch.valueForErrorMessage(codec.inApiFieldOrder(before));
         Decoded decoded = decode(codec, patch, patched, errorValue);
         if (report) {
             reportStrictErrors(patched, patch, decoded, errorValue, options);
@@ -81,7 +81,7 @@ public final class ObjectUpdaters {
                     .toList();
             return Decoded.of(Json.object(), unknown);
         }
-        String problem = patch.checkPatchedObject(patched, codec);
+        String problem = patch.describeInvalidResult(patched, codec);
         if (!problem.isEmpty()) {
             throw invalidPatch(errorValue.get(), problem);
         }
@@ -91,7 +91,7 @@ public final class ObjectUpdaters {
             throw e.reason() == Reason.BAD_REQUEST
                     ? invalidPatch(
                             errorValue.get(),
-                            stripBodyPrefix(firstErrorInFieldOrder(codec, patch, errorValue, e)
+                            stripBodyErrorPrefix(firstErrorInFieldOrder(codec, patch, errorValue, e)
                                     .message()))
                     : e;
         }
@@ -121,11 +121,11 @@ public final class ObjectUpdaters {
     }
 
     /** Strips the prefix that refers to the whole request body. */
-    private static String stripBodyPrefix(String rejection) {
-        Matcher unrecognized = UNRECOGNIZED_OBJECT_PATTERN.matcher(rejection);
+    private static String stripBodyErrorPrefix(String message) {
+        Matcher unrecognized = UNRECOGNIZED_OBJECT_PATTERN.matcher(message);
         return unrecognized.matches()
                 ? unrecognized.group(1)
-                : BODY_ERROR_PREFIX_PATTERN.matcher(rejection).replaceFirst("");
+                : BODY_ERROR_PREFIX_PATTERN.matcher(message).replaceFirst("");
     }
 
     private static void reportStrictErrors(

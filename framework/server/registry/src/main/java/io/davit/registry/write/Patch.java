@@ -27,15 +27,15 @@ public sealed interface Patch {
     /**
      * Returns the text that represents the patch in an error, usually the patched object.
      *
-     * @param object the patched object, as returned by {@link TreeCodec#inApiOrder}
+     * @param object the patched object, as returned by {@link TreeCodec#inApiFieldOrder}
      */
-    String errorValue(ObjectNode object);
+    String valueForErrorMessage(ObjectNode object);
 
     /**
      * Returns why the patched object is invalid, if this patch type words that differently from the decoder; otherwise
      * empty.
      */
-    default String checkPatchedObject(ObjectNode patched, TreeCodec codec) {
+    default String describeInvalidResult(ObjectNode patched, TreeCodec codec) {
         return "";
     }
 
@@ -97,7 +97,7 @@ public sealed interface Patch {
         }
 
         @Override
-        public String errorValue(ObjectNode object) {
+        public String valueForErrorMessage(ObjectNode object) {
             throw cause;
         }
 
@@ -126,7 +126,7 @@ public sealed interface Patch {
         }
 
         @Override
-        public String errorValue(ObjectNode object) {
+        public String valueForErrorMessage(ObjectNode object) {
             return errorFormatter.apply(object);
         }
     }
@@ -139,13 +139,13 @@ public sealed interface Patch {
         }
 
         @Override
-        public String errorValue(ObjectNode object) {
+        public String valueForErrorMessage(ObjectNode object) {
             return patch.shown();
         }
 
         @Override
-        public String checkPatchedObject(ObjectNode patched, TreeCodec codec) {
-            return codec.coerce(patched);
+        public String describeInvalidResult(ObjectNode patched, TreeCodec codec) {
+            return codec.coerceOrDescribeError(patched);
         }
 
         @Override

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * Records the user and time of each revision that this server has written since startup, because managedFields record
  * neither users nor deletions.
  *
- * <p>An entry takes 12 bytes. The newest {@value #MAX_PAGES} pages of {@value #PAGE_SIZE} revisions are kept.
+ * <p>An entry takes 12 bytes. The newest {@value #MAX_PAGES} pages of {@value #REVISIONS_PER_PAGE} revisions are kept.
  */
 public final class RevisionAuthors {
 
-    private static final int PAGE_SIZE = 1024;
+    private static final int REVISIONS_PER_PAGE = 1024;
     private static final int MAX_PAGES = 256;
 
     private final Clock clock;
@@ -27,11 +27,11 @@ public final class RevisionAuthors {
     }
 
     /** The author and time of a revision. */
-    public record Authorship(String user, Instant time) {}
+    public record AuthorAndTime(String user, Instant time) {}
 
     private static final class Page {
-        final String[] users = new String[PAGE_SIZE];
-        final long[] timestampsMillis = new long[PAGE_SIZE];
+        final String[] users = new String[REVISIONS_PER_PAGE];
+        final long[] timestampsMillis = new long[REVISIONS_PER_PAGE];
     }
 
     /** Calls {@link Store#compareAndSet} and records the author on success. */
@@ -44,24 +44,24 @@ public final class RevisionAuthors {
     }
 
     synchronized void recordAuthor(long revision, String user) {
-        Page page = pages.get(revision / PAGE_SIZE);
+        Page page = pages.get(revision / REVISIONS_PER_PAGE);
         if (page == null) {
             if (pages.size() == MAX_PAGES) {
                 pages.pollFirstEntry();
             }
             page = new Page();
-            pages.put(revision / PAGE_SIZE, page);
+            pages.put(revision / REVISIONS_PER_PAGE, page);
         }
-        page.users[(int) (revision % PAGE_SIZE)] = user;
-        page.timestampsMillis[(int) (revision % PAGE_SIZE)] = clock.millis();
+        page.users[(int) (revision % REVISIONS_PER_PAGE)] = user;
+        page.timestampsMillis[(int) (revision % REVISIONS_PER_PAGE)] = clock.millis();
     }
 
     /** Returns the author of a revision; empty if another server, an earlier run or internal housekeeping wrote it. */
-    public synchronized Optional<Authorship> authorOf(long revision) {
-        Page page = revision < 0 ? null : pages.get(revision / PAGE_SIZE);
-        int at = (int) (revision % PAGE_SIZE);
+    public synchronized Optional<AuthorAndTime> authorOf(long revision) {
+        Page page = revision < 0 ? null : pages.get(revision / REVISIONS_PER_PAGE);
+        int at = (int) (revision % REVISIONS_PER_PAGE);
         return page == null || page.users[at] == null
                 ? Optional.empty()
-                : Optional.of(new Authorship(page.users[at], Instant.ofEpochMilli(page.timestampsMillis[at])));
+                : Optional.of(new AuthorAndTime(page.users[at], Instant.ofEpochMilli(page.timestampsMillis[at])));
     }
 }

@@ -63,7 +63,7 @@ final class UpdateAttempt extends WriteSteps {
 
     /** Checks the resourceVersion, UID, name and namespace that the client sent. */
     @Override
-    void checkIdentity() {
+    void checkIdentityAndPreconditions() {
         OwnerReferences.dropDuplicates(object, isPut, options.warn());
         Meta sent = Meta.of(object);
         requireNamespace(target, sent);
@@ -147,7 +147,7 @@ final class UpdateAttempt extends WriteSteps {
     }
 
     @Override
-    void prepare() {
+    void prepareForWrite() {
         strategy.prepareForUpdate(object, old);
     }
 
@@ -229,10 +229,11 @@ final class UpdateAttempt extends WriteSteps {
         if (unchanged && !(options.dryRun() && object.path("metadata").has("selfLink"))) {
             json = servedVersion.render(current);
         } else if (options.dryRun()) {
-            json = WriteResponses.renderUnstored(servedVersion, object, storedBytes, Long.toString(revision));
+            json = WriteResponses.renderWithoutStoring(servedVersion, object, storedBytes, Long.toString(revision));
         } else if (completesDeletion()) {
             // an object that an update deletes keeps its last stored resourceVersion
-            json = WriteResponses.renderUnstored(servedVersion, object, storedBytes, Long.toString(current.revision()));
+            json = WriteResponses.renderWithoutStoring(
+                    servedVersion, object, storedBytes, Long.toString(current.revision()));
         } else {
             json = WriteResponses.renderStored(servedVersion, object, storedBytes, revision);
         }

@@ -19,7 +19,7 @@ final class WriteResponses {
     static byte[] renderStored(ServedVersion servedVersion, ObjectNode working, byte[] stored, long revision) {
         ObjectView view = servedVersion.codec().view();
         if (!view.servesStoredBytes()) {
-            if (!servedVersion.codec().roundTrips(working)) {
+            if (!servedVersion.codec().isResponseSameAsStored(working)) {
                 ObjectNode response = servedVersion.codec().toResponse(working, stored);
                 if (!Arrays.equals(Json.bytes(response), stored)) {
                     return serialize(response, Long.toString(revision));
@@ -41,7 +41,7 @@ final class WriteResponses {
     }
 
     /** Renders an object that was not stored, as in a dry run. {@code stored} is what would have been written. */
-    static byte[] renderUnstored(
+    static byte[] renderWithoutStoring(
             ServedVersion servedVersion, ObjectNode working, byte[] stored, String resourceVersion) {
         return serialize(servedVersion.codec().toResponse(working, stored), resourceVersion);
     }

@@ -22,14 +22,14 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
 
     /** The steps of a write, in order. */
     private static final List<Consumer<WriteSteps>> STEPS = List.of(
-            WriteSteps::checkIdentity,
+            WriteSteps::checkIdentityAndPreconditions,
             WriteSteps::setDefaults,
             WriteSteps::updateManagedFields,
             WriteSteps::runMutatingAdmission,
             WriteSteps::setDefaults,
             WriteSteps::fillSystemMetadata,
-            WriteSteps::reserveResources,
-            WriteSteps::prepare,
+            WriteSteps::runBeforeWriteHook,
+            WriteSteps::prepareForWrite,
             WriteSteps::validate,
             WriteSteps::addWarnings,
             WriteSteps::runValidatingAdmission,
@@ -100,7 +100,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     }
 
     /** Checks the object's identity and preconditions. */
-    abstract void checkIdentity();
+    abstract void checkIdentityAndPreconditions();
 
     private void setDefaults() {
         strategy.setDefaults(object);
@@ -126,7 +126,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     abstract void fillSystemMetadata();
 
     /** Reserves external resources, such as a Service's cluster IP. */
-    private void reserveResources() {
+    private void runBeforeWriteHook() {
         if (target.subresource().isEmpty()) {
             WriteHook hook = context.hookFor(target);
             rollbackAction = oldObject == null
@@ -136,7 +136,7 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     }
 
     /** Resets the fields that a client may not change. */
-    abstract void prepare();
+    abstract void prepareForWrite();
 
     private void validate() {
         FieldErrors errors = new FieldErrors();

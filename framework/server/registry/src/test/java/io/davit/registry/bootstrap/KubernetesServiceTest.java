@@ -22,7 +22,7 @@ class KubernetesServiceTest {
     }
 
     @Test
-    void reusesAnAddressAllocatedBeforeACrash() {
+    void reusesClusterIpAllocatedBeforeACrash() {
         long revision = registry.store().get(serviceTarget.key()).orElseThrow().modRevision();
         registry.store().compareAndSet(serviceTarget.key(), revision, null);
         assertThat(registry.get(ipAddressTarget)).isNotNull();

@@ -256,7 +256,7 @@ class ServiceAllocationTest {
         "10.96.0.0/32, ''"
     })
     void allocatesAddressesOfTheStaticBandLast(String cidr, String bands) {
-        assertThat(AddressRange.parse(cidr).allocationBands().stream()
+        assertThat(AddressRange.parse(cidr).dynamicAndStaticSubranges().stream()
                         .map(band -> band.addressAt(0) + "-" + band.addressAt(band.size() - 1))
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(bands);

@@ -164,7 +164,7 @@ class AdmissionPolicyScenariosTest {
     }
 
     @Test
-    void applyConfigurationRejectsWrongTypesAndWritesNoNulls() {
+    void applyConfigurationRejectsNumberOrNullForStringField() {
         createMutatingPolicy("wrong", """
                 - patchType: ApplyConfiguration
                   applyConfiguration:
@@ -220,7 +220,7 @@ class AdmissionPolicyScenariosTest {
     }
 
     @Test
-    void rejectsPatchValuesWithoutAJsonForm() {
+    void rejectsPatchValueNotConvertibleToJson() {
         createMutatingPolicy("types", """
                 - patchType: JSONPatch
                   jsonPatch: {expression: "[JSONPatch{op: 'add', path: '/metadata/annotations', value: {1: 'x'}}]"}

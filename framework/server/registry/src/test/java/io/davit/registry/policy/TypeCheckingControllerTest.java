@@ -44,7 +44,7 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void reportsPerKindAndChecksMessageExpressions() {
+    void reportsTypeErrorsForEachMatchedKind() {
         createPolicy(
                 resourceRuleJson("", "v1", "pods", "configmaps"),
                 "{'expression':'object.spec.nodeName != oldObject.spec.nodeName',"
@@ -170,7 +170,7 @@ class TypeCheckingControllerTest {
     }
 
     @Test
-    void usesTheCrdSchemaAndMetadata() throws InterruptedException {
+    void typeChecksCustomResourcesAgainstCrdSchema() throws InterruptedException {
         CountDownLatch served = new CountDownLatch(1);
         Catalog catalog = localRegistry.registry().catalog();
         catalog.addListener(() -> {

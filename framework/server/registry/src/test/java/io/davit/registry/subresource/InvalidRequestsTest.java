@@ -97,7 +97,7 @@ class InvalidRequestsTest {
     }
 
     @Test
-    void rejectsAnEmptyKeywordAtTheRootOfASchemaWithStatus() {
+    void rejectsRootNotKeywordInCrdWithStatusSubresource() {
         assertThatThrownBy(() -> localRegistry.create(
                         localRegistry.target("apiextensions.k8s.io/v1/customresourcedefinitions", "", ""), """
                         {'metadata':{'name':'as.example.com'},'spec':{'group':'example.com','scope':'Cluster','names':{'plural':'as','kind':'A'},

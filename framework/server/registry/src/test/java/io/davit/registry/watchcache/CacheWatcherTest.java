@@ -40,7 +40,7 @@ class CacheWatcherTest {
     }
 
     @Test
-    void reportsWhetherTheBacklogIsSmall() {
+    void reportsWhetherBacklogIsWithinByteLimit() {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {
             CacheWatcher watcher = cache.watch(cache.revision(), () -> {});
@@ -137,7 +137,7 @@ class CacheWatcherTest {
     }
 
     @Test
-    void evictsFromTheLongestLogFirst() {
+    void evictsFromLargestChangeLogFirst() {
         ChangeLogBudget budget = new ChangeLogBudget(1_000_000);
         try (MemoryStore store = MemoryStore.create();
                 WatchCache many = WatchCache.open(store, "/registry/many/", budget);

@@ -30,7 +30,7 @@ class StoredJsonTest {
                 "{\"generation\":12,\"finalizers\":[\"]\"],\"managedFields\":[%s],\"name\":\"managedFields\"}",
                 "{\"ownerReferences\":[{\"managedFields\":[1]}],\"name\":\"\\\"managedFields\\\":[\"}"
             })
-    void emptiesOnlyTheManagedFieldsOfTheObject(String metadata) {
+    void clearsManagedFieldsOnlyInMetadata(String metadata) {
         String object = "{\"kind\":\"Pod\",\"metadata\":" + metadata + ",\"managedFields\":[2]}";
         byte[] json = object.formatted("{\"fieldsV1\":{\"k:[\":{}}},{}").getBytes(UTF_8);
 

@@ -37,7 +37,7 @@ final class RevisionTimeline {
     }
 
     void addSample(long revision) {
-        samples.addLast(new Sample(updateElapsed(), revision));
+        samples.addLast(new Sample(advanceElapsedTime(), revision));
     }
 
     /**
@@ -46,7 +46,7 @@ final class RevisionTimeline {
      */
     @Nullable
     Long pollOlderThan(Duration age) {
-        Duration limit = updateElapsed().minus(age);
+        Duration limit = advanceElapsedTime().minus(age);
         Long found = null;
         while (!samples.isEmpty() && samples.getFirst().recordedAt().compareTo(limit) <= 0) {
             found = samples.removeFirst().revision();
@@ -58,7 +58,8 @@ final class RevisionTimeline {
     byte[] serialize(Instant now) {
         ByteBuffer bytes = ByteBuffer.allocate(samples.size() * SAMPLE_BYTES);
         for (Sample sample : samples) {
-            bytes.putLong(now.minus(updateElapsed().minus(sample.recordedAt())).toEpochMilli())
+            bytes.putLong(now.minus(advanceElapsedTime().minus(sample.recordedAt()))
+                            .toEpochMilli())
                     .putLong(sample.revision());
         }
         return bytes.array();
@@ -71,12 +72,13 @@ final class RevisionTimeline {
             Duration age = Duration.between(Instant.ofEpochMilli(bytes.getLong()), now);
             long revision = bytes.getLong();
             if (revision <= maxRevision) {
-                samples.addLast(new Sample(updateElapsed().minus(age.isNegative() ? Duration.ZERO : age), revision));
+                samples.addLast(
+                        new Sample(advanceElapsedTime().minus(age.isNegative() ? Duration.ZERO : age), revision));
             }
         }
     }
 
-    private Duration updateElapsed() {
+    private Duration advanceElapsedTime() {
         Instant now = clock.instant();
         if (now.isAfter(lastClockReading)) {
             elapsed = elapsed.plus(Duration.between(lastClockReading, now));

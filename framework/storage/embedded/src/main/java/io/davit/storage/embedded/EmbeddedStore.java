@@ -53,7 +53,7 @@ public final class EmbeddedStore implements Store {
     private final Object compactionLock = new Object();
 
     private volatile boolean closed;
-    private long markedGeneration;
+    private long recordedSuperVersion;
 
     private EmbeddedStore(
             DataDirectory directory, RocksDatabase rocks, DurabilityMarker durabilityMarker, TestHooks hooks)
@@ -403,13 +403,13 @@ public final class EmbeddedStore implements Store {
 
     private void markDurable(long revision) throws RocksDBException {
         durabilityMarker.advance(revision);
-        if (rocks.superVersionNumber() != markedGeneration) {
+        if (rocks.superVersionNumber() != recordedSuperVersion) {
             recordManifestPosition();
         }
     }
 
     private void recordManifestPosition() throws RocksDBException {
-        markedGeneration = rocks.superVersionNumber();
+        recordedSuperVersion = rocks.superVersionNumber();
         durabilityMarker.advance(rocks.manifestPosition());
     }
 

@@ -17,7 +17,7 @@ final class RevisionIndex {
     /** The key may or may not exist, so the caller must read the database. */
     static final long UNKNOWN_REVISION = -1;
 
-    private static final VarHandle LONG_VIEW =
+    private static final VarHandle LONG_VAR_HANDLE =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long HASH_SEED = new SecureRandom().nextLong();
 
@@ -32,7 +32,7 @@ final class RevisionIndex {
         long hash = HASH_SEED ^ end;
         int at = 0;
         for (; at + Long.BYTES <= end; at += Long.BYTES) {
-            hash = mix(hash ^ (long) LONG_VIEW.get(versionRow, at));
+            hash = mix(hash ^ (long) LONG_VAR_HANDLE.get(versionRow, at));
         }
         long rest = 0;
         for (; at < end; at++) {

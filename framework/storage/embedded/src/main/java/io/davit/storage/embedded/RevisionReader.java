@@ -53,12 +53,12 @@ final class RevisionReader {
     void populateIndex(RevisionIndex revisionIndex) {
         byte[] start = {RowFormat.VERSION_ROW};
         byte[] kind = new byte[1];
-        rocks.scan(rows -> {
+        rocks.iterateWithoutCaching(rows -> {
             rows.seek(start);
             while (rows.isValid() && rows.key()[0] == RowFormat.VERSION_ROW) {
                 byte[] row = rows.key();
                 rows.value(ByteBuffer.wrap(kind));
-                if (kind[0] == RowFormat.KIND_PRESENT) {
+                if (kind[0] == RowFormat.ENTRY_TYPE_PUT) {
                     long hash = RevisionIndex.hash(row);
                     revisionIndex.put(
                             hash,
@@ -174,7 +174,7 @@ final class RevisionReader {
                     }
                 } else {
                     rows.value(ByteBuffer.wrap(kind));
-                    remaining += kind[0] == RowFormat.KIND_PRESENT ? 1 : 0;
+                    remaining += kind[0] == RowFormat.ENTRY_TYPE_PUT ? 1 : 0;
                 }
                 skipNewerVersions(rows, row, -1);
             }

@@ -63,7 +63,7 @@ final class RocksDatabase implements AutoCloseable {
     private final WriteOptions syncOptions = new WriteOptions().setSync(true);
     private final WriteOptions syncNoStallOptions =
             new WriteOptions().setSync(true).setNoSlowdown(true);
-    private final CompactRangeOptions reclaimOptions = new CompactRangeOptions();
+    private final CompactRangeOptions compactRangeOptions = new CompactRangeOptions();
     private final WriteOptions noSyncOptions = new WriteOptions();
     private final RocksDB db;
     private final Path directory;
@@ -149,7 +149,7 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /** Reads with an iterator that does not fill the block cache, for large one-time scans. */
-    <T> T scan(Function<RocksIterator, T> read) {
+    <T> T iterateWithoutCaching(Function<RocksIterator, T> read) {
         return execute(db -> {
             try (ReadOptions once = new ReadOptions().setFillCache(false).setReadaheadSize(1 << 20);
                     RocksIterator rows = db.newIterator(once)) {
@@ -243,7 +243,7 @@ final class RocksDatabase implements AutoCloseable {
     void reclaimSpace() {
         execute(db -> {
             try {
-                db.compactRange(db.getDefaultColumnFamily(), null, null, reclaimOptions);
+                db.compactRange(db.getDefaultColumnFamily(), null, null, compactRangeOptions);
             } catch (RocksDBException e) {
                 if (!isDiskFull(e) && !isCompactionTooLarge(e)) {
                     throw e;
@@ -305,8 +305,8 @@ final class RocksDatabase implements AutoCloseable {
 
     @Override
     public void close() {
-        if (reclaimOptions.isOwningHandle()) {
-            reclaimOptions.setCanceled(true);
+        if (compactRangeOptions.isOwningHandle()) {
+            compactRangeOptions.setCanceled(true);
         }
         closeLock.writeLock().lock();
         try {
@@ -318,7 +318,7 @@ final class RocksDatabase implements AutoCloseable {
             syncOptions.close();
             syncNoStallOptions.close();
             noSyncOptions.close();
-            reclaimOptions.close();
+            compactRangeOptions.close();
             options.close();
             bloomFilter.close();
             blockCache.close();

@@ -31,8 +31,8 @@ final class RowFormat {
     static final byte META_ROW = 'm';
     static final byte VERSION_ROW = 'v';
 
-    static final byte KIND_DELETED = 0;
-    static final byte KIND_PRESENT = 1;
+    static final byte ENTRY_TYPE_DELETE = 0;
+    static final byte ENTRY_TYPE_PUT = 1;
 
     static final byte[] COMPACTED_REVISION_KEY = {META_ROW, 'c'};
     static final byte[] SWEPT_REVISION_KEY = {META_ROW, 's'};
@@ -40,11 +40,12 @@ final class RowFormat {
     /** The row for {@link EmbeddedStore#remember}, whose value is not a number. */
     static final byte[] METADATA_KEY = {META_ROW, 'r'};
 
-    private static final int NUMBER_BYTES = Long.BYTES;
+    private static final int REVISION_BYTES = Long.BYTES;
     private static final int TERMINATOR_BYTES = 2;
-    private static final int HEADER_SIZE = 1 + NUMBER_BYTES;
+    private static final int HEADER_SIZE = 1 + REVISION_BYTES;
 
-    private static final VarHandle LONG_VIEW = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONG_VAR_HANDLE =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private RowFormat() {}
 
@@ -57,14 +58,14 @@ final class RowFormat {
     // The log
 
     static byte[] logKey(long revision) {
-        return ByteBuffer.allocate(1 + NUMBER_BYTES)
+        return ByteBuffer.allocate(1 + REVISION_BYTES)
                 .put(LOG_ROW)
                 .putLong(revision)
                 .array();
     }
 
     static boolean isLogKey(byte[] row) {
-        return row.length == 1 + NUMBER_BYTES && row[0] == LOG_ROW;
+        return row.length == 1 + REVISION_BYTES && row[0] == LOG_ROW;
     }
 
     static long logRevision(byte[] row) {
@@ -74,21 +75,21 @@ final class RowFormat {
     /** Encodes a log value whose revisions are {@linkplain #setLogRevisions filled in} later. */
     static byte[] encodeLogValue(boolean present, String key) {
         byte[] name = toUtf8(key);
-        return ByteBuffer.allocate(1 + 2 * NUMBER_BYTES + name.length)
-                .put(present ? KIND_PRESENT : KIND_DELETED)
-                .position(1 + 2 * NUMBER_BYTES)
+        return ByteBuffer.allocate(1 + 2 * REVISION_BYTES + name.length)
+                .put(present ? ENTRY_TYPE_PUT : ENTRY_TYPE_DELETE)
+                .position(1 + 2 * REVISION_BYTES)
                 .put(name)
                 .array();
     }
 
     static void setLogRevisions(byte[] logValue, long previous, long created) {
-        LONG_VIEW.set(logValue, 1, previous);
-        LONG_VIEW.set(logValue, 1 + NUMBER_BYTES, created);
+        LONG_VAR_HANDLE.set(logValue, 1, previous);
+        LONG_VAR_HANDLE.set(logValue, 1 + REVISION_BYTES, created);
     }
 
     static LogEntry decodeLogEntry(byte[] row, byte[] value) {
         ByteBuffer in = ByteBuffer.wrap(value);
-        boolean present = in.get() == KIND_PRESENT;
+        boolean present = in.get() == ENTRY_TYPE_PUT;
         long previous = in.getLong();
         long created = in.getLong();
         String key = new String(value, in.position(), in.remaining(), StandardCharsets.UTF_8);
@@ -109,7 +110,7 @@ final class RowFormat {
     /** Returns the row key of a version, which sorts after all newer versions and before all older ones. */
     static byte[] versionKey(String key, long revision) {
         byte[] start = versionPrefix(key);
-        return ByteBuffer.allocate(start.length + TERMINATOR_BYTES + NUMBER_BYTES)
+        return ByteBuffer.allocate(start.length + TERMINATOR_BYTES + REVISION_BYTES)
                 .put(start)
                 .putShort((short) 0)
                 .putLong(~revision)
@@ -119,7 +120,7 @@ final class RowFormat {
     /** Returns the row key for the same key at another revision. */
     static byte[] versionKey(byte[] row, long revision) {
         byte[] other = row.clone();
-        ByteBuffer.wrap(other).putLong(row.length - NUMBER_BYTES, ~revision);
+        ByteBuffer.wrap(other).putLong(row.length - REVISION_BYTES, ~revision);
         return other;
     }
 
@@ -135,12 +136,12 @@ final class RowFormat {
     }
 
     static long versionRevision(byte[] row) {
-        return ~ByteBuffer.wrap(row).getLong(row.length - NUMBER_BYTES);
+        return ~ByteBuffer.wrap(row).getLong(row.length - REVISION_BYTES);
     }
 
     static boolean hasSameKey(byte[] row, byte[] other) {
         return row.length == other.length
-                && Arrays.equals(row, 0, row.length - NUMBER_BYTES, other, 0, other.length - NUMBER_BYTES);
+                && Arrays.equals(row, 0, row.length - REVISION_BYTES, other, 0, other.length - REVISION_BYTES);
     }
 
     static boolean startsWith(byte[] row, byte[] start) {
@@ -150,27 +151,27 @@ final class RowFormat {
     /** Encodes a version whose create revision is {@linkplain #setCreateRevision filled in} later. */
     static byte[] encodeVersionValue(byte @Nullable [] value) {
         if (value == null) {
-            return new byte[] {KIND_DELETED};
+            return new byte[] {ENTRY_TYPE_DELETE};
         }
         byte[] row = new byte[HEADER_SIZE + value.length];
-        row[0] = KIND_PRESENT;
+        row[0] = ENTRY_TYPE_PUT;
         System.arraycopy(value, 0, row, HEADER_SIZE, value.length);
         return row;
     }
 
     static void setCreateRevision(byte[] versionValue, long created) {
-        if (versionValue[0] == KIND_PRESENT) {
-            LONG_VIEW.set(versionValue, 1, created);
+        if (versionValue[0] == ENTRY_TYPE_PUT) {
+            LONG_VAR_HANDLE.set(versionValue, 1, created);
         }
     }
 
     static void setRevision(byte[] versionKey, long revision) {
-        LONG_VIEW.set(versionKey, versionKey.length - NUMBER_BYTES, ~revision);
+        LONG_VAR_HANDLE.set(versionKey, versionKey.length - REVISION_BYTES, ~revision);
     }
 
     static Version decodeVersion(byte[] row, byte[] value) {
         long revision = versionRevision(row);
-        if (value[0] == KIND_DELETED) {
+        if (value[0] == ENTRY_TYPE_DELETE) {
             return new Version(revision, null);
         }
         long created = ByteBuffer.wrap(value).getLong(1);
@@ -179,9 +180,9 @@ final class RowFormat {
     }
 
     static String decodeKey(byte[] row) {
-        byte[] key = new byte[row.length - 1 - TERMINATOR_BYTES - NUMBER_BYTES];
+        byte[] key = new byte[row.length - 1 - TERMINATOR_BYTES - REVISION_BYTES];
         int length = 0;
-        for (int i = 1; i < row.length - TERMINATOR_BYTES - NUMBER_BYTES; i++) {
+        for (int i = 1; i < row.length - TERMINATOR_BYTES - REVISION_BYTES; i++) {
             key[length++] = row[i];
             if (row[i] == 0) {
                 i++;
@@ -193,7 +194,7 @@ final class RowFormat {
     // Numbers
 
     static byte[] encodeLong(long value) {
-        return ByteBuffer.allocate(NUMBER_BYTES).putLong(value).array();
+        return ByteBuffer.allocate(REVISION_BYTES).putLong(value).array();
     }
 
     static long decodeLong(byte @Nullable [] value) {

@@ -101,7 +101,7 @@ final class StoreRecovery {
 
     private static void truncateAfter(RocksDatabase rocks, long last) throws RocksDBException {
         try (WriteBatch rows = new WriteBatch()) {
-            rocks.scan(all -> {
+            rocks.iterateWithoutCaching(all -> {
                 for (all.seekToFirst(); all.isValid(); all.next()) {
                     byte[] row = all.key();
                     boolean isNewer = RowFormat.isLogKey(row)

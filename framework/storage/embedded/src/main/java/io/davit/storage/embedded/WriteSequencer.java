@@ -199,7 +199,7 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     private void write(List<PendingWrite> all) {
-        List<PendingWrite> writes = filterByDiskSpace(all);
+        List<PendingWrite> writes = rejectPutsIfDiskIsLow(all);
         if (writes.isEmpty()) {
             return;
         }
@@ -216,7 +216,7 @@ final class WriteSequencer implements AutoCloseable {
     }
 
     /** Returns the writes that may proceed: if disk space is low, only deletions, which free space. */
-    private List<PendingWrite> filterByDiskSpace(List<PendingWrite> writes) {
+    private List<PendingWrite> rejectPutsIfDiskIsLow(List<PendingWrite> writes) {
         StoreException shortage = spaceCheck.checkFreeSpace();
         if (shortage == null) {
             return writes;

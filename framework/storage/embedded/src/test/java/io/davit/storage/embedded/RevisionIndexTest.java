@@ -24,7 +24,7 @@ class RevisionIndexTest {
     }
 
     @Test
-    void aHashCollisionYieldsUnknown() {
+    void returnsUnknownRevisionAfterHashCollision() {
         revisionIndex.put(7, 100);
         revisionIndex.put(7, RevisionIndex.UNKNOWN_REVISION);
         revisionIndex.put(7, 101);

@@ -67,7 +67,7 @@ class SnapshotRestorerTest {
     }
 
     @Test
-    void canRestoreTheReplacedStore() {
+    void canUndoARestoreFromTheReplacedStore() {
         Path replaced = replacedDirectory(EmbeddedStore.restore(snapshotDirectory, dataDirectory));
 
         EmbeddedStore.restore(replaced, dataDirectory);

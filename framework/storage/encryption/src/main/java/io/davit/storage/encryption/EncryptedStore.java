@@ -35,7 +35,7 @@ final class EncryptedStore extends ForwardingStore {
     /** The number of colons in a value's provider prefix, as in {@code k8s:enc:aesgcm:v1:key1:}. */
     private static final int PREFIX_COLON_COUNT = 5;
 
-    private static final int MAX_REPORTED_LENGTH = 200;
+    private static final int MAX_REPORTED_PREFIX_BYTES = 200;
 
     private final Supplier<List<Provider>> providers;
     private final Function<GroupResource, Supplier<List<Provider>>> providersByResource;
@@ -170,7 +170,9 @@ final class EncryptedStore extends ForwardingStore {
     /** Returns the provider and key name from a value's prefix. Neither is secret. */
     private static String describeProvider(byte[] stored) {
         int end = 0;
-        for (int colons = 0; colons < PREFIX_COLON_COUNT && end < stored.length && end < MAX_REPORTED_LENGTH; end++) {
+        for (int colons = 0;
+                colons < PREFIX_COLON_COUNT && end < stored.length && end < MAX_REPORTED_PREFIX_BYTES;
+                end++) {
             colons += stored[end] == ':' ? 1 : 0;
         }
         return new String(stored, 0, end, StandardCharsets.UTF_8);

@@ -15,14 +15,14 @@ import io.etcd.jetcd.api.RangeRequest;
  */
 final class CompactedRevisionTracker {
 
-    private final Members members;
+    private final Members etcdClient;
     private final ByteString probeKey;
     private final WatchProgress watchProgress;
 
     private volatile long revision;
 
-    CompactedRevisionTracker(Members members, ByteString probeKey, WatchProgress watchProgress) {
-        this.members = members;
+    CompactedRevisionTracker(Members etcdClient, ByteString probeKey, WatchProgress watchProgress) {
+        this.etcdClient = etcdClient;
         this.probeKey = probeKey;
         this.watchProgress = watchProgress;
     }
@@ -40,7 +40,7 @@ final class CompactedRevisionTracker {
             retained = watchProgress.revision();
             while (!isRetained(retained)) {
                 compacted = retained;
-                retained = EtcdReader.fetchLatestRevision(members, probeKey);
+                retained = EtcdReader.fetchLatestRevision(etcdClient, probeKey);
             }
             while (retained - compacted > 1) {
                 long middle = compacted + (retained - compacted) / 2;
@@ -69,7 +69,7 @@ final class CompactedRevisionTracker {
             return;
         }
         try {
-            members.write(
+            etcdClient.write(
                     KVGrpc.getCompactMethod(),
                     CompactionRequest.newBuilder().setRevision(upTo).build());
             advance(upTo);
@@ -88,7 +88,7 @@ final class CompactedRevisionTracker {
     /* etcd still shows the compacted revision itself, so the oldest that it shows is the compacted one. */
     private boolean isRetained(long at) {
         try {
-            var unused = members.read(KVGrpc.getRangeMethod(), probeRequest(at));
+            var unused = etcdClient.read(KVGrpc.getRangeMethod(), probeRequest(at));
             return true;
         } catch (RevisionRefusedException e) {
             return !e.isCompacted();

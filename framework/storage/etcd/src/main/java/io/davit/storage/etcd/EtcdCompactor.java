@@ -30,12 +30,13 @@ final class EtcdCompactor implements AutoCloseable {
     private static final ByteString COMPACTION_KEY = ByteString.copyFromUtf8("davit_compact_rev");
 
     /** The keys with which Davit and kube-apiserver coordinate compaction. */
-    static final Set<ByteString> COORDINATION_KEYS = Set.of(COMPACTION_KEY, ByteString.copyFromUtf8("compact_rev_key"));
+    static final Set<ByteString> COMPACTION_COORDINATION_KEYS =
+            Set.of(COMPACTION_KEY, ByteString.copyFromUtf8("compact_rev_key"));
 
     private static final Logger LOG = System.getLogger(EtcdCompactor.class.getName());
     private static final long MAX_INTERVAL_MILLIS = Duration.ofMinutes(1).toMillis();
 
-    private final Members members;
+    private final Members etcdClient;
     private final CompactedRevisionTracker compactionTracker;
     private final Duration retention;
     private final Clock clock;
@@ -43,8 +44,8 @@ final class EtcdCompactor implements AutoCloseable {
             Thread.ofPlatform().daemon().name("davit-etcd-compaction").factory());
 
     private EtcdCompactor(
-            Members members, CompactedRevisionTracker compactionTracker, Duration retention, Clock clock) {
-        this.members = members;
+            Members etcdClient, CompactedRevisionTracker compactionTracker, Duration retention, Clock clock) {
+        this.etcdClient = etcdClient;
         this.compactionTracker = compactionTracker;
         this.retention = retention;
         this.clock = clock;
@@ -69,7 +70,7 @@ final class EtcdCompactor implements AutoCloseable {
     }
 
     private void compactIfDue() {
-        RangeResponse response = members.read(
+        RangeResponse response = etcdClient.read(
                 KVGrpc.getRangeMethod(),
                 RangeRequest.newBuilder().setKey(COMPACTION_KEY).build());
         KeyValue key = response.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : response.getKvs(0);
@@ -79,7 +80,8 @@ final class EtcdCompactor implements AutoCloseable {
             compactionTracker.fetchFromEtcd();
             return;
         }
-        boolean wonCompareAndSet = members.write(
+        boolean wonCompareAndSet = etcdClient
+                .write(
                         KVGrpc.getTxnMethod(),
                         KvMapper.buildCompareAndSetTxn(
                                 COMPACTION_KEY,

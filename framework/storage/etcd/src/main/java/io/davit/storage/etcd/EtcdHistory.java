@@ -26,7 +26,7 @@ final class EtcdHistory implements History {
     private static final int MAX_IDLE_POLLS = 60;
     private static final int PREFETCH_BATCH_COUNT = 4;
 
-    private final Members members;
+    private final Members etcdClient;
     private final KeySpace.Range range;
     private final KvMapper kvMapper;
     private final ProgressRequester progressRequester;
@@ -34,12 +34,12 @@ final class EtcdHistory implements History {
     private final CompactedRevisionTracker compactionTracker;
 
     EtcdHistory(
-            Members members,
+            Members etcdClient,
             KeySpace keys,
             ProgressRequester progressRequester,
             RecentChanges recentChanges,
             CompactedRevisionTracker compactionTracker) {
-        this.members = members;
+        this.etcdClient = etcdClient;
         this.range = keys.fullRange();
         this.kvMapper = new KvMapper(keys);
         this.progressRequester = progressRequester;
@@ -56,7 +56,7 @@ final class EtcdHistory implements History {
         }
         EventQueue eventQueue = new EventQueue();
         try (WatchStream stream =
-                WatchStream.open(members.current(), range.rangeStart(), range.rangeEnd(), after, eventQueue)) {
+                WatchStream.open(etcdClient.current(), range.rangeStart(), range.rangeEnd(), after, eventQueue)) {
             long reached = after;
             while (reached < upTo) {
                 EventBatch batch = eventQueue.next(() -> progressRequester.requestProgress(stream));

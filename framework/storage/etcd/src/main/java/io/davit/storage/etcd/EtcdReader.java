@@ -26,7 +26,7 @@ final class EtcdReader {
     /** The approximate size in bytes of each following page. */
     private static final long TARGET_PAGE_BYTES = 16L << 20;
 
-    private final Members members;
+    private final Members etcdClient;
     private final KeySpace keySpace;
     private final KvMapper kvMapper;
     private final WatchProgress watchProgress;
@@ -37,12 +37,12 @@ final class EtcdReader {
      * @param sharedWatch is notified of the revisions in responses
      */
     EtcdReader(
-            Members members,
+            Members etcdClient,
             KeySpace keySpace,
             WatchProgress watchProgress,
             CompactedRevisionTracker compactionTracker,
             SharedWatch sharedWatch) {
-        this.members = members;
+        this.etcdClient = etcdClient;
         this.keySpace = keySpace;
         this.kvMapper = new KvMapper(keySpace);
         this.watchProgress = watchProgress;
@@ -123,10 +123,10 @@ final class EtcdReader {
                         .setKey(range.rangeStart())
                         .setRangeEnd(range.rangeEnd())
                         .setKeysOnly(true)
-                        .setLimit(EtcdCompactor.COORDINATION_KEYS.size() + 1)
+                        .setLimit(EtcdCompactor.COMPACTION_COORDINATION_KEYS.size() + 1)
                         .build())
                 .flatMap(request -> read(request).getKvsList().stream())
-                .anyMatch(keyValue -> !EtcdCompactor.COORDINATION_KEYS.contains(keyValue.getKey()));
+                .anyMatch(keyValue -> !EtcdCompactor.COMPACTION_COORDINATION_KEYS.contains(keyValue.getKey()));
     }
 
     private RangeResponse readAt(long revision, RangeRequest.Builder request) {
@@ -144,8 +144,8 @@ final class EtcdReader {
 
     private RangeResponse read(RangeRequest request) {
         RangeResponse response = request.getRangeEnd().isEmpty()
-                ? members.read(KVGrpc.getRangeMethod(), request)
-                : members.readMany(KVGrpc.getRangeMethod(), request);
+                ? etcdClient.read(KVGrpc.getRangeMethod(), request)
+                : etcdClient.readMany(KVGrpc.getRangeMethod(), request);
         sharedWatch.expectRevision(response.getHeader().getRevision());
         return response;
     }

@@ -53,9 +53,9 @@ public final class EtcdStore implements Store {
             Math.max(4L << 20, Runtime.getRuntime().maxMemory() / 64);
 
     /** The number of empty writes after which they are compacted, so that they do not fill etcd. */
-    private static final long MAX_EMPTY_WRITES = 100_000;
+    private static final long MAX_BUMPS_PER_COMPACTION = 100_000;
 
-    private final Members members;
+    private final Members etcdClient;
     private final KeySpace keySpace;
     private final KvMapper kvMapper;
     private final WatchProgress watchProgress;
@@ -68,20 +68,20 @@ public final class EtcdStore implements Store {
 
     private volatile @Nullable StoreException closeCause;
 
-    private EtcdStore(Members members, KeySpace keySpace) {
-        this.members = members;
+    private EtcdStore(Members etcdClient, KeySpace keySpace) {
+        this.etcdClient = etcdClient;
         this.keySpace = keySpace;
         this.kvMapper = new KvMapper(keySpace);
-        this.watchProgress = new WatchProgress(EtcdReader.fetchLatestRevision(members, keySpace.markerKey()));
-        this.compactionTracker = new CompactedRevisionTracker(members, keySpace.markerKey(), watchProgress);
+        this.watchProgress = new WatchProgress(EtcdReader.fetchLatestRevision(etcdClient, keySpace.prefixKey()));
+        this.compactionTracker = new CompactedRevisionTracker(etcdClient, keySpace.prefixKey(), watchProgress);
         this.recentChanges = new RecentChanges(watchProgress.revision(), MAX_RECENT_CHANGES_BYTES);
-        ProgressRequester progress = new ProgressRequester(members, keySpace.markerKey());
+        ProgressRequester progress = new ProgressRequester(etcdClient, keySpace.prefixKey());
         this.watches = new Watches(
                 watchProgress.revision(),
-                new EtcdHistory(members, keySpace, progress, recentChanges, compactionTracker));
+                new EtcdHistory(etcdClient, keySpace, progress, recentChanges, compactionTracker));
         this.sharedWatch =
-                new SharedWatch(members, keySpace, progress, watchProgress, compactionTracker, new EventPublisher());
-        this.reader = new EtcdReader(members, keySpace, watchProgress, compactionTracker, sharedWatch);
+                new SharedWatch(etcdClient, keySpace, progress, watchProgress, compactionTracker, new EventPublisher());
+        this.reader = new EtcdReader(etcdClient, keySpace, watchProgress, compactionTracker, sharedWatch);
     }
 
     /**
@@ -144,7 +144,7 @@ public final class EtcdStore implements Store {
      * @param retention the minimum time for which history stays readable
      */
     public AutoCloseable compactKeeping(Duration retention) {
-        return EtcdCompactor.start(members, compactionTracker, retention);
+        return EtcdCompactor.start(etcdClient, compactionTracker, retention);
     }
 
     /**
@@ -162,7 +162,8 @@ public final class EtcdStore implements Store {
     public void raise(long revision) {
         requireOpen();
         for (long newest = fetchLatestRevision(); newest < revision; newest = fetchLatestRevision()) {
-            new RevisionBumper(members, keySpace.markerKey()).advanceTo(Math.min(revision, newest + MAX_EMPTY_WRITES));
+            new RevisionBumper(etcdClient, keySpace.prefixKey())
+                    .advanceTo(Math.min(revision, newest + MAX_BUMPS_PER_COMPACTION));
             catchUp();
             compact(revision());
         }
@@ -172,7 +173,7 @@ public final class EtcdStore implements Store {
     public void deleteAll() {
         requireOpen();
         KeySpace.Range all = keySpace.fullRange();
-        members.write(
+        etcdClient.write(
                 KVGrpc.getDeleteRangeMethod(),
                 DeleteRangeRequest.newBuilder()
                         .setKey(all.rangeStart())
@@ -238,7 +239,7 @@ public final class EtcdStore implements Store {
         if (value == null && expected == 0) {
             return new Outcome.Stale(get(key).orElse(null));
         }
-        TxnResponse response = members.write(
+        TxnResponse response = etcdClient.write(
                 KVGrpc.getTxnMethod(), KvMapper.buildCompareAndSetTxn(keySpace.toEtcdKey(key), expected, value));
         if (!response.getSucceeded()) {
             ResponseOp read = response.getResponses(0);
@@ -283,7 +284,8 @@ public final class EtcdStore implements Store {
         fetchLatestRevision();
         try {
             Path file = Files.createDirectory(directory).resolve(SNAPSHOT);
-            var responses = members.stream(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
+            var responses =
+                    etcdClient.stream(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
             SnapshotDownload.save(responses, file, unused -> {}, unused -> {});
         } catch (FileAlreadyExistsException e) {
             throw new StoreException(directory + " already exists: specify a new directory", e);
@@ -298,20 +300,20 @@ public final class EtcdStore implements Store {
     }
 
     private void terminate(StoreException cause) {
-        synchronized (members) {
+        synchronized (etcdClient) {
             if (closeCause != null) {
                 return;
             }
             closeCause = cause;
         }
         sharedWatch.close();
-        members.close();
+        etcdClient.close();
         watches.end(cause);
-        watchProgress.advanceTo(Long.MAX_VALUE);
+        watchProgress.markDelivered(Long.MAX_VALUE);
     }
 
     private long fetchLatestRevision() {
-        return EtcdReader.fetchLatestRevision(members, keySpace.markerKey());
+        return EtcdReader.fetchLatestRevision(etcdClient, keySpace.prefixKey());
     }
 
     private void requireOpen() {
@@ -328,7 +330,7 @@ public final class EtcdStore implements Store {
         public void onChanges(List<Change> changes, long upTo) {
             recentChanges.add(changes);
             watches.publish(changes, upTo, watchProgress::markVisible);
-            watchProgress.advanceTo(upTo);
+            watchProgress.markDelivered(upTo);
         }
 
         @Override

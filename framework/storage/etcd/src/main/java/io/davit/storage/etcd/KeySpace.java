@@ -20,14 +20,14 @@ final class KeySpace {
 
     private final String storePrefix;
     private final String etcdPrefix;
-    private final ByteString markerKey;
+    private final ByteString prefixKey;
     private final int etcdPrefixLength;
 
     KeySpace(String storePrefix, String etcdPrefix) {
         this.storePrefix = storePrefix;
         this.etcdPrefix = etcdPrefix;
-        this.markerKey = ByteString.copyFromUtf8(etcdPrefix);
-        this.etcdPrefixLength = markerKey.size();
+        this.prefixKey = ByteString.copyFromUtf8(etcdPrefix);
+        this.etcdPrefixLength = prefixKey.size();
     }
 
     /** The keys from {@code rangeStart}, inclusive, to {@code rangeEnd}, exclusive. */
@@ -38,8 +38,8 @@ final class KeySpace {
         }
     }
 
-    ByteString markerKey() {
-        return markerKey;
+    ByteString prefixKey() {
+        return prefixKey;
     }
 
     ByteString toEtcdKey(String key) {
@@ -56,20 +56,20 @@ final class KeySpace {
 
     /** Returns the range of all store keys and the marker key. */
     Range fullRange() {
-        return new Range(markerKey, prefixEnd(markerKey));
+        return new Range(prefixKey, prefixEnd(prefixKey));
     }
 
     /** Returns the ranges outside the store. In etcd, a range end of one zero byte means unbounded. */
     List<Range> rangesOutsidePrefix() {
-        return List.of(new Range(ZERO_BYTE, markerKey), new Range(prefixEnd(markerKey), ZERO_BYTE));
+        return List.of(new Range(ZERO_BYTE, prefixKey), new Range(prefixEnd(prefixKey), ZERO_BYTE));
     }
 
     /**
      * @param after only keys greater than this one are included; null for all keys
      */
     Range rangeOf(String prefix, @Nullable String after) {
-        ByteString first = storePrefix.startsWith(prefix) ? markerKey : toEtcdKey(prefix);
-        Range range = new Range(first.equals(markerKey) ? markerKey.concat(ZERO_BYTE) : first, prefixEnd(first));
+        ByteString first = storePrefix.startsWith(prefix) ? prefixKey : toEtcdKey(prefix);
+        Range range = new Range(first.equals(prefixKey) ? prefixKey.concat(ZERO_BYTE) : first, prefixEnd(first));
         if (after == null) {
             return range;
         }

@@ -41,7 +41,7 @@ final class KvMapper {
     /** Converts watch events, skipping writes to the marker key, which only advance the revision. */
     List<Change> toChanges(List<Event> events) {
         return events.stream()
-                .filter(event -> !event.getKv().getKey().equals(keySpace.markerKey()))
+                .filter(event -> !event.getKv().getKey().equals(keySpace.prefixKey()))
                 .map(this::toChange)
                 .toList();
     }

@@ -17,20 +17,20 @@ final class ProgressRequester {
 
     private static final Logger LOG = System.getLogger(ProgressRequester.class.getName());
 
-    private final Members members;
-    private final ByteString markerKey;
+    private final Members etcdClient;
+    private final ByteString prefixKey;
 
-    ProgressRequester(Members members, ByteString markerKey) {
-        this.members = members;
-        this.markerKey = markerKey;
+    ProgressRequester(Members etcdClient, ByteString prefixKey) {
+        this.etcdClient = etcdClient;
+        this.prefixKey = prefixKey;
     }
 
     void requestProgress(WatchStream stream) {
         try {
             if (!stream.askProgress()) {
-                members.write(
+                etcdClient.write(
                         KVGrpc.getPutMethod(),
-                        PutRequest.newBuilder().setKey(markerKey).build());
+                        PutRequest.newBuilder().setKey(prefixKey).build());
             }
         } catch (StoreException e) {
             LOG.log(Level.DEBUG, "could not request a watch progress notification: " + e.getMessage(), e);

@@ -21,11 +21,11 @@ final class RevisionBumper {
 
     private static final int CONCURRENCY = 256;
 
-    private final Members members;
+    private final Members etcdClient;
     private final PutRequest putRequest;
 
-    RevisionBumper(Members members, ByteString markerKey) {
-        this.members = members;
+    RevisionBumper(Members etcdClient, ByteString markerKey) {
+        this.etcdClient = etcdClient;
         this.putRequest = PutRequest.newBuilder().setKey(markerKey).build();
     }
 
@@ -54,6 +54,6 @@ final class RevisionBumper {
     }
 
     private long bumpOnce() {
-        return members.write(KVGrpc.getPutMethod(), putRequest).getHeader().getRevision();
+        return etcdClient.write(KVGrpc.getPutMethod(), putRequest).getHeader().getRevision();
     }
 }

@@ -39,7 +39,7 @@ final class SharedWatch implements AutoCloseable {
     /** How long the watch may take to resume on another member before it counts as disconnected. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Members members;
+    private final Members etcdClient;
     private final KeySpace.Range range;
     private final KvMapper kvMapper;
     private final ProgressRequester progressRequester;
@@ -72,13 +72,13 @@ final class SharedWatch implements AutoCloseable {
     }
 
     SharedWatch(
-            Members members,
+            Members etcdClient,
             KeySpace keys,
             ProgressRequester progressRequester,
             WatchProgress watchProgress,
             CompactedRevisionTracker compactionTracker,
             Sink changeSink) {
-        this.members = members;
+        this.etcdClient = etcdClient;
         this.range = keys.fullRange();
         this.kvMapper = new KvMapper(keys);
         this.progressRequester = progressRequester;
@@ -92,7 +92,7 @@ final class SharedWatch implements AutoCloseable {
      * @throws StoreException if etcd does not respond
      */
     void start() {
-        connect(members.current());
+        connect(etcdClient.current());
     }
 
     boolean isDisconnected() {
@@ -102,7 +102,7 @@ final class SharedWatch implements AutoCloseable {
     /** Records an observed revision, which the watch must reach. */
     void expectRevision(long revision) {
         if (revision > watchProgress.revision() && observedRevision.getAndAccumulate(revision, Math::max) < revision) {
-            ensureProgress(revision);
+            startProgressPolling(revision);
         }
     }
 
@@ -120,7 +120,7 @@ final class SharedWatch implements AutoCloseable {
         }
     }
 
-    private void ensureProgress(long revision) {
+    private void startProgressPolling(long revision) {
         if (awaitedRevision.compareAndSet(0, revision)) {
             schedule(MIN_BACKOFF, () -> pollProgress(MIN_BACKOFF, System.nanoTime()));
         }
@@ -130,7 +130,7 @@ final class SharedWatch implements AutoCloseable {
         if (watchProgress.revision() >= awaitedRevision.get()) {
             awaitedRevision.set(0);
             if (watchProgress.revision() < observedRevision.get()) {
-                ensureProgress(observedRevision.get());
+                startProgressPolling(observedRevision.get());
             }
             return;
         }
@@ -158,17 +158,17 @@ final class SharedWatch implements AutoCloseable {
     }
 
     private void reconnect(Duration delay) {
-        Member member = members.current();
+        Member member = etcdClient.current();
         try {
             // etcd accepts a watch from exactly the compacted revision, but omits a deletion at that revision.
             compactionTracker.requireRetained(watchProgress.revision());
-            member = members.current();
+            member = etcdClient.current();
             connect(member);
         } catch (CompactedException e) {
             changeSink.onCompacted();
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "could not re-establish the etcd watch, will retry", e);
-            members.leave(member);
+            etcdClient.leave(member);
             schedule(delay, () -> reconnect(nextBackoff(delay)));
         }
     }
@@ -180,7 +180,7 @@ final class SharedWatch implements AutoCloseable {
 
     private void schedule(Duration delay, Runnable action) {
         try {
-            var unused = timer.schedule(() -> runGuarded(action), delay.toMillis(), TimeUnit.MILLISECONDS);
+            var unused = timer.schedule(() -> runAndLogFailure(action), delay.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             if (!closed) {
                 throw e;
@@ -188,7 +188,7 @@ final class SharedWatch implements AutoCloseable {
         }
     }
 
-    private void runGuarded(Runnable action) {
+    private void runAndLogFailure(Runnable action) {
         try {
             action.run();
         } catch (RuntimeException e) {
@@ -251,7 +251,7 @@ final class SharedWatch implements AutoCloseable {
                     "re-establishing the etcd watch member={0} reason={1}",
                     failed.url(),
                     cause.getMessage());
-            members.leave(failed);
+            etcdClient.leave(failed);
             schedule(MIN_BACKOFF, () -> reconnect(MIN_BACKOFF));
         }
     }

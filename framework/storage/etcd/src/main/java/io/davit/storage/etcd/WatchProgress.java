@@ -32,7 +32,7 @@ final class WatchProgress {
     }
 
     /** Records that all changes up to this revision have been delivered. */
-    void advanceTo(long to) {
+    void markDelivered(long to) {
         deliveredRevision = to;
         Map<Long, CompletableFuture<Void>> reached = waitersByRevision.headMap(to, true);
         reached.values().forEach(each -> each.complete(null));

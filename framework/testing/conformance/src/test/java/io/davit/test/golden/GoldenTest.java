@@ -135,7 +135,7 @@ public class GoldenTest {
     }
 
     @Test
-    void knownFailureAndIsolationListsHaveNoStaleEntries() throws Exception {
+    void knownFailuresAndIsolatedCasesAllExist() throws Exception {
         List<GoldenCase> cases = GoldenCase.loadAll(goldenRoot);
         Set<String> names = new TreeSet<>(isolatedCases);
         cases.forEach(each -> names.remove(each.name()));

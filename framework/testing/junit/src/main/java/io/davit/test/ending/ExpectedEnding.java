@@ -35,8 +35,8 @@ public final class ExpectedEnding {
         this.firstBaseline = firstBaseline;
         this.secondBaseline = secondBaseline;
         this.ignoredFields = List.copyOf(ignoredFields);
-        this.firstBaselineValues = fieldValues(itemsByLabel(firstBaseline));
-        this.secondBaselineValues = fieldValues(itemsByLabel(secondBaseline));
+        this.firstBaselineValues = fieldValues(itemsByStableName(firstBaseline));
+        this.secondBaselineValues = fieldValues(itemsByStableName(secondBaseline));
     }
 
     /**
@@ -58,8 +58,8 @@ public final class ExpectedEnding {
 
     /** Returns one line per difference, or none if the run ended as expected. */
     public List<String> differences(Ending state) {
-        Map<String, Item> expected = itemsByLabel(firstBaseline);
-        Map<String, Item> existing = itemsByLabel(state);
+        Map<String, Item> expected = itemsByStableName(firstBaseline);
+        Map<String, Item> existing = itemsByStableName(state);
         List<String> differences = new ArrayList<>(describeCountDifferences(state));
         if (differences.isEmpty()) {
             List<String> missing = namesOnlyIn(expected, existing);
@@ -161,7 +161,7 @@ public final class ExpectedEnding {
     }
 
     /** Returns the items by stable labels. Items with random names are numbered in creation order. */
-    private Map<String, Item> itemsByLabel(Ending state) {
+    private Map<String, Item> itemsByStableName(Ending state) {
         Map<String, Item> labelled = new LinkedHashMap<>();
         for (Item item : state.ignoring(ignoredFields).items()) {
             String label = contains(firstBaseline, item) && contains(secondBaseline, item)

@@ -27,9 +27,9 @@ public final class RunHistory {
     private final List<DestructiveStep> steps = new ArrayList<>();
     private final Map<ItemId, Item> latestObjects = new HashMap<>();
     private final Set<ItemId> deletedObjects = new LinkedHashSet<>();
-    private final Map<ItemId, Item> settledItems = new HashMap<>();
+    private final Map<ItemId, Item> externalItemsAtTestStep = new HashMap<>();
     private final Set<Item> seen = new HashSet<>();
-    private Set<ItemId> externalEntries = Set.of();
+    private Set<ItemId> externalItemIds = Set.of();
 
     /** Records an object as the test has written it. */
     public synchronized void applied(Item object) {
@@ -100,19 +100,19 @@ public final class RunHistory {
         Map<ItemId, Item> existing = new LinkedHashMap<>();
         items.stream().filter(item -> !item.name().isEmpty()).forEach(item -> existing.put(ItemId.of(item), item));
         seen.addAll(existing.values());
-        externalEntries.stream()
+        externalItemIds.stream()
                 .filter(id -> !existing.containsKey(id))
                 .forEach(id -> addDestructiveStep(id, "", "was removed", false));
-        externalEntries = existing.keySet();
-        settledItems.keySet().retainAll(externalEntries);
+        externalItemIds = existing.keySet();
+        externalItemsAtTestStep.keySet().retainAll(externalItemIds);
         existing.forEach((id, item) -> {
-            if (!settledItems.getOrDefault(id, item).equals(item)) {
-                settledItems.remove(id);
+            if (!externalItemsAtTestStep.getOrDefault(id, item).equals(item)) {
+                externalItemsAtTestStep.remove(id);
                 addDestructiveStep(id, "", "was replaced", true);
             }
         });
         if (atTestStep) {
-            settledItems.putAll(existing);
+            externalItemsAtTestStep.putAll(existing);
         }
     }
 

@@ -117,23 +117,23 @@ public final class ApiProxy implements AutoCloseable {
         httpServer.start();
     }
 
-    /** @param onDeath called once, when the plan crashes the process */
-    public ApiProxy(ApiServer server, String testNamespace, FaultPlan plan, Runnable onDeath) {
-        this(server, testNamespace, plan, crashObserver(onDeath));
+    /** @param onCrash called once, when the plan crashes the process */
+    public ApiProxy(ApiServer server, String testNamespace, FaultPlan plan, Runnable onCrash) {
+        this(server, testNamespace, plan, crashObserver(onCrash));
     }
 
-    private static RunObserver crashObserver(Runnable onDeath) {
+    private static RunObserver crashObserver(Runnable onCrash) {
         return new RunObserver() {
             @Override
             public void died() {
-                onDeath.run();
+                onCrash.run();
             }
         };
     }
 
     /** Switches to a run that observes only the crash. */
-    public void follow(FaultPlan plan, Runnable onDeath) {
-        follow(plan, crashObserver(onDeath));
+    public void follow(FaultPlan plan, Runnable onCrash) {
+        follow(plan, crashObserver(onCrash));
     }
 
     /** Switches to another run in the same namespace. Call only while the operator is idle. */
@@ -175,7 +175,7 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Returns whether this version of an object has been delivered to the operator, if it watches the entire kind. */
     public boolean hasTold(String apiVersion, String kind, String resourceVersion) {
-        return openWatches.haveDelivered(apiVersion + "/" + kind, Long.parseLong(resourceVersion));
+        return openWatches.allDeliveredUpTo(apiVersion + "/" + kind, Long.parseLong(resourceVersion));
     }
 
     /** Returns whether the operator process has crashed. */
@@ -194,11 +194,11 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Makes an external call of the process, or injects the planned fault at it. A crashed process makes no more calls. */
     public @Nullable Object call(String method, Key resource, Callable<@Nullable Object> call) throws Exception {
-        haltIfCrashed();
+        blockIfCrashed();
         Fault fault = plan.onWrite(Write.forExternalCall(method, resource, testNamespace));
         if (fault == Fault.DEATH_BEFORE_CALL) {
             crash();
-            haltIfCrashed();
+            blockIfCrashed();
         } else if (fault == Fault.FAILED_CALL) {
             throw new ConnectException("Connection refused (injected fault)");
         }
@@ -213,7 +213,7 @@ public final class ApiProxy implements AutoCloseable {
                 crash();
             }
         }
-        haltIfCrashed();
+        blockIfCrashed();
         if (fault == Fault.LOST_RESULT) {
             throw new SocketTimeoutException("Read timed out (injected fault)");
         }
@@ -221,7 +221,7 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     /** Blocks a crashed process until it is closed, and then throws the exception that the runtime does not log. */
-    private void haltIfCrashed() {
+    private void blockIfCrashed() {
         if (crashed) {
             try {
                 closedLatch.await();
@@ -271,7 +271,7 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     private void proxyRequest(HttpExchange exchange, byte[] body) throws IOException, InterruptedException {
-        UnreadableNeighbor neighbor = findNeighborFor(exchange);
+        UnreadableObject neighbor = findUnreadableObjectFor(exchange);
         if (neighbor != null && !isCollectionRequest(exchange)) {
             sendResponse(
                     exchange,
@@ -326,8 +326,8 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     /** The unreadable object of this run, if the request concerns it. */
-    private @Nullable UnreadableNeighbor findNeighborFor(HttpExchange exchange) {
-        UnreadableNeighbor neighbor = plan.unreadableNeighbor();
+    private @Nullable UnreadableObject findUnreadableObjectFor(HttpExchange exchange) {
+        UnreadableObject neighbor = plan.unreadableObject();
         ApiPath path = ApiPath.parse(exchange.getRequestURI().getPath());
         return neighbor != null
                         && path != null
@@ -382,7 +382,7 @@ public final class ApiProxy implements AutoCloseable {
 
     private void proxyWatch(HttpExchange exchange) throws IOException, InterruptedException {
         String request = watchKey(exchange.getRequestURI());
-        if (openWatches.awaitAndConsumeExpiry(request)) {
+        if (openWatches.awaitResumeAndCheckExpired(request)) {
             sendErrorStatus(exchange, 410, "Expired", "too old resource version");
             return;
         }
@@ -400,7 +400,7 @@ public final class ApiProxy implements AutoCloseable {
         if (requestsFullObjects(exchange)) {
             plan.recordWatch(kindOf(exchange.getRequestURI()));
         }
-        UnreadableNeighbor neighbor = findNeighborFor(exchange);
+        UnreadableObject neighbor = findUnreadableObjectFor(exchange);
         if (neighbor != null) {
             exchange.getResponseBody()
                     .write(neighbor.watchEvent(startResourceVersion(exchange.getRequestURI()), testNamespace));

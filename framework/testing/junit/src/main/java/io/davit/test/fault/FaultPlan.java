@@ -15,18 +15,18 @@ public final class FaultPlan {
 
     private final @Nullable PlannedFault plannedFault;
     private final List<Write> writes = new ArrayList<>();
-    private final List<Write> writtenObjects = new ArrayList<>();
+    private final List<Write> completedWrites = new ArrayList<>();
     private final List<TestChange> testChanges = new ArrayList<>();
-    private final Map<String, Write> appliedKinds = new LinkedHashMap<>();
+    private final Map<String, Write> templatesByAppliedKind = new LinkedHashMap<>();
     private final Set<String> watchedKinds = new HashSet<>();
-    private final @Nullable UnreadableNeighbor unreadableNeighbor;
+    private final @Nullable UnreadableObject unreadableObject;
     private int matchCount;
 
     /** @param plannedFault null for a run without a fault */
     public FaultPlan(@Nullable PlannedFault plannedFault) {
         this.plannedFault = plannedFault;
-        this.unreadableNeighbor = plannedFault != null && plannedFault.fault().needsOwnProcess()
-                ? new UnreadableNeighbor(plannedFault.write(), plannedFault.fault() == Fault.UNREADABLE_IN_LIST)
+        this.unreadableObject = plannedFault != null && plannedFault.fault().needsOwnProcess()
+                ? new UnreadableObject(plannedFault.write(), plannedFault.fault() == Fault.UNREADABLE_IN_LIST)
                 : null;
     }
 
@@ -41,14 +41,14 @@ public final class FaultPlan {
 
     /** Returns the written objects, with the names that the API server assigned. */
     public synchronized List<Write> objects() {
-        return List.copyOf(writtenObjects);
+        return List.copyOf(completedWrites);
     }
 
     /** Whether the fault has happened, if one was planned. */
     public synchronized boolean isDone() {
         return plannedFault == null
                 || matchCount >= plannedFault.nth()
-                || (unreadableNeighbor != null && unreadableNeighbor.wasDelivered());
+                || (unreadableObject != null && unreadableObject.wasDelivered());
     }
 
     /** What the test has applied and deleted, in order. */
@@ -58,7 +58,7 @@ public final class FaultPlan {
 
     /** A template of an unreadable object for each kind that the test has applied and the operators watch. */
     public synchronized List<Write> neighbors() {
-        return appliedKinds.entrySet().stream()
+        return templatesByAppliedKind.entrySet().stream()
                 .filter(each -> watchedKinds.contains(each.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
@@ -94,7 +94,7 @@ public final class FaultPlan {
         object.getAdditionalProperties().entrySet().stream()
                 .filter(field -> field.getValue() instanceof Map || field.getValue() instanceof List)
                 .findFirst()
-                .ifPresent(field -> appliedKinds.putIfAbsent(
+                .ifPresent(field -> templatesByAppliedKind.putIfAbsent(
                         object.getApiVersion() + "/" + object.getKind(),
                         new Write(
                                 "read",
@@ -111,8 +111,8 @@ public final class FaultPlan {
     }
 
     @Nullable
-    UnreadableNeighbor unreadableNeighbor() {
-        return unreadableNeighbor;
+    UnreadableObject unreadableObject() {
+        return unreadableObject;
     }
 
     /** Records the write and returns the fault to inject at it. */
@@ -127,6 +127,6 @@ public final class FaultPlan {
     }
 
     synchronized void recordCompleted(Write object) {
-        writtenObjects.add(object);
+        completedWrites.add(object);
     }
 }

@@ -21,7 +21,7 @@ final class OpenWatches {
 
     private final Set<OpenWatch> watches = new HashSet<>();
     /** One entry per watch, because several may have the same request. */
-    private final List<String> expiredRequests = new ArrayList<>();
+    private final List<String> expiredWatchKeys = new ArrayList<>();
 
     private final Runnable onEvent;
     private @Nullable String delayedKind;
@@ -70,7 +70,7 @@ final class OpenWatches {
             client.flush();
             byte[] part = new byte[BUFFER_SIZE];
             String text = "";
-            for (int size = events.read(part); size > 0 && awaitDeliverable(kind); size = events.read(part)) {
+            for (int size = events.read(part); size > 0 && awaitEventDelayEnd(kind); size = events.read(part)) {
                 onEvent.run();
                 // A resource version may be split across two chunks.
                 text = text.substring(Math.max(0, text.length() - MAX_VERSION_LENGTH))
@@ -92,7 +92,7 @@ final class OpenWatches {
     /**
      * Returns whether all unfiltered watches of a kind have delivered the events up to this {@code resourceVersion}.
      */
-    synchronized boolean haveDelivered(String kind, long revision) {
+    synchronized boolean allDeliveredUpTo(String kind, long revision) {
         return watches.stream()
                 .filter(watch -> watch.kind.equals(kind) && !watch.hasSelector())
                 .allMatch(watch -> watch.deliveredRevision >= revision);
@@ -127,7 +127,7 @@ final class OpenWatches {
     /** Closes all watches and blocks new ones until {@link #resume}. Each then gets 410 Gone. */
     synchronized void expire() {
         blocksNewWatches = true;
-        watches.forEach(watch -> expiredRequests.add(watch.requestKey));
+        watches.forEach(watch -> expiredWatchKeys.add(watch.requestKey));
         closeAll();
     }
 
@@ -145,14 +145,14 @@ final class OpenWatches {
     }
 
     /** Blocks until a watch may start. Returns true once for each expired watch. */
-    synchronized boolean awaitAndConsumeExpiry(String request) throws InterruptedException {
+    synchronized boolean awaitResumeAndCheckExpired(String request) throws InterruptedException {
         while (blocksNewWatches && !droppedSilently) {
             wait();
         }
-        return expiredRequests.remove(request);
+        return expiredWatchKeys.remove(request);
     }
 
-    private synchronized boolean awaitDeliverable(String kind) {
+    private synchronized boolean awaitEventDelayEnd(String kind) {
         try {
             while (kind.equals(delayedKind) && !droppedSilently) {
                 wait();

@@ -24,13 +24,13 @@ public record Write(
 
     static final String ANY_NAME = "*";
 
-    private static final String CALL_VERB = "call";
+    private static final String EXTERNAL_CALL_VERB = "call";
 
     /** @param runNamespace the run's namespace */
     static Write forExternalCall(String method, Key resource, String runNamespace) {
         String namespace = resource.namespace();
         return new Write(
-                CALL_VERB,
+                EXTERNAL_CALL_VERB,
                 "",
                 "",
                 method,
@@ -40,7 +40,7 @@ public record Write(
 
     /** Returns whether the fault can be injected here. */
     boolean supports(Fault fault) {
-        return verb.equals(CALL_VERB) ? fault.appliesToExternalCalls() : fault.appliesToWrites();
+        return verb.equals(EXTERNAL_CALL_VERB) ? fault.appliesToExternalCalls() : fault.appliesToWrites();
     }
 
     /** Returns this write with a wildcard name, for names that are random. */

@@ -156,7 +156,7 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void findsUnstableNames() {
+    void detectsDuplicatesCausedByRandomNames() {
         assertThat(runAndGetOnlyFailure(UnstableNameScenario.class)).contains("ConfigMap: 2 instead of 1 (tea-");
     }
 
@@ -253,7 +253,7 @@ class BrokenOperatorsTest {
     static class RegeneratedKeyScenario extends RestartScenario {}
 
     @Test
-    void findsARegeneratedKey() {
+    void detectsRegeneratedSecretValue() {
         assertThat(runAndGetOnlyFailure(RegeneratedKeyScenario.class))
                 .contains("destructive steps", "Secret tea .data.key was replaced");
     }
@@ -340,7 +340,7 @@ class BrokenOperatorsTest {
     }
 
     @Test
-    void rejectsAnIncludedFaultThatCannotHappen() {
+    void failsWhenRequestedFaultCannotBeInjected() {
         assertThat(runAndGetOnlyFailure(ImpossibleFaultScenario.class))
                 .contains("includes RESTART_BETWEEN_CHANGES, which cannot happen here: the test does not change");
     }

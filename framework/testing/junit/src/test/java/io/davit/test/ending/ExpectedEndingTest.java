@@ -37,7 +37,7 @@ class ExpectedEndingTest {
     }
 
     @Test
-    void countsObjectsWithRandomNames() {
+    void comparesRandomlyNamedObjectsByCount() {
         ExpectedEnding expected = new ExpectedEnding(
                 finalState("run-1", configMap("sea-x", "blue")), finalState("run-2", configMap("sea-y", "blue")));
         assertThat(expected.differences(finalState("run-3", configMap("sea-z", "blue"))))
@@ -79,7 +79,7 @@ class ExpectedEndingTest {
     }
 
     @Test
-    void detectsEqualValuesThatDiverge() {
+    void detectsMismatchBetweenCopiesOfARandomValue() {
         ExpectedEnding expected = new ExpectedEnding(
                 finalState("run-1", loginSecret("a"), databaseUser("a")),
                 finalState("run-2", loginSecret("b"), databaseUser("b")));

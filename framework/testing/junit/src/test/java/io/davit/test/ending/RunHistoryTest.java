@@ -34,7 +34,7 @@ class RunHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Secret", "ConfigMap"})
-    void reportsAnExtraReplacementOfAGeneratedValue(String kind) {
+    void reportsRandomValueRegeneratedMoreOftenThanInBaseline(String kind) {
         Consumer<RunHistory> generate = run -> run.written(item(kind, "db", ".data.key", UUID.randomUUID()), "");
 
         assertThat(reportedSteps(generate.andThen(generate), run -> {})).isEmpty();
@@ -79,7 +79,7 @@ class RunHistoryTest {
     }
 
     @Test
-    void reportsReplacedExternalValueOnlyAfterTestStep() {
+    void reportsExternalValueReplacedAfterATestStep() {
         Supplier<List<Item>> vault = () -> List.of(item("entry of Vault.keys", "db", "", UUID.randomUUID()));
 
         assertThat(reportedSteps(run -> run.outside(vault.get(), false), run -> run.outside(vault.get(), false)))
@@ -89,7 +89,7 @@ class RunHistoryTest {
     }
 
     @Test
-    void acceptsRemovalThatBaselineMakesUnderAnotherId() {
+    void allowsAsManyExternalRemovalsAsTheBaseline() {
         Consumer<RunHistory> openAndClose = run -> {
             run.outside(List.of(item("entry of Bank.accounts", UUID.randomUUID().toString(), "", "shop")), false);
             run.outside(List.of(), false);

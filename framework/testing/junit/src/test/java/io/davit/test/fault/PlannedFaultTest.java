@@ -24,7 +24,7 @@ class PlannedFaultTest {
     }
 
     @Test
-    void omitsRandomNames() {
+    void omitsRandomObjectNamesFromFaultDescriptions() {
         assertThat(PlannedFault.all(List.of(write("create", "a"), write("create", "b")), List.of(write("create", "c"))))
                 .extracting(PlannedFault::toString)
                 .contains(

@@ -3,7 +3,7 @@ package io.davit.locations.command;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.davit.locations.ConnectionLostException;
-import io.davit.locations.command.RunningCommand.Diagnostics;
+import io.davit.locations.command.RunningCommand.StderrInterpreter;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +48,7 @@ public final class AcknowledgedCommand implements AutoCloseable {
                 probe.awaitSuccess();
                 return true;
             } catch (IOException e) {
-                if (e instanceof InterruptedIOException || !probe.hasStatus()) {
+                if (e instanceof InterruptedIOException || !probe.hasExitStatus()) {
                     throw e;
                 }
                 return false;
@@ -58,19 +58,21 @@ public final class AcknowledgedCommand implements AutoCloseable {
 
     public static AcknowledgedCommand start(KubernetesClient client, PodContainer container, List<String> command)
             throws IOException {
-        return start(client, container, command, Diagnostics.NONE);
+        return start(client, container, command, StderrInterpreter.NONE);
     }
 
     static AcknowledgedCommand start(
-            KubernetesClient client, PodContainer container, List<String> command, Diagnostics diagnostics)
+            KubernetesClient client, PodContainer container, List<String> command, StderrInterpreter stderrInterpreter)
             throws IOException {
         String marker = "davit-" + UUID.randomUUID();
         return new AcknowledgedCommand(
-                RunningCommand.start(client, container, command, wrap(command, marker), true, diagnostics), marker);
+                RunningCommand.start(
+                        client, container, command, withExitCodeTrailer(command, marker), true, stderrInterpreter),
+                marker);
     }
 
     /** Uses only syntax that simulated containers support too. {@code exec} prefers a program to a shell builtin. */
-    static List<String> wrap(List<String> command, String marker) {
+    static List<String> withExitCodeTrailer(List<String> command, String marker) {
         return List.of(
                 "sh",
                 "-c",
@@ -85,7 +87,7 @@ public final class AcknowledgedCommand implements AutoCloseable {
     public static RunningCommand startWithInput(KubernetesClient client, PodContainer container, List<String> command)
             throws IOException {
         List<String> invocation = List.of("sh", "-c", inChildShell(command) + "; exit $?");
-        return RunningCommand.start(client, container, command, invocation, true, Diagnostics.NONE);
+        return RunningCommand.start(client, container, command, invocation, true, StderrInterpreter.NONE);
     }
 
     private static String inChildShell(List<String> command) {

@@ -221,7 +221,7 @@ public final class ExecPods {
 
     /** Starts a pod that must run as root. */
     public HelperPod start(Pod desired, Duration timeout) {
-        return start(desired, () -> new PodAdmission(dataMover.resources(), null, _ -> false), true, timeout);
+        return start(desired, () -> new RejectedPodAdjuster(dataMover.resources(), null, _ -> false), true, timeout);
     }
 
     /**
@@ -230,32 +230,34 @@ public final class ExecPods {
      * @param user the user to run as if the namespace rejects the pod as specified
      */
     public HelperPod start(Pod desired, @Nullable PodUser user, Duration timeout) {
-        return start(desired, () -> newPodAdmission(user), true, timeout);
+        return start(desired, () -> newPodAdjuster(user), true, timeout);
     }
 
     /** Starts a pod whose node decides where a volume is provisioned, so it never resorts to a node that it does not tolerate. */
-    public HelperPod startFirstConsumer(Pod desired, @Nullable PodUser user, Duration timeout) {
-        return start(desired, () -> newPodAdmission(user), false, timeout);
+    public HelperPod startFirstVolumeConsumer(Pod desired, @Nullable PodUser user, Duration timeout) {
+        return start(desired, () -> newPodAdjuster(user), false, timeout);
     }
 
-    private PodAdmission newPodAdmission(@Nullable PodUser user) {
-        return new PodAdmission(dataMover.resources(), user, pod -> HelperPodStarter.isUserAssigned(client, pod));
+    private RejectedPodAdjuster newPodAdjuster(@Nullable PodUser user) {
+        return new RejectedPodAdjuster(
+                dataMover.resources(), user, pod -> HelperPodStarter.isUserAssignedByAdmission(client, pod));
     }
 
-    private HelperPod start(Pod desired, Supplier<PodAdmission> admissions, boolean allowAnyNode, Duration timeout) {
+    private HelperPod start(
+            Pod desired, Supplier<RejectedPodAdjuster> adjusterFactory, boolean allowAnyNode, Duration timeout) {
         accessChecker.requireExecPermission(desired.getMetadata().getNamespace());
         client.pods()
                 .inNamespace(desired.getMetadata().getNamespace())
                 .withLabel(HELPER_LABEL)
                 .withField("status.phase", "Failed")
                 .delete();
-        return new HelperPodStarter(client, admissions, timeout)
+        return new HelperPodStarter(client, adjusterFactory, timeout)
                 .start(
-                        applySettings(desired),
+                        customizeHelperPod(desired),
                         allowAnyNode && !desired.getSpec().getVolumes().isEmpty());
     }
 
-    private Pod applySettings(Pod desired) {
+    private Pod customizeHelperPod(Pod desired) {
         Pod pod = new PodBuilder(desired)
                 .editMetadata()
                 .addToLabels(OWNER_LABEL, ownerId)
@@ -301,7 +303,7 @@ public final class ExecPods {
     }
 
     /** Deletes the pods that a killed operator started for the same owner, because they keep their volumes attached. */
-    public void deleteLeftovers() {
+    public void deleteLeftoverPods() {
         delete(client.pods()
                 .inAnyNamespace()
                 .withLabel(OWNER_LABEL, ownerId)
@@ -309,8 +311,8 @@ public final class ExecPods {
                 .getItems());
     }
 
-    /** Like {@link #deleteLeftovers()}, for one namespace. */
-    public void deleteLeftovers(String namespace) {
+    /** Like {@link #deleteLeftoverPods()}, for one namespace. */
+    public void deleteLeftoverPods(String namespace) {
         delete(client.pods()
                 .inNamespace(namespace)
                 .withLabel(OWNER_LABEL, ownerId)

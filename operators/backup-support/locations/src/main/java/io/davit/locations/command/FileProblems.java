@@ -23,7 +23,7 @@ public final class FileProblems {
     private final int maxListedFiles;
     private final Map<String, Long> fileCountsByProblem = new LinkedHashMap<>();
     private final Map<String, Set<String>> filesByProblem = new HashMap<>();
-    private String previousEntry = "";
+    private String lastProblemAndFile = "";
     private String firstCause = "";
 
     private FileProblems(int maxListedFiles) {
@@ -40,13 +40,13 @@ public final class FileProblems {
 
     void add(String problem, String file) {
         Set<String> paths = filesByProblem.computeIfAbsent(problem, _ -> new LinkedHashSet<>());
-        if (!paths.contains(truncate(file)) && !previousEntry.equals(problem + file)) {
+        if (!paths.contains(truncate(file)) && !lastProblemAndFile.equals(problem + file)) {
             fileCountsByProblem.merge(problem, 1L, Long::sum);
             if (paths.size() < maxListedFiles) {
                 paths.add(truncate(file));
             }
         }
-        previousEntry = problem + file;
+        lastProblemAndFile = problem + file;
     }
 
     public void add(String problem, String file, String cause) {
@@ -71,7 +71,7 @@ public final class FileProblems {
     }
 
     /** @throws IOException that names the files, if there are any */
-    public void requireNone() throws IOException {
+    public void throwIfNotEmpty() throws IOException {
         if (!fileCountsByProblem.isEmpty()) {
             throw new IOException(String.join("; ", messages()) + "; first cause: " + firstCause);
         }

@@ -20,7 +20,7 @@ public final class HelperPod implements AutoCloseable {
 
     static final String OOM_KILLED_REASON = "OOMKilled";
 
-    private static final int STATUS_DELAY_SECONDS = 10;
+    private static final int STATUS_UPDATE_TIMEOUT_SECONDS = 10;
 
     private final KubernetesClient client;
     private final Pod pod;
@@ -39,12 +39,12 @@ public final class HelperPod implements AutoCloseable {
     }
 
     /** Returns whether the pod was deleted, evicted or killed. Waits briefly, because its status lags behind. */
-    boolean isLost() {
+    boolean isDeletedOrTerminated() {
         try {
             Pod last = client.resource(pod)
                     .waitUntilCondition(
                             now -> now == null || now.isMarkedForDeletion() || !HelperPodStarter.isRunning(now),
-                            STATUS_DELAY_SECONDS,
+                            STATUS_UPDATE_TIMEOUT_SECONDS,
                             TimeUnit.SECONDS);
             if (last != null && last.getStatus().getContainerStatuses().stream().anyMatch(HelperPod::isOomKilled)) {
                 throw new BackupException(

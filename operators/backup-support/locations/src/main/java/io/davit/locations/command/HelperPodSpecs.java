@@ -177,7 +177,7 @@ public final class HelperPodSpecs {
     }
 
     /** Returns a restricted copy that leaves its user, groups and SELinux label to admission, as OpenShift requires. */
-    static Pod withAssignedUser(Pod original) {
+    static Pod withAdmissionAssignedUser(Pod original) {
         Pod pod = withRestrictedSecurityContext(original, PodUser.NOBODY);
         SecurityContext context = pod.getSpec().getContainers().getFirst().getSecurityContext();
         context.setRunAsUser(null);

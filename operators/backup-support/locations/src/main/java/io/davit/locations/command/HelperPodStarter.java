@@ -36,17 +36,17 @@ final class HelperPodStarter {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
 
     private final KubernetesClient client;
-    private final Supplier<PodAdmission> admissionFactory;
+    private final Supplier<RejectedPodAdjuster> adjusterFactory;
     private final Duration timeout;
 
-    HelperPodStarter(KubernetesClient client, Supplier<PodAdmission> admissionFactory, Duration timeout) {
+    HelperPodStarter(KubernetesClient client, Supplier<RejectedPodAdjuster> adjusterFactory, Duration timeout) {
         this.client = client;
-        this.admissionFactory = admissionFactory;
+        this.adjusterFactory = adjusterFactory;
         this.timeout = timeout;
     }
 
     /** Returns whether the namespace admits the pod and assigns it a user, using a dry run. */
-    static boolean isUserAssigned(KubernetesClient client, Pod pod) {
+    static boolean isUserAssignedByAdmission(KubernetesClient client, Pod pod) {
         try {
             return new HelperPod(client, client.resource(pod).dryRun().create())
                     .nonRootUid()
@@ -94,14 +94,14 @@ final class HelperPodStarter {
 
     private Pod create(Pod desired) {
         long end = System.nanoTime() + timeout.toNanos();
-        PodAdmission admission = admissionFactory.get();
+        RejectedPodAdjuster admission = adjusterFactory.get();
         Pod pod = desired;
         while (true) {
             try {
                 return client.resource(pod).create();
             } catch (KubernetesClientException e) {
                 String message = FailureCause.describe(e);
-                boolean temporary = PodAdmission.isTemporary(message);
+                boolean temporary = RejectedPodAdjuster.isTransientRejection(message);
                 if (temporary && System.nanoTime() < end) {
                     ExecPods.sleepPollInterval();
                 } else if (temporary
@@ -110,7 +110,7 @@ final class HelperPodStarter {
                         || message.contains("is being terminated")) {
                     throw e;
                 } else {
-                    pod = admission.nextCandidate(pod, message);
+                    pod = admission.adjustAfterRejection(pod, message);
                 }
             }
         }

@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class LiveDatabaseDetector {
 
     /** Marker files in the data directories of PostgreSQL, MySQL and MongoDB. */
-    private static final String SERVER_MARKER_FILES =
+    private static final String DATABASE_MARKER_FILES =
             "PG_VERSION ibdata1 WiredTiger */PG_VERSION */ibdata1 */WiredTiger */*/PG_VERSION";
 
     /** Prints the first argument that belongs to a database. SQLite files can have any name, so their header is read. */
@@ -37,7 +37,7 @@ public final class LiveDatabaseDetector {
     private final Shell shell;
     private final String timestampFile;
     private final ExcludedPaths excludedPaths;
-    private final Optional<String> serverMarkerFile;
+    private final Optional<String> databaseMarkerFile;
 
     /** @param timestampFile a writable path outside the volume */
     LiveDatabaseDetector(Shell shell, String timestampFile, ExcludedPaths excludedPaths) throws IOException {
@@ -45,20 +45,20 @@ public final class LiveDatabaseDetector {
         this.timestampFile = timestampFile;
         this.excludedPaths = excludedPaths;
         String search = excludedPaths.patterns().isEmpty()
-                ? "ls -d " + SERVER_MARKER_FILES
+                ? "ls -d " + DATABASE_MARKER_FILES
                 : "find . -maxdepth 3 %s'(' -name PG_VERSION -o -name ibdata1 -o -name WiredTiger ')' -print"
                         .formatted(excludedPaths.pruneExpression());
-        this.serverMarkerFile = runForFirstLine("touch %s 2> /dev/null; %s".formatted(timestampFile, search));
+        this.databaseMarkerFile = runAndReadFirstLine("touch %s 2> /dev/null; %s".formatted(timestampFile, search));
     }
 
     /** Returns a file that shows that the volume belongs to a database server. */
-    public Optional<String> serverMarkerFile() {
-        return serverMarkerFile;
+    public Optional<String> databaseMarkerFile() {
+        return databaseMarkerFile;
     }
 
     /** Returns a database file that has been written since this object was created. */
     public Optional<String> findModifiedDatabaseFile() throws IOException {
-        return runForFirstLine("find . %s-type f -newer %s -exec sh -c '%s' sh {} +"
+        return runAndReadFirstLine("find . %s-type f -newer %s -exec sh -c '%s' sh {} +"
                 .formatted(excludedPaths.pruneExpression(), timestampFile, FIND_DATABASE_SCRIPT));
     }
 
@@ -72,7 +72,7 @@ public final class LiveDatabaseDetector {
         return changed.messages();
     }
 
-    private Optional<String> runForFirstLine(String script) throws IOException {
+    private Optional<String> runAndReadFirstLine(String script) throws IOException {
         return shell.run(script + " 2> /dev/null; true").lines().findFirst();
     }
 }

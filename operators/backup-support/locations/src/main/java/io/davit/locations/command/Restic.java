@@ -40,11 +40,11 @@ public final class Restic {
     public record Result(long bytes, List<String> warnings) {}
 
     /** Thrown when restic cannot do the transfer, but tar may. */
-    public static final class UnusableException extends Exception {
+    public static final class FallbackToTarException extends Exception {
 
         private static final long serialVersionUID = 1;
 
-        UnusableException(String message) {
+        FallbackToTarException(String message) {
             super(message);
         }
     }
@@ -77,23 +77,23 @@ public final class Restic {
     /** Returns whether the image has restic 0.18 or later. */
     boolean isInstalled() throws IOException {
         return SUPPORTED_VERSION_PATTERN
-                .matcher(runForLastLine("restic version 2> /dev/null; true"))
+                .matcher(runAndReadLastLine("restic version 2> /dev/null; true"))
                 .matches();
     }
 
     /** Configures restic for the session, and checks that it reaches the operator. */
-    void connect(ResticSession session) throws IOException, UnusableException {
+    void connect(ResticSession session) throws IOException, FallbackToTarException {
         shell.write(
                 scratchDirectory + "/environment",
                 environment(session).entrySet().stream()
                         .map(each ->
                                 "export " + each.getKey() + "=" + AcknowledgedCommand.quote(each.getValue()) + "\n")
                         .collect(Collectors.joining()));
-        runForLastLine(withEnvironment(
+        runAndReadLastLine(withEnvironment(
                 "echo \"$CA_BUNDLE\" > \"$RESTIC_CACERT\"; timeout -s KILL %d restic cat config --no-lock > /dev/null 2>&1; true"
                         .formatted(CONNECT_TIMEOUT_SECONDS)));
-        if (!session.wasContacted()) {
-            throw new UnusableException(
+        if (!session.hasReceivedRequest()) {
+            throw new FallbackToTarException(
                     "the data mover cannot reach the operator at %s: in your NetworkPolicies, allow that port of the operator's pod from pods with the label %s"
                             .formatted(session.url(), ExecPods.HELPER_LABEL));
         }
@@ -131,7 +131,7 @@ public final class Restic {
      * @param progress receives the number of bytes done so far
      */
     public Result backup(ResticSession session, ExcludedPaths excluded, boolean clone, LongConsumer progress)
-            throws IOException, UnusableException {
+            throws IOException, FallbackToTarException {
         List<String> arguments =
                 new ArrayList<>(List.of("backup", TreeWalker.ROOT_DIRECTORY_NAME, "--no-scan", "--host=davit"));
         session.snapshotId().ifPresent(previous -> arguments.add("--parent=" + previous));
@@ -150,7 +150,7 @@ public final class Restic {
 
     /** Restores the files and flushes them to disk. What an interrupted attempt has written is not downloaded again. */
     public Result restore(ResticSession session, VolumeReader volume, LongConsumer progress)
-            throws IOException, UnusableException {
+            throws IOException, FallbackToTarException {
         Result result = run(
                 session,
                 List.of(
@@ -161,7 +161,7 @@ public final class Restic {
                         "--sparse",
                         "--exclude-xattr=security.selinux"),
                 new ResticOutputParser(parentDirectory + TreeWalker.ROOT_DIRECTORY_NAME, false, progress));
-        runForLastLine("sync -f " + AcknowledgedCommand.quote(parentDirectory + TreeWalker.ROOT_DIRECTORY_NAME));
+        runAndReadLastLine("sync -f " + AcknowledgedCommand.quote(parentDirectory + TreeWalker.ROOT_DIRECTORY_NAME));
         return runsAsRoot
                 ? result
                 : new Result(
@@ -172,7 +172,7 @@ public final class Restic {
 
     /** Without root, restic silently omits the metadata that it may not set. */
     private List<String> metadataWarnings(VolumeReader volume) throws IOException {
-        List<String> ids = List.of(runForLastLine("echo $(id -u) $(id -G)").split(" ", -1));
+        List<String> ids = List.of(runAndReadLastLine("echo $(id -u) $(id -G)").split(" ", -1));
         FileProblems problems = FileProblems.forWarnings();
         volume.forEachFile(
                 List.of(),
@@ -193,7 +193,7 @@ public final class Restic {
     }
 
     private Result run(ResticSession session, List<String> arguments, ResticOutputParser messages)
-            throws IOException, UnusableException {
+            throws IOException, FallbackToTarException {
         String script = "restic --json -o rest.connections=%d %s 2>&1; printf '\\n%s%%d\\n' $?"
                 .formatted(
                         ResticSession.MAX_CONNECTIONS,
@@ -211,7 +211,7 @@ public final class Restic {
                         script);
     }
 
-    private String runForLastLine(String script) throws IOException {
+    private String runAndReadLastLine(String script) throws IOException {
         StringBuilder last = new StringBuilder();
         shell.run(script, line -> last.replace(0, last.length(), line));
         return last.toString();

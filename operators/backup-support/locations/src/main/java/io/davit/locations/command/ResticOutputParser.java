@@ -136,16 +136,16 @@ final class ResticOutputParser implements Consumer<String> {
     }
 
     /** @throws IOException that names the files that were not transferred */
-    Restic.Result result() throws IOException, Restic.UnusableException {
+    Restic.Result result() throws IOException, Restic.FallbackToTarException {
         if (exitCode.equals(SIGKILL_EXIT_CODE)) {
-            throw new Restic.UnusableException(Restic.OUT_OF_MEMORY_MESSAGE);
+            throw new Restic.FallbackToTarException(Restic.OUT_OF_MEMORY_MESSAGE);
         }
         boolean finished = exitCode.equals("0") || (errorReported && exitCode.equals(isBackup ? "3" : "1"));
         if (!summarySeen || !finished || unexpectedOutput != null) {
-            throw new Restic.UnusableException("restic failed with exit code %s: %s"
+            throw new Restic.FallbackToTarException("restic failed with exit code %s: %s"
                     .formatted(exitCode, Objects.requireNonNullElse(unexpectedOutput, lastMessage)));
         }
-        errors.requireNone();
+        errors.throwIfNotEmpty();
         return new Restic.Result(totalBytes, warnings.messages());
     }
 }

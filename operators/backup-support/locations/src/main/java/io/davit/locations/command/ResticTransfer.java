@@ -2,7 +2,7 @@ package io.davit.locations.command;
 
 import io.davit.locations.BackupException;
 import io.davit.locations.ConnectionLostException;
-import io.davit.repository.restic.RepositoryView;
+import io.davit.repository.restic.ResticRepositoryView;
 import io.davit.repository.restic.ResticServer;
 import io.davit.repository.restic.ResticSession;
 import io.davit.repository.restic.format.FormatException;
@@ -16,7 +16,7 @@ public final class ResticTransfer {
 
     /** A backup or a restore. */
     public interface Operation {
-        Restic.Result run(Restic restic, ResticSession session) throws IOException, Restic.UnusableException;
+        Restic.Result run(Restic restic, ResticSession session) throws IOException, Restic.FallbackToTarException;
     }
 
     private final @Nullable ResticServer resticServer;
@@ -32,19 +32,19 @@ public final class ResticTransfer {
      * @param view called only if the image has restic
      * @throws ConnectionLostException if the caller must try again with a new data mover
      */
-    public Optional<Restic.Result> attempt(Restic restic, Supplier<Optional<RepositoryView>> view, Operation operation)
-            throws IOException {
+    public Optional<Restic.Result> attempt(
+            Restic restic, Supplier<Optional<ResticRepositoryView>> view, Operation operation) throws IOException {
         if (resticServer == null || fallbackReason != null || !restic.isInstalled()) {
             return Optional.empty();
         }
-        Optional<RepositoryView> served = view.get();
+        Optional<ResticRepositoryView> served = view.get();
         if (served.isEmpty()) {
             return Optional.empty();
         }
         try (ResticSession session = open(resticServer, served.get())) {
             restic.connect(session);
             return Optional.of(operation.run(restic, session));
-        } catch (Restic.UnusableException | FormatException e) {
+        } catch (Restic.FallbackToTarException | FormatException e) {
             fallbackReason = e.getMessage();
             return Optional.empty();
         } catch (BackupException e) {
@@ -57,11 +57,12 @@ public final class ResticTransfer {
         }
     }
 
-    private static ResticSession open(ResticServer server, RepositoryView view) throws Restic.UnusableException {
+    private static ResticSession open(ResticServer server, ResticRepositoryView view)
+            throws Restic.FallbackToTarException {
         try {
             return server.openSession(view);
         } catch (IOException e) {
-            throw new Restic.UnusableException(e.getMessage() + ": set dataMover.port in the chart");
+            throw new Restic.FallbackToTarException(e.getMessage() + ": set dataMover.port in the chart");
         }
     }
 

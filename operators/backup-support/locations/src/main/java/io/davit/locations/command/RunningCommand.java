@@ -47,9 +47,9 @@ public final class RunningCommand implements AutoCloseable {
             "error reading from error stream");
 
     /** Interprets the standard error of a command that may succeed with a nonzero exit code. */
-    interface Diagnostics {
+    interface StderrInterpreter {
 
-        Diagnostics NONE = new Diagnostics() {};
+        StderrInterpreter NONE = new StderrInterpreter() {};
 
         /** Returns whether a line is a warning. Warnings are omitted from the failure message. */
         default boolean isWarning(String line) {
@@ -64,19 +64,19 @@ public final class RunningCommand implements AutoCloseable {
 
     private final String name;
     private final List<String> command;
-    private final CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
-    private final Diagnostics diagnostics;
+    private final CompletableFuture<@Nullable IOException> completion = new CompletableFuture<>();
+    private final StderrInterpreter stderrInterpreter;
     private final StderrCollector standardError;
     private final CompletableFuture<WebSocket> socket = new CompletableFuture<>();
     private final CommandOutputStream output = new CommandOutputStream(() -> socket.thenAccept(WebSocket::request));
 
     private volatile int exitCode;
-    private volatile boolean hasStatus;
-    private volatile boolean idle = true;
+    private volatile boolean hasExitStatus;
+    private volatile boolean idleSinceKeepAlive = true;
 
-    private RunningCommand(List<String> command, PodContainer container, Diagnostics diagnostics) {
-        this.diagnostics = diagnostics;
-        this.standardError = new StderrCollector(diagnostics);
+    private RunningCommand(List<String> command, PodContainer container, StderrInterpreter stderrInterpreter) {
+        this.stderrInterpreter = stderrInterpreter;
+        this.standardError = new StderrCollector(stderrInterpreter);
         this.name = command.getFirst() + " in " + container;
         this.command = command;
     }
@@ -87,7 +87,7 @@ public final class RunningCommand implements AutoCloseable {
      */
     public static RunningCommand start(
             KubernetesClient client, PodContainer container, List<String> command, boolean input) throws IOException {
-        return start(client, container, command, input, Diagnostics.NONE);
+        return start(client, container, command, input, StderrInterpreter.NONE);
     }
 
     static RunningCommand start(
@@ -95,9 +95,9 @@ public final class RunningCommand implements AutoCloseable {
             PodContainer container,
             List<String> command,
             boolean input,
-            Diagnostics diagnostics)
+            StderrInterpreter stderrInterpreter)
             throws IOException {
-        return start(client, container, command, command, input, diagnostics);
+        return start(client, container, command, command, input, stderrInterpreter);
     }
 
     /**
@@ -110,7 +110,7 @@ public final class RunningCommand implements AutoCloseable {
             List<String> command,
             List<String> invocation,
             boolean input,
-            Diagnostics diagnostics)
+            StderrInterpreter stderrInterpreter)
             throws IOException {
         StringBuilder uri = new StringBuilder(client.getMasterUrl().toString().replaceAll("/$", ""))
                 .append("/api/v1/namespaces/%s/pods/%s/exec?stdout=true&stderr=true"
@@ -119,7 +119,7 @@ public final class RunningCommand implements AutoCloseable {
                 .append("&container=")
                 .append(urlEncode(container.container()));
         invocation.forEach(word -> uri.append("&command=").append(urlEncode(word)));
-        RunningCommand running = new RunningCommand(command, container, diagnostics);
+        RunningCommand running = new RunningCommand(command, container, stderrInterpreter);
         CompletableFuture<WebSocket> opening = client.getHttpClient()
                 .newWebSocketBuilder()
                 .subprotocol(WEBSOCKET_SUBPROTOCOL)
@@ -152,11 +152,11 @@ public final class RunningCommand implements AutoCloseable {
     private void scheduleKeepAlive() {
         CompletableFuture.delayedExecutor(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread)
                 .execute(() -> {
-                    if (!outcome.isDone()) {
-                        if (idle) {
+                    if (!completion.isDone()) {
+                        if (idleSinceKeepAlive) {
                             socket.join().send(ByteBuffer.allocate(0));
                         }
-                        idle = true;
+                        idleSinceKeepAlive = true;
                         scheduleKeepAlive();
                     }
                 });
@@ -204,8 +204,8 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     /** Returns whether the API server reported a result, which it has not if the connection was lost. */
-    boolean hasStatus() {
-        return hasStatus;
+    boolean hasExitStatus() {
+        return hasExitStatus;
     }
 
     String name() {
@@ -224,7 +224,7 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     private void complete(@Nullable IOException failure) {
-        if (outcome.complete(failure)) {
+        if (completion.complete(failure)) {
             output.finish(failure);
         }
     }
@@ -238,7 +238,7 @@ public final class RunningCommand implements AutoCloseable {
 
         @Override
         public void onMessage(WebSocket webSocket, ByteBuffer bytes) {
-            idle = false;
+            idleSinceKeepAlive = false;
             int stream = bytes.hasRemaining() ? bytes.get() & 0xff : -1;
             if (stream == 1 && bytes.hasRemaining()) {
                 // The buffer may be reused after this method returns.
@@ -277,8 +277,8 @@ public final class RunningCommand implements AutoCloseable {
                     : 0;
             exitCode = code;
             if (statusNode.path("status").asText().equals("Success")
-                    || (code > 0 && diagnostics.acceptsExitCode(code))) {
-                hasStatus = true;
+                    || (code > 0 && stderrInterpreter.acceptsExitCode(code))) {
+                hasExitStatus = true;
                 return null;
             }
             String message =
@@ -286,7 +286,7 @@ public final class RunningCommand implements AutoCloseable {
             boolean lost = code == 0
                     && NODE_UNREACHABLE_MESSAGES.stream()
                             .anyMatch(statusNode.path("message").asText()::contains);
-            hasStatus = !lost;
+            hasExitStatus = !lost;
             return lost ? new ConnectionLostException(message, null) : new IOException(message);
         } catch (IOException e) {
             return new ConnectionLostException(name + " exited without a status", e);
@@ -328,22 +328,23 @@ public final class RunningCommand implements AutoCloseable {
         private void send(ByteBuffer message) throws IOException {
             WebSocket open = socket.join();
             try {
-                while (open.queueSize() > MAX_QUEUED_BYTES && !outcome.isDone()) {
+                while (open.queueSize() > MAX_QUEUED_BYTES && !completion.isDone()) {
                     TimeUnit.MILLISECONDS.sleep(2);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException(name + " was interrupted");
             }
-            if (outcome.isDone() || !open.send(message.flip())) {
-                IOException cause = outcome.getNow(new ConnectionLostException(name + ": the connection closed", null));
+            if (completion.isDone() || !open.send(message.flip())) {
+                IOException cause =
+                        completion.getNow(new ConnectionLostException(name + ": the connection closed", null));
                 throw cause == null ? new IOException(name + " exited before reading all its input") : cause;
             }
         }
 
         @Override
         public void close() throws IOException {
-            if (!closed && !outcome.isDone()) {
+            if (!closed && !completion.isDone()) {
                 closed = true;
                 send(ByteBuffer.allocate(2).put((byte) 255).put((byte) 0));
             }

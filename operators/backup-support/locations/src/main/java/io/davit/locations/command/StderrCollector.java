@@ -7,12 +7,12 @@ final class StderrCollector {
 
     private static final int MAX_LENGTH = 2_000;
 
-    private final RunningCommand.Diagnostics diagnostics;
+    private final RunningCommand.StderrInterpreter stderrInterpreter;
     private final LineSplitter lineSplitter = new LineSplitter(this::onLine);
     private final StringBuilder errors = new StringBuilder();
 
-    StderrCollector(RunningCommand.Diagnostics diagnostics) {
-        this.diagnostics = diagnostics;
+    StderrCollector(RunningCommand.StderrInterpreter stderrInterpreter) {
+        this.stderrInterpreter = stderrInterpreter;
     }
 
     void add(ByteBuffer bytes) {
@@ -26,7 +26,7 @@ final class StderrCollector {
     }
 
     private void onLine(String line) {
-        if (!diagnostics.isWarning(line)) {
+        if (!stderrInterpreter.isWarning(line)) {
             errors.append(line).append('\n');
             errors.delete(0, Math.max(0, errors.length() - MAX_LENGTH));
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Classifies the messages of GNU tar and BusyBox tar as warnings or errors. Both exit with a nonzero code in either
  * case, so an unknown message counts as an error.
  */
-final class TarMessageClassifier implements RunningCommand.Diagnostics {
+final class TarMessageClassifier implements RunningCommand.StderrInterpreter {
 
     private static final List<String> IGNORED_MESSAGES = List.of(
             ": socket ignored",
@@ -52,7 +52,7 @@ final class TarMessageClassifier implements RunningCommand.Diagnostics {
 
     private final boolean isBackup;
     private final Map<Warning, FileProblems> problemsByWarning = new EnumMap<>(Warning.class);
-    private boolean exitCodeExplained;
+    private boolean nonFatalErrorSeen;
     private @Nullable String firstError;
 
     /** @param isBackup whether tar creates an archive */
@@ -72,12 +72,12 @@ final class TarMessageClassifier implements RunningCommand.Diagnostics {
         // The mount point also belongs to the file system, but without it there is no archive.
         boolean mountPoint = line.startsWith("tar: .: ");
         if (FILE_SYSTEM_MESSAGES.contains(line) || (!isBackup && mountPoint && warning.isPresent())) {
-            exitCodeExplained = true;
+            nonFatalErrorSeen = true;
         } else if (warning.isEmpty() || (mountPoint && warning.get() == Warning.REMOVED)) {
             firstError = firstError == null ? line : firstError;
             return false;
         } else {
-            exitCodeExplained = true;
+            nonFatalErrorSeen = true;
             addWarning(warning.get(), line);
         }
         return true;
@@ -98,7 +98,7 @@ final class TarMessageClassifier implements RunningCommand.Diagnostics {
     @Override
     public synchronized boolean acceptsExitCode(int exitCode) {
         // Higher exit codes indicate signals.
-        return exitCode <= 2 && exitCodeExplained && firstError == null;
+        return exitCode <= 2 && nonFatalErrorSeen && firstError == null;
     }
 
     synchronized boolean isPermissionDenied() {

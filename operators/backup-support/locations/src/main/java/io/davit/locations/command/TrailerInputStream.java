@@ -25,7 +25,7 @@ final class TrailerInputStream extends InputStream {
     /** The buffer has data up to {@code released}, and then bytes that may be the start of the trailer. */
     private int position;
 
-    private int releasedLimit;
+    private int readableLimit;
     private int limit;
     private boolean trailerFound;
 
@@ -48,22 +48,22 @@ final class TrailerInputStream extends InputStream {
 
     @Override
     public int read(byte[] destination, int offset, int length) throws IOException {
-        while (position == releasedLimit && length > 0) {
+        while (position == readableLimit && length > 0) {
             if (!fill()) {
                 listener.onEnd();
                 return -1;
             }
         }
-        int count = Math.min(length, releasedLimit - position);
+        int count = Math.min(length, readableLimit - position);
         System.arraycopy(buffer, position, destination, offset, count);
         position += count;
         return count;
     }
 
     private boolean fill() throws IOException {
-        remove(0, releasedLimit);
+        remove(0, readableLimit);
         position = 0;
-        releasedLimit = 0;
+        readableLimit = 0;
         int count = in.read(buffer, limit, buffer.length - limit);
         if (count < 0) {
             return false;
@@ -76,7 +76,7 @@ final class TrailerInputStream extends InputStream {
             remove(start, trailerLength);
             listener.onTrailer(value);
         }
-        releasedLimit = trailerFound ? limit : Math.max(0, limit - trailerLength + 1);
+        readableLimit = trailerFound ? limit : Math.max(0, limit - trailerLength + 1);
         return true;
     }
 

@@ -3,7 +3,7 @@ package io.davit.locations.command;
 import io.davit.locations.BackupException;
 import io.davit.locations.ConnectionLostException;
 import io.davit.locations.Disruptions;
-import io.davit.repository.restic.RepositoryView;
+import io.davit.repository.restic.ResticRepositoryView;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -80,7 +80,7 @@ public final class VolumeFiles implements AutoCloseable {
 
     /** {@linkplain ResticTransfer#attempt Attempts} a transfer with restic in this data mover. */
     public Optional<Restic.Result> tryResticTransfer(
-            ResticTransfer transfer, Supplier<Optional<RepositoryView>> view, ResticTransfer.Operation operation)
+            ResticTransfer transfer, Supplier<Optional<ResticRepositoryView>> view, ResticTransfer.Operation operation)
             throws IOException {
         try {
             return transfer.attempt(
@@ -133,11 +133,11 @@ public final class VolumeFiles implements AutoCloseable {
         if (tar == Tar.GNU) {
             runScript("sync -f .");
         }
-        return withLikelyCause(messages.warnings());
+        return appendNonRootHint(messages.warnings());
     }
 
     /** Adds the likely cause to warnings about metadata that could not be restored. */
-    public List<String> withLikelyCause(List<String> warnings) {
+    public List<String> appendNonRootHint(List<String> warnings) {
         return warnings.stream()
                 .map(warning -> runsAsRoot() ? warning : warning + " (" + nonRootMessage() + ")")
                 .toList();
@@ -166,7 +166,7 @@ public final class VolumeFiles implements AutoCloseable {
                 && !reported
                 && !Thread.currentThread().isInterrupted()
                 && !Disruptions.isDisruption(failure)
-                && helperPod.isLost()) {
+                && helperPod.isDeletedOrTerminated()) {
             throw new ConnectionLostException(
                     "the data mover was deleted, evicted or killed: " + failure.getMessage(), failure);
         }

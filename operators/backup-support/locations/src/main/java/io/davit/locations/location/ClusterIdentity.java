@@ -39,7 +39,7 @@ public final class ClusterIdentity {
     private static final long REVISION_BUMP = 1_000_000_000;
 
     /** Some stores use timestamps as resource versions. Gaps between those mean nothing. */
-    private static final long TIMESTAMP_THRESHOLD = 100_000_000_000_000L;
+    private static final long MIN_TIMESTAMP_REVISION = 100_000_000_000_000L;
 
     private static final int MAX_ATTEMPTS = 3;
 
@@ -155,7 +155,7 @@ public final class ClusterIdentity {
     private static long parseRevision(String resourceVersion) {
         try {
             long revision = Long.parseLong(resourceVersion);
-            return revision < TIMESTAMP_THRESHOLD ? revision : 0;
+            return revision < MIN_TIMESTAMP_REVISION ? revision : 0;
         } catch (NumberFormatException e) {
             return 0;
         }

@@ -33,9 +33,9 @@ final class EncryptionKeys {
 
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionKeys.class);
     private static final String UNIX_SCHEME = "unix://";
-    private static final String KEY_SECRET_KEY = "key";
-    private static final String PASSWORD_SECRET_KEY = "password";
-    private static final String SAVE_KEY_MESSAGE =
+    private static final String ENCRYPTION_KEY_DATA_KEY = "key";
+    private static final String PASSWORD_DATA_KEY = "password";
+    private static final String KEY_BACKUP_REMINDER =
             "%s contains the backup encryption key: save it elsewhere, because the backups cannot be read without it";
 
     private final ClusterClient api;
@@ -89,8 +89,8 @@ final class EncryptionKeys {
      * files often have one.
      */
     private static KeyEncryptionKey loadKey(Secret secret) {
-        Optional<byte[]> key = decodeValue(secret, KEY_SECRET_KEY);
-        Optional<byte[]> password = decodeValue(secret, PASSWORD_SECRET_KEY);
+        Optional<byte[]> key = decodeValue(secret, ENCRYPTION_KEY_DATA_KEY);
+        Optional<byte[]> password = decodeValue(secret, PASSWORD_DATA_KEY);
         if (key.isEmpty() && password.isEmpty()) {
             throw new Waiting("MissingKey", "Secret %s has neither key nor password".formatted(name(secret)));
         }
@@ -122,11 +122,13 @@ final class EncryptionKeys {
                 .withName(DEFAULT_SECRET_NAME)
                 .endMetadata()
                 .withImmutable(true)
-                .addToData(KEY_SECRET_KEY, Base64.getEncoder().encodeToString(KeyEncryptionKey.generateKeyBytes()))
+                .addToData(
+                        ENCRYPTION_KEY_DATA_KEY,
+                        Base64.getEncoder().encodeToString(KeyEncryptionKey.generateKeyBytes()))
                 .build();
         try {
             Secret created = api.create(secret);
-            String message = SAVE_KEY_MESSAGE.formatted("Secret " + namespace + "/" + DEFAULT_SECRET_NAME);
+            String message = KEY_BACKUP_REMINDER.formatted("Secret " + namespace + "/" + DEFAULT_SECRET_NAME);
             LOG.warn(message);
             if (eventTarget != null) {
                 events.from("davit-backup").warning(eventTarget, "KeyMade", message);
@@ -145,7 +147,7 @@ final class EncryptionKeys {
         try {
             if (!Files.exists(file)) {
                 generateKeyFile(file);
-                LOG.warn(SAVE_KEY_MESSAGE.formatted(file));
+                LOG.warn(KEY_BACKUP_REMINDER.formatted(file));
             }
             return KeyEncryptionKey.of(Files.readAllBytes(file));
         } catch (IOException | IllegalArgumentException e) {

@@ -12,7 +12,7 @@ import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.GcsBlobStore;
 import io.davit.repository.blobstore.GcsBucket;
 import io.davit.repository.blobstore.GcsCredentials;
-import io.davit.repository.blobstore.Prefixes;
+import io.davit.repository.blobstore.RepositoryPrefixes;
 import io.davit.repository.blobstore.S3BlobStore;
 import io.davit.repository.blobstore.S3Bucket;
 import io.davit.repository.blobstore.S3UploadOptions;
@@ -82,14 +82,16 @@ final class ObjectStores {
                 new S3UploadOptions(settings.storageClass(), settings.serverSideEncryption(), settings.kmsKeyId());
         // Earlier releases ignored the environment, so their locations in us-east-1 need not name a region.
         S3Bucket fallback = bucket.withRegion(S3Bucket.DEFAULT_REGION);
-        boolean useFallback =
-                settings.region() == null && !bucket.equals(fallback) && isDenied(bucket) && !isDenied(fallback);
+        boolean useFallback = settings.region() == null
+                && !bucket.equals(fallback)
+                && isAccessDenied(bucket)
+                && !isAccessDenied(fallback);
         return new S3BlobStore(useFallback ? fallback : bucket, upload);
     }
 
-    private static boolean isDenied(S3Bucket bucket) {
+    private static boolean isAccessDenied(S3Bucket bucket) {
         try (BlobStore store = new S3BlobStore(bucket)) {
-            store.list(Prefixes.KEYS_PREFIX);
+            store.list(RepositoryPrefixes.KEYS_PREFIX);
             return false;
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.Denied) {

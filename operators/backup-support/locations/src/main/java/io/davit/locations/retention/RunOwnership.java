@@ -39,8 +39,8 @@ public record RunOwnership(String cluster, List<Run> ownedRuns, List<Run> foreig
     }
 
     /** Returns the notice for the schedule's owner. */
-    public Notice foreignRunsNotice() {
-        return new Notice(
+    public ForeignRunsNotice foreignRunsNotice() {
+        return new ForeignRunsNotice(
                 cluster,
                 foreignRuns.size(),
                 foreignRuns.stream()
@@ -51,10 +51,10 @@ public record RunOwnership(String cluster, List<Run> ownedRuns, List<Run> foreig
     }
 
     /** The number of runs that retention ignores, and the clusters that wrote them. */
-    public record Notice(String cluster, int runs, List<String> writers) {
+    public record ForeignRunsNotice(String cluster, int runs, List<String> writers) {
 
         /** The notice for a location without runs of other clusters. */
-        public static final Notice NONE = new Notice("", 0, List.of());
+        public static final ForeignRunsNotice NONE = new ForeignRunsNotice("", 0, List.of());
 
         public Optional<Condition> toCondition() {
             if (runs == 0) {

@@ -28,7 +28,7 @@ public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime
      * @param suspend whether the schedule is suspended
      * @param startingDeadlineSeconds how late a run may start; null for no limit
      */
-    public record Rules(
+    public record SchedulePolicy(
             boolean suspend,
             ConcurrencyPolicy concurrencyPolicy,
             @Nullable Long startingDeadlineSeconds) {}
@@ -43,7 +43,7 @@ public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime
      * @param runInProgress whether a run is in progress
      */
     public static ScheduleDecision evaluate(
-            Rules rules,
+            SchedulePolicy policy,
             CronSchedule schedule,
             Instant previousScheduleTime,
             Collection<Instant> runs,
@@ -55,11 +55,11 @@ public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime
                 Stream.concat(Stream.of(since), started.stream()).toList());
         schedule.next(lastHandledTime, now.instant()).ifPresent(now::reached);
         Optional<Instant> latest = schedule.latest(lastHandledTime, now.instant());
-        if (rules.suspend()) {
+        if (policy.suspend()) {
             return new ScheduleDecision(Optional.empty(), latest.orElse(lastHandledTime), 0);
         }
-        boolean late = latest.isPresent() && isPastDeadline(rules, latest.get(), now);
-        boolean waits = runInProgress && rules.concurrencyPolicy() == ConcurrencyPolicy.Forbid;
+        boolean late = latest.isPresent() && isPastDeadline(policy, latest.get(), now);
+        boolean waits = runInProgress && policy.concurrencyPolicy() == ConcurrencyPolicy.Forbid;
         Optional<Instant> start = late || waits ? Optional.empty() : latest;
         Instant lastScheduleTime = late ? latest.get() : start.orElse(lastHandledTime);
         long created =
@@ -70,8 +70,8 @@ public record ScheduleDecision(Optional<Instant> start, Instant lastScheduleTime
                 Math.max(0, schedule.count(since, lastScheduleTime, MAX_MISSED_COUNT) - created));
     }
 
-    private static boolean isPastDeadline(Rules rules, Instant time, Now now) {
-        return rules.startingDeadlineSeconds() != null
-                && now.reached(time.plusSeconds(rules.startingDeadlineSeconds() + 1));
+    private static boolean isPastDeadline(SchedulePolicy policy, Instant time, Now now) {
+        return policy.startingDeadlineSeconds() != null
+                && now.reached(time.plusSeconds(policy.startingDeadlineSeconds() + 1));
     }
 }

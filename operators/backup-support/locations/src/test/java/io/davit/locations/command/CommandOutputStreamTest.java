@@ -10,7 +10,7 @@ class CommandOutputStreamTest {
 
     /** A restore command that cannot write its output stops reading its input. */
     @Test
-    void neverStopsRequestingOutputThatIsDiscarded() {
+    void appliesNoBackpressureToDiscardedOutput() {
         AtomicInteger requests = new AtomicInteger();
         CommandOutputStream output = new CommandOutputStream(requests::incrementAndGet);
         output.add(ByteBuffer.allocate(1 << 20));

@@ -28,8 +28,8 @@ class LiveDatabaseDetectorTest {
         "pg/cache,",
         "app/photo,"
     })
-    void findsOnlyWritesToDatabases(String written, @Nullable String expected, @TempDir Path volume, @TempDir Path temp)
-            throws IOException {
+    void detectsChangesToDatabaseFilesOnly(
+            String written, @Nullable String expected, @TempDir Path volume, @TempDir Path temp) throws IOException {
         Files.createDirectories(volume.resolve("pg/base"));
         Files.createDirectories(volume.resolve("app"));
         Files.writeString(volume.resolve("pg/PG_VERSION"), "17");
@@ -44,7 +44,7 @@ class LiveDatabaseDetectorTest {
                         StandardCharsets.UTF_8),
                 temp.resolve("started").toString(),
                 new ExcludedPaths(List.of("*/cache", "*notes")));
-        assertThat(databases.serverMarkerFile()).contains("./pg/PG_VERSION");
+        assertThat(databases.databaseMarkerFile()).contains("./pg/PG_VERSION");
         assertThat(databases.findModifiedDatabaseFile()).isEmpty();
 
         Files.writeString(volume.resolve(written), "more", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

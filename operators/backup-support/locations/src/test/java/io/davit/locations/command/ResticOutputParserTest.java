@@ -31,8 +31,8 @@ class ResticOutputParserTest {
     @Test
     void failsOnUnexplainedExitCodeOrMissingSummary() {
         assertThatThrownBy(() -> parseOutput(true, SUMMARY_LINE, "exit code 3"))
-                .isInstanceOf(Restic.UnusableException.class);
-        assertThatThrownBy(() -> parseOutput(true, "exit code 0")).isInstanceOf(Restic.UnusableException.class);
+                .isInstanceOf(Restic.FallbackToTarException.class);
+        assertThatThrownBy(() -> parseOutput(true, "exit code 0")).isInstanceOf(Restic.FallbackToTarException.class);
         assertThatThrownBy(() -> parseOutput(true, errorLine("unknown"), SUMMARY_LINE, "exit code 3"))
                 .hasMessageEndingWith("unknown");
         assertThatThrownBy(() -> parseOutput(true, "Killed", "exit code 137"))
@@ -46,7 +46,7 @@ class ResticOutputParserTest {
                         errorLine("StreamPack: Get \\\"https://operator/data\\\": i/o timeout"),
                         SUMMARY_LINE,
                         "exit code 1"))
-                .isInstanceOf(Restic.UnusableException.class)
+                .isInstanceOf(Restic.FallbackToTarException.class)
                 .hasMessageEndingWith("i/o timeout");
     }
 

@@ -9,7 +9,7 @@ import io.davit.repository.Repository;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.error.RepositoryException;
-import io.davit.repository.restic.RepositoryView;
+import io.davit.repository.restic.ResticRepositoryView;
 import io.davit.repository.restic.ResticServer;
 import io.davit.repository.restic.VolumeReader;
 import io.davit.repository.restic.VolumeWriter;
@@ -117,7 +117,7 @@ class ResticTest {
     }
 
     @Test
-    void skipsUnchangedFilesOfCloneAndKeepsRepositoryValidAfterGc() throws Exception {
+    void incrementalBackupOfCloneStaysValidAfterGc() throws Exception {
         sh("from", "for i in $(seq 20); do head -c 400K /dev/urandom >$i; done");
         Run first = backUp("first", "from", ExcludedPaths.NONE);
         sh("clone", "cp -a ../../from/data/. .");
@@ -147,7 +147,7 @@ class ResticTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"printf flip | dd conv=notrunc bs=1 seek=1000 of=$pack", "truncate -s -2000 $pack", "rm $pack"})
-    void limitsCorruptPackToItsFilesAndReplacesItInNextRun(String damage) throws Exception {
+    void corruptPackAffectsOnlyItsFilesUntilNextBackup(String damage) throws Exception {
         sh("from", "head -c 400K /dev/urandom >lost");
         backUp("first", "from", ExcludedPaths.NONE);
         sh("from", "echo intact >kept");
@@ -223,7 +223,7 @@ class ResticTest {
         }
     }
 
-    private Restic.Result transfer(Restic restic, RepositoryView view, ResticTransfer.Operation operation)
+    private Restic.Result transfer(Restic restic, ResticRepositoryView view, ResticTransfer.Operation operation)
             throws IOException {
         ResticTransfer transfer = new ResticTransfer(dataMover);
         return transfer.attempt(restic, () -> Optional.of(view), operation)

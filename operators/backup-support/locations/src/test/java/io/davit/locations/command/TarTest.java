@@ -32,7 +32,7 @@ class TarTest {
     }
 
     @Test
-    void keepsOwnersModesTimesLinksAttributesAndHoles() throws Exception {
+    void preservesFileMetadataLinksAndSparseFiles() throws Exception {
         runScript("chown 1000680000:1000680000 from/sparse");
         Files.setAttribute(temp.resolve("from/sparse"), "user:color", "blue".getBytes(StandardCharsets.UTF_8));
 

@@ -37,7 +37,7 @@ class TrailerInputStreamTest {
     @Test
     void shellWaitsForAcknowledgementAndPreservesExitCode() throws Exception {
         List<String> command = List.of("sh", "-c", "cat; printf %s \"$0\"; exit 3", "a 'b' $c");
-        Process shell = new ProcessBuilder(AcknowledgedCommand.wrap(command, "MARKER")).start();
+        Process shell = new ProcessBuilder(AcknowledgedCommand.withExitCodeTrailer(command, "MARKER")).start();
         InputStream output = withoutTrailer(shell.getInputStream());
 
         assertThat(new String(output.readNBytes(8), US_ASCII)).isEqualTo("a 'b' $c");

@@ -57,12 +57,13 @@ class RetentionPolicyTest {
     }
 
     @Test
-    void partialRunsNeverExpireACompleteRun() {
+    void keepsCompleteRunDespiteNewerPartialRuns() {
         List<Run> runs = IntStream.rangeClosed(11, 16)
                 .mapToObj(day -> newRun("2026-12-%dT03:00".formatted(day)))
                 .toList();
         runs.subList(3, 6)
-                .forEach(run -> run.metadata().putObject(Run.MISSING_KEY).put("*.example.com", "unavailable"));
+                .forEach(run ->
+                        run.metadata().putObject(Run.MISSING_METADATA_KEY).put("*.example.com", "unavailable"));
 
         assertThat(retainedRuns(new RetentionPolicy(2, null, ZoneOffset.UTC), runs, NOW))
                 .isEqualTo("12-12T03 12-13T03 12-15T03 12-16T03");
@@ -91,7 +92,7 @@ class RetentionPolicyTest {
     }
 
     @Test
-    void partlyRestorableRunsNeverExpireTheLastCompleteOne() {
+    void keepsCompleteRunDespiteNewerPartlyRestorableRuns() {
         List<Run> runs = List.of(
                 newRun("2026-12-16T03:00"),
                 newRun("2026-12-17T03:00"),

@@ -3,7 +3,7 @@ package io.davit.locations.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
-import io.davit.locations.schedule.ScheduleDecision.Rules;
+import io.davit.locations.schedule.ScheduleDecision.SchedulePolicy;
 import io.davit.model.cron.CronSchedule;
 import io.davit.operator.Now;
 import java.time.Instant;
@@ -63,7 +63,7 @@ class ScheduleDecisionTest {
                         .toList();
 
         ScheduleDecision scheduleDecision = ScheduleDecision.evaluate(
-                new Rules(suspend, policy, deadline),
+                new SchedulePolicy(suspend, policy, deadline),
                 HOURLY_SCHEDULE,
                 parseTime(previousScheduleTime),
                 runs,
@@ -81,7 +81,7 @@ class ScheduleDecisionTest {
     void requeuesForTheNextRunAndTheDeadline() {
         Now early = Now.at(parseTime("09:30"));
         ScheduleDecision.evaluate(
-                new Rules(false, ConcurrencyPolicy.Forbid, 60L),
+                new SchedulePolicy(false, ConcurrencyPolicy.Forbid, 60L),
                 HOURLY_SCHEDULE,
                 parseTime("09:00"),
                 List.of(),
@@ -91,7 +91,7 @@ class ScheduleDecisionTest {
 
         Now busy = Now.at(parseTime("10:00"));
         ScheduleDecision.evaluate(
-                new Rules(false, ConcurrencyPolicy.Forbid, 60L),
+                new SchedulePolicy(false, ConcurrencyPolicy.Forbid, 60L),
                 HOURLY_SCHEDULE,
                 parseTime("09:00"),
                 List.of(),
@@ -114,7 +114,7 @@ class ScheduleDecisionTest {
             while (now.isBefore(start.plusSeconds(200_000))) {
                 now = now.plusSeconds(random.nextInt(2000));
                 ScheduleDecision scheduleDecision = ScheduleDecision.evaluate(
-                        new Rules(false, ConcurrencyPolicy.Forbid, random.nextBoolean() ? null : 300L),
+                        new SchedulePolicy(false, ConcurrencyPolicy.Forbid, random.nextBoolean() ? null : 300L),
                         schedule,
                         previousScheduleTime,
                         started,
@@ -129,7 +129,7 @@ class ScheduleDecisionTest {
                 }
             }
             ScheduleDecision last = ScheduleDecision.evaluate(
-                    new Rules(false, ConcurrencyPolicy.Forbid, 0L),
+                    new SchedulePolicy(false, ConcurrencyPolicy.Forbid, 0L),
                     schedule,
                     previousScheduleTime,
                     started,

@@ -53,18 +53,18 @@ public final class AzureBlobStore implements BlobStore {
     /** @param maxAttempts the maximum number of attempts per request, with backoff between them */
     AzureBlobStore(AzureContainer container, int maxAttempts) {
         this.container = container;
-        this.folder = Prefixes.toFolder(container.prefix());
+        this.folder = RepositoryPrefixes.toFolder(container.prefix());
         this.client = AzureClients.create(container, maxAttempts);
     }
 
     @Override
     public boolean create(String name, byte[] content) {
         // The same content means that an attempt whose response was lost created the blob.
-        return execute("write", name, () -> upload(name, content)) || Arrays.equals(openVolume(name), content);
+        return execute("write", name, () -> upload(name, content)) || Arrays.equals(readAllBytes(name), content);
     }
 
     @Override
-    public byte[] openVolume(String name) {
+    public byte[] readAllBytes(String name) {
         return execute("read", name, () -> download(name, null, new ByteArrayOutputStream()));
     }
 
@@ -170,7 +170,7 @@ public final class AzureBlobStore implements BlobStore {
         Optional<MsalServiceException> entraId = findCause(thrown, MsalServiceException.class);
         if (entraId.isPresent()) {
             String message = String.valueOf(entraId.get().getMessage());
-            return isRejection(entraId.get())
+            return isAuthenticationRejected(entraId.get())
                     ? errors.tokenDenied(message)
                     : errors.newException(
                             Reason.Unavailable, "cannot get an access token: " + message, "try again later");
@@ -198,7 +198,7 @@ public final class AzureBlobStore implements BlobStore {
     }
 
     /** MSAL provides the status only for a well-formed OAuth error. */
-    private static boolean isRejection(MsalServiceException response) {
+    private static boolean isAuthenticationRejected(MsalServiceException response) {
         Integer status = response.statusCode();
         return response instanceof MsalInteractionRequiredException || (status != null && status < 429);
     }

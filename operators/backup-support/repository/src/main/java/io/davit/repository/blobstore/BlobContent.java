@@ -20,21 +20,21 @@ import java.util.function.Predicate;
 public final class BlobContent {
 
     /** The total size of the content that is copied into memory at a time, for stores that cannot stream it. */
-    public static final int MEMORY_LIMIT_BYTES = Math.max(26 << 20, HeapBudget.capacity(6, 1, 512 << 20));
+    public static final int MEMORY_LIMIT_BYTES = Math.max(26 << 20, HeapBudget.maxItemsInHeapFraction(6, 1, 512 << 20));
 
     private static final Semaphore MEMORY_PERMITS = new Semaphore(MEMORY_LIMIT_BYTES, true);
 
     /** The JDK copies each read of a file through a native buffer of the same size. */
     private static final int BUFFER_SIZE = 64 << 10;
 
-    private interface Source {
+    private interface RandomAccessSource {
         void read(int from, byte[] destination, int offset, int length) throws IOException;
     }
 
     private final int size;
-    private final Source source;
+    private final RandomAccessSource source;
 
-    private BlobContent(int size, Source source) {
+    private BlobContent(int size, RandomAccessSource source) {
         this.size = size;
         this.source = source;
     }
@@ -119,7 +119,7 @@ public final class BlobContent {
      * Returns whether an existing file has this content, which means that an attempt whose response was lost created
      * it. No two writers produce the same content.
      */
-    boolean isStoredAs(BlobStore store, String name) {
+    boolean matchesStoredBlob(BlobStore store, String name) {
         try (InputStream stored = store.open(name, 0, size + 1)) {
             for (int at = 0; at <= size; at += BUFFER_SIZE) {
                 if (!Arrays.equals(stored.readNBytes(BUFFER_SIZE), read(at, BUFFER_SIZE))) {

@@ -28,7 +28,7 @@ public interface BlobStore extends AutoCloseable {
     }
 
     /** Reads an entire file. */
-    byte[] openVolume(String name);
+    byte[] readAllBytes(String name);
 
     /** Reads a range of a file. Returns fewer bytes if the file ends within the range. */
     byte[] read(String name, long from, int length);

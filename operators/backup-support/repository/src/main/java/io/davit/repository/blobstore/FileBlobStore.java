@@ -81,7 +81,7 @@ public final class FileBlobStore implements BlobStore {
     }
 
     @Override
-    public byte[] openVolume(String name) {
+    public byte[] readAllBytes(String name) {
         Path file = root.resolve(name);
         try {
             return Files.readAllBytes(file);

@@ -47,7 +47,7 @@ public final class GcsBlobStore implements BlobStore {
     /** @param maxAttempts the maximum number of attempts per request, with backoff between them */
     GcsBlobStore(GcsBucket bucket, HttpTransport transport, int maxAttempts) {
         this.bucket = bucket;
-        this.folder = Prefixes.toFolder(bucket.prefix());
+        this.folder = RepositoryPrefixes.toFolder(bucket.prefix());
         this.objects = GcsClients.create(bucket, transport, maxAttempts).objects();
     }
 
@@ -58,11 +58,11 @@ public final class GcsBlobStore implements BlobStore {
 
     @Override
     public boolean create(String name, BlobContent content) {
-        return execute("write", name, () -> upload(name, content)) || content.isStoredAs(this, name);
+        return execute("write", name, () -> upload(name, content)) || content.matchesStoredBlob(this, name);
     }
 
     @Override
-    public byte[] openVolume(String name) {
+    public byte[] readAllBytes(String name) {
         return execute("read", name, () -> {
             try (InputStream content = objects.get(bucket.name(), folder + name).executeMediaAsInputStream()) {
                 return content.readAllBytes();

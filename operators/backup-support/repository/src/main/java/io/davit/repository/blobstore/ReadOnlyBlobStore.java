@@ -23,8 +23,8 @@ public record ReadOnlyBlobStore(BlobStore delegate, String rejectionMessage) imp
     }
 
     @Override
-    public byte[] openVolume(String name) {
-        return delegate.openVolume(name);
+    public byte[] readAllBytes(String name) {
+        return delegate.readAllBytes(name);
     }
 
     @Override

@@ -61,10 +61,10 @@ public final class S3BlobStore implements BlobStore {
     private final int maxAttempts;
     private final S3Client client;
     private volatile @Nullable String cachedFolder;
-    private volatile ConditionalWrites conditionalWrites = ConditionalWrites.UNKNOWN;
+    private volatile ConditionalWriteSupport conditionalWriteSupport = ConditionalWriteSupport.UNKNOWN;
 
     /** How the server handles conditional writes ({@code If-None-Match}). */
-    private enum ConditionalWrites {
+    private enum ConditionalWriteSupport {
         UNKNOWN,
         SUPPORTED,
         UNSUPPORTED
@@ -100,31 +100,32 @@ public final class S3BlobStore implements BlobStore {
     @Override
     public boolean create(String name, BlobContent content) {
         return execute("write", name, () -> {
-            if (conditionalWrites != ConditionalWrites.SUPPORTED && exists(name)) {
-                return content.isStoredAs(this, name);
+            if (conditionalWriteSupport != ConditionalWriteSupport.SUPPORTED && exists(name)) {
+                return content.matchesStoredBlob(this, name);
             }
             boolean large = content.size() > SMALL_BODY_BYTES;
             try {
                 if (!putIfAbsent(name, content)) {
-                    return content.isStoredAs(this, name);
+                    return content.matchesStoredBlob(this, name);
                 }
             } catch (SdkClientException e) {
                 // A server may reject the precondition and close the connection while the body is still being sent.
                 if (large && exists(name)) {
-                    return content.isStoredAs(this, name);
+                    return content.matchesStoredBlob(this, name);
                 }
                 throw e;
             }
-            if (conditionalWrites == ConditionalWrites.UNKNOWN && !large) {
-                conditionalWrites =
-                        putIfAbsent(name, content) ? ConditionalWrites.UNSUPPORTED : ConditionalWrites.SUPPORTED;
+            if (conditionalWriteSupport == ConditionalWriteSupport.UNKNOWN && !large) {
+                conditionalWriteSupport = putIfAbsent(name, content)
+                        ? ConditionalWriteSupport.UNSUPPORTED
+                        : ConditionalWriteSupport.SUPPORTED;
             }
             return true;
         });
     }
 
     @Override
-    public byte[] openVolume(String name) {
+    public byte[] readAllBytes(String name) {
         return execute(
                 "read",
                 name,
@@ -210,7 +211,7 @@ public final class S3BlobStore implements BlobStore {
     private String resolveFolder() {
         String cached = cachedFolder;
         if (cached == null) {
-            String literal = bucket.literalFolder();
+            String literal = bucket.unnormalizedFolder();
             cached = !literal.equals(bucket.folder()) && hasRepository(literal) ? literal : bucket.folder();
             cachedFolder = cached;
         }
@@ -220,7 +221,7 @@ public final class S3BlobStore implements BlobStore {
     private boolean hasRepository(String prefix) {
         try {
             return client
-                    .listObjectsV2(list -> list.bucket(bucket.name()).prefix(prefix + Prefixes.KEYS_PREFIX))
+                    .listObjectsV2(list -> list.bucket(bucket.name()).prefix(prefix + RepositoryPrefixes.KEYS_PREFIX))
                     .contents()
                     .stream()
                     .anyMatch(file -> file.key().startsWith(prefix));
@@ -251,15 +252,16 @@ public final class S3BlobStore implements BlobStore {
                         put.storageClass(uploadOptions.storageClass())
                                 .serverSideEncryption(uploadOptions.serverSideEncryption())
                                 .ssekmsKeyId(uploadOptions.kmsKeyId());
-                        if (conditionalWrites != ConditionalWrites.UNSUPPORTED) {
+                        if (conditionalWriteSupport != ConditionalWriteSupport.UNSUPPORTED) {
                             put.ifNoneMatch("*");
                         }
                     },
                     RequestBody.fromContentProvider(content::open, content.size(), "application/octet-stream"));
             return true;
         } catch (S3Exception e) {
-            if (e.statusCode() == HTTP_NOT_IMPLEMENTED && conditionalWrites != ConditionalWrites.UNSUPPORTED) {
-                conditionalWrites = ConditionalWrites.UNSUPPORTED;
+            if (e.statusCode() == HTTP_NOT_IMPLEMENTED
+                    && conditionalWriteSupport != ConditionalWriteSupport.UNSUPPORTED) {
+                conditionalWriteSupport = ConditionalWriteSupport.UNSUPPORTED;
                 return putIfAbsent(name, content, remainingAttempts);
             }
             if (e.statusCode() == HTTP_PRECONDITION_FAILED) {

@@ -67,11 +67,11 @@ public record S3Bucket(
     }
 
     String folder() {
-        return Prefixes.toFolder(prefix);
+        return RepositoryPrefixes.toFolder(prefix);
     }
 
     /** Returns the prefix as a folder, with its slashes unchanged. */
-    String literalFolder() {
+    String unnormalizedFolder() {
         return prefix.isEmpty() || prefix.endsWith("/") ? prefix : prefix + "/";
     }
 

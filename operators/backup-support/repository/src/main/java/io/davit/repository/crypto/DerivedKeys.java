@@ -53,7 +53,7 @@ public final class DerivedKeys {
     }
 
     /** Returns an opaque pseudonym for a string, for use in file names. */
-    public String derivePseudonym(String text, int bytes) {
+    public String obfuscateName(String text, int bytes) {
         return HexFormat.of().formatHex(derive("name\0" + text, bytes));
     }
 

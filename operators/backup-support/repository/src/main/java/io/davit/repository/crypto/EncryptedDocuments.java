@@ -38,7 +38,7 @@ public final class EncryptedDocuments {
     }
 
     public ObjectNode read(String name) {
-        byte[] compressed = derivedKeys.decrypt(blobStore, name, blobStore.openVolume(name));
+        byte[] compressed = derivedKeys.decrypt(blobStore, name, blobStore.readAllBytes(name));
         ObjectNode document = Json.parseObject(Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed)));
         int format = document.path(FORMAT_FIELD).asInt();
         if (format > CURRENT_FORMAT_VERSION) {

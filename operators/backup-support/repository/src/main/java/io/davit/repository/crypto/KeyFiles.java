@@ -4,7 +4,7 @@ import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.BlobStore.BlobInfo;
-import io.davit.repository.blobstore.Prefixes;
+import io.davit.repository.blobstore.RepositoryPrefixes;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import java.security.GeneralSecurityException;
@@ -20,9 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class KeyFiles {
 
-    static final String FOLDER = Prefixes.KEYS_PREFIX;
-    private static final String FIRST_FILE = FOLDER + "1";
-    private static final String SECOND_FILE = FOLDER + "2";
+    static final String FOLDER = RepositoryPrefixes.KEYS_PREFIX;
+    private static final String PRIMARY_KEY_FILE = FOLDER + "1";
+    private static final String REPLICA_KEY_FILE = FOLDER + "2";
     private static final int REPLICA_COUNT = 2;
 
     private final BlobStore blobStore;
@@ -42,14 +42,14 @@ public final class KeyFiles {
      * Generates and stores the repository key. If another process initialized the repository first, its key prevails.
      */
     public void initialize(KeyEncryptionKey key) {
-        if (!blobStore.list(Prefixes.PACKS_PREFIX).isEmpty() && !hasKeyFiles()) {
+        if (!blobStore.list(RepositoryPrefixes.PACKS_PREFIX).isEmpty() && !hasKeyFiles()) {
             throw new RepositoryException(
                     Reason.Missing,
                     blobStore + " is missing " + FOLDER
                             + ", which is required to read it; recover that directory from a replica, or use an empty location");
         }
-        blobStore.create(FIRST_FILE, key.wrap(KeyEncryptionKey.generateKeyBytes()));
-        blobStore.create(SECOND_FILE, blobStore.openVolume(FIRST_FILE));
+        blobStore.create(PRIMARY_KEY_FILE, key.wrap(KeyEncryptionKey.generateKeyBytes()));
+        blobStore.create(REPLICA_KEY_FILE, blobStore.readAllBytes(PRIMARY_KEY_FILE));
     }
 
     /** Unwraps and returns the repository key. */
@@ -113,7 +113,7 @@ public final class KeyFiles {
         byte[] retained = findAndUnwrapKey(key).file;
         blobStore.list(FOLDER).stream()
                 .map(BlobInfo::name)
-                .filter(name -> !Arrays.equals(blobStore.openVolume(name), retained))
+                .filter(name -> !Arrays.equals(blobStore.readAllBytes(name), retained))
                 .forEach(blobStore::delete);
     }
 
@@ -144,7 +144,7 @@ public final class KeyFiles {
 
     private byte[] readFile(BlobInfo blob) {
         try {
-            return blobStore.openVolume(blob.name());
+            return blobStore.readAllBytes(blob.name());
         } catch (RepositoryException e) {
             throw e.reason() == Reason.Missing
                     ? new RepositoryException(

@@ -12,7 +12,7 @@ import io.davit.repository.restic.VolumeGarbageFinder;
 import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.run.Manifest;
 import io.davit.repository.run.RunCatalog;
-import io.davit.repository.run.RunSlot;
+import io.davit.repository.run.RunStorageId;
 import io.davit.repository.run.WriterMarker;
 import io.davit.repository.transfer.Parallel;
 import java.time.Duration;
@@ -58,7 +58,7 @@ import java.util.stream.Stream;
 public final class PackCollector {
 
     /** For how many grace periods the packs of an interrupted volume backup are kept for the next attempt. */
-    private static final int RESUMABLE_GRACE_PERIODS = 3;
+    private static final int RESUME_WINDOW_IN_GRACE_PERIODS = 3;
 
     private final BlobStore blobStore;
     private final EncryptedDocuments documents;
@@ -70,12 +70,12 @@ public final class PackCollector {
     private final List<BlobInfo> verificationFiles;
 
     /** The results of earlier collections, by file name. */
-    private final Map<String, UnreferencedPacks> previousResults;
+    private final Map<String, UnreferencedPacks> previousGcResults;
 
     /** The writers in progress, each with its latest heartbeat. */
-    private final Map<RunSlot, String> heartbeatsByWriter;
+    private final Map<RunStorageId, String> heartbeatsByWriter;
 
-    private final Set<RunSlot> finishedSlots;
+    private final Set<RunStorageId> finishedStorageIds;
     private final Set<String> referencedFiles;
     private final Queue<StoredVolume> referencedVolumes = new ConcurrentLinkedQueue<>();
 
@@ -101,20 +101,22 @@ public final class PackCollector {
                 .filter(file -> PackId.isPack(file.name()))
                 .toList();
         VolumeGarbageFinder garbage = repositories.newGarbageFinder();
-        this.verificationFiles = blobStore.list(RunSlot.VERIFICATIONS_FOLDER);
-        this.previousResults = loadPreviousResults();
+        this.verificationFiles = blobStore.list(RunStorageId.VERIFICATIONS_FOLDER);
+        this.previousGcResults = loadPreviousGcResults();
         this.heartbeatsByWriter = listWriterHeartbeats();
-        List<BlobInfo> manifests = blobStore.list(RunSlot.MANIFESTS_FOLDER);
-        this.finishedSlots = manifests.stream()
-                .map(file -> RunSlot.fromFileName(file.name()))
+        List<BlobInfo> manifests = blobStore.list(RunStorageId.MANIFESTS_FOLDER);
+        this.finishedStorageIds = manifests.stream()
+                .map(file -> RunStorageId.fromFileName(file.name()))
                 .collect(Collectors.toSet());
         abandonStaleWriters();
         removeWriterMarkers();
         this.referencedFiles = findReferencedPacks(manifests);
         Map<Long, String> seriesByActiveWriter = heartbeatsByWriter.keySet().stream()
-                .collect(Collectors.toMap(RunSlot::writerId, RunSlot::seriesPrefix, (first, _) -> first));
+                .collect(Collectors.toMap(RunStorageId::writerId, RunStorageId::seriesPrefix, (first, _) -> first));
         VolumeGarbageFinder.UnreferencedFiles unreferenced = garbage.findUnreferenced(
-                referencedVolumes, seriesByActiveWriter, now.minus(gracePeriod.multipliedBy(RESUMABLE_GRACE_PERIODS)));
+                referencedVolumes,
+                seriesByActiveWriter,
+                now.minus(gracePeriod.multipliedBy(RESUME_WINDOW_IN_GRACE_PERIODS)));
         this.packs =
                 Stream.concat(ownPacks.stream(), unreferenced.files().stream()).toList();
         this.resumableFiles = new HashSet<>(unreferenced.resumable());
@@ -127,12 +129,12 @@ public final class PackCollector {
 
     public CollectionResult collect() {
         verificationFiles.stream()
-                .filter(file -> !finishedSlots.contains(RunSlot.fromFileName(file.name()))
+                .filter(file -> !finishedStorageIds.contains(RunStorageId.fromFileName(file.name()))
                         && !catalog.indicatesLostRun(file.name()))
                 .forEach(orphan -> blobStore.delete(orphan.name()));
-        Set<String> deleted = deleteMarked();
+        Set<String> deleted = sweepMarkedPacks();
         blobStore.list(BlockReader.CORRUPT_MARKER_FOLDER).stream()
-                .filter(file -> packNames().noneMatch(BlockReader.packFileForMarker(file.name())::equals))
+                .filter(file -> packNames().noneMatch(BlockReader.packFileForCorruptMarker(file.name())::equals))
                 .forEach(file -> blobStore.delete(file.name()));
         Set<String> marked = markUnreferenced(deleted);
         long freed = packs.stream()
@@ -142,7 +144,7 @@ public final class PackCollector {
         return new CollectionResult(marked.size(), deleted.size(), freed);
     }
 
-    private Map<String, UnreferencedPacks> loadPreviousResults() {
+    private Map<String, UnreferencedPacks> loadPreviousGcResults() {
         Map<String, UnreferencedPacks> read = UnreferencedPacks.readAll(blobStore, documents);
         // The clock was wrong then or is wrong now, so these records are discarded and rewritten.
         read.entrySet().removeIf(each -> {
@@ -155,38 +157,38 @@ public final class PackCollector {
         return read;
     }
 
-    private Map<RunSlot, String> listWriterHeartbeats() {
-        return blobStore.list(RunSlot.MARKERS_FOLDER).stream()
+    private Map<RunStorageId, String> listWriterHeartbeats() {
+        return blobStore.list(RunStorageId.MARKERS_FOLDER).stream()
                 .map(BlobInfo::name)
                 .collect(Collectors.toMap(
-                        RunSlot::fromFileName,
+                        RunStorageId::fromFileName,
                         heartbeat -> heartbeat,
                         (one, other) -> one.compareTo(other) > 0 ? one : other));
     }
 
     private void abandonStaleWriters() {
         heartbeatsByWriter.forEach((writer, heartbeat) -> {
-            boolean stale = resultsPastGracePeriod()
+            boolean stale = gcResultsPastGracePeriod()
                     .anyMatch(each -> heartbeat.equals(each.getValue().writers().get(writer.name())));
-            if (stale && !finishedSlots.contains(writer)) {
-                blobStore.create(writer.manifestFile(), RunSlot.ABANDONED_MANIFEST_CONTENT);
+            if (stale && !finishedStorageIds.contains(writer)) {
+                blobStore.create(writer.manifestFile(), RunStorageId.ABANDONED_MANIFEST_CONTENT);
             }
         });
     }
 
     private void removeWriterMarkers() {
         heartbeatsByWriter.keySet().stream()
-                .filter(finishedSlots::contains)
+                .filter(finishedStorageIds::contains)
                 .forEach(writer -> WriterMarker.remove(blobStore, writer));
-        heartbeatsByWriter.keySet().removeAll(finishedSlots);
+        heartbeatsByWriter.keySet().removeAll(finishedStorageIds);
     }
 
     private Set<String> findReferencedPacks(List<BlobInfo> manifests) {
         Set<String> all = ConcurrentHashMap.newKeySet();
         Parallel.map(
                 blobStore.concurrency(),
-                RunCatalog.committedSlots(manifests),
-                slot -> all.addAll(packsReferencedBy(slot)));
+                RunCatalog.committedStorageIds(manifests),
+                storageId -> all.addAll(packsReferencedBy(storageId)));
         return all;
     }
 
@@ -194,9 +196,9 @@ public final class PackCollector {
      * Returns the packs that a run references, and notes its volumes. A corrupt manifest is not skipped, because it may be repaired and would
      * then need its packs.
      */
-    private Set<String> packsReferencedBy(RunSlot slot) {
+    private Set<String> packsReferencedBy(RunStorageId storageId) {
         try {
-            Manifest manifest = catalog.readManifest(slot);
+            Manifest manifest = catalog.readManifest(storageId);
             referencedVolumes.addAll(manifest.run().volumes());
             return manifest.packs().keySet().stream().map(PackId::fileName).collect(Collectors.toSet());
         } catch (RepositoryException e) {
@@ -207,13 +209,13 @@ public final class PackCollector {
         }
     }
 
-    private Set<String> deleteMarked() {
+    private Set<String> sweepMarkedPacks() {
         Set<String> deleted = new HashSet<>();
         // A concurrent collection may be ahead, and packs that it removed from the list may be in use again.
         Set<String> existing = blobStore.list(UnreferencedPacks.FOLDER).stream()
                 .map(BlobInfo::name)
                 .collect(Collectors.toSet());
-        Map<String, UnreferencedPacks> eligible = resultsPastGracePeriod()
+        Map<String, UnreferencedPacks> eligible = gcResultsPastGracePeriod()
                 .filter(each -> existing.contains(each.getKey()))
                 .filter(each -> isObservedByAllWriters(each.getKey()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -223,11 +225,11 @@ public final class PackCollector {
                         .filter(Predicate.not(referencedFiles::contains))
                         .forEach(deleted::add));
         deleted.stream()
-                .collect(Collectors.groupingBy(VolumeGarbageFinder::deletionRank, TreeMap::new, Collectors.toSet()))
+                .collect(Collectors.groupingBy(VolumeGarbageFinder::deletionOrder, TreeMap::new, Collectors.toSet()))
                 .values()
                 .forEach(this::delete);
         delete(eligible.keySet());
-        previousResults.keySet().removeAll(eligible.keySet());
+        previousGcResults.keySet().removeAll(eligible.keySet());
         return deleted;
     }
 
@@ -238,12 +240,12 @@ public final class PackCollector {
         });
     }
 
-    private boolean isObservedByAllWriters(String marked) {
-        Stream<Set<String>> laterLists = previousResults.values().stream()
-                .filter(each -> each.predecessors().contains(marked))
+    private boolean isObservedByAllWriters(String gcResultFile) {
+        Stream<Set<String>> laterLists = previousGcResults.values().stream()
+                .filter(each -> each.predecessors().contains(gcResultFile))
                 .map(each -> each.writers().keySet());
         Set<String> activeWriters =
-                heartbeatsByWriter.keySet().stream().map(RunSlot::name).collect(Collectors.toSet());
+                heartbeatsByWriter.keySet().stream().map(RunStorageId::name).collect(Collectors.toSet());
         return activeWriters.isEmpty()
                 || laterLists.anyMatch(list -> list.stream().noneMatch(activeWriters::contains));
     }
@@ -253,19 +255,19 @@ public final class PackCollector {
         Set<String> marked = packNames()
                 .filter(pack -> !referencedFiles.contains(pack) && !deleted.contains(pack))
                 .filter(pack -> !resumableFiles.contains(pack))
-                .filter(pack -> previousResults.values().stream()
+                .filter(pack -> previousGcResults.values().stream()
                         .noneMatch(each -> each.packs().contains(pack)))
                 .collect(Collectors.toSet());
         Map<String, String> heartbeats = new HashMap<>();
         heartbeatsByWriter.forEach((writer, heartbeat) -> heartbeats.put(writer.name(), heartbeat));
-        boolean hasNewPacks = !previousResults.values().stream()
+        boolean hasNewPacks = !previousGcResults.values().stream()
                 .flatMap(each -> each.writers().entrySet().stream())
                 .collect(Collectors.toSet())
                 .containsAll(heartbeats.entrySet());
         if (hasNewPacks || !marked.isEmpty()) {
             documents.create(
                     UnreferencedPacks.FOLDER + UUID.randomUUID(),
-                    new UnreferencedPacks(now, Set.copyOf(previousResults.keySet()), heartbeats, marked).toJson());
+                    new UnreferencedPacks(now, Set.copyOf(previousGcResults.keySet()), heartbeats, marked).toJson());
         }
         return marked;
     }
@@ -274,8 +276,8 @@ public final class PackCollector {
         return packs.stream().map(BlobInfo::name);
     }
 
-    private Stream<Map.Entry<String, UnreferencedPacks>> resultsPastGracePeriod() {
-        return previousResults.entrySet().stream()
+    private Stream<Map.Entry<String, UnreferencedPacks>> gcResultsPastGracePeriod() {
+        return previousGcResults.entrySet().stream()
                 .filter(each -> !now.isBefore(each.getValue().time().plus(gracePeriod)));
     }
 }

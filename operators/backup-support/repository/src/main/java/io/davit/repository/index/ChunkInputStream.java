@@ -18,11 +18,11 @@ import java.util.concurrent.CompletionException;
 final class ChunkInputStream extends InputStream {
 
     /** Limits the blocks in memory. Each takes three times its size while it is decrypted and decompressed. */
-    private static final int MAX_READ_AHEAD_BYTES = HeapBudget.capacity(12, 3, 16 << 20);
+    private static final int MAX_READ_AHEAD_BYTES = HeapBudget.maxItemsInHeapFraction(12, 3, 16 << 20);
 
     private static final int MAX_READ_AHEAD_CHUNKS = 4096;
 
-    private final ListReader listReader;
+    private final DeltaListReader listReader;
     private final BlockReader blockReader;
     private final Deque<ChunkLocation> upcomingChunks = new ArrayDeque<>();
     private final Map<ChunkLocation.Block, BlockRead> readsByBlock = new HashMap<>();
@@ -43,7 +43,7 @@ final class ChunkInputStream extends InputStream {
     }
 
     ChunkInputStream(InputStream listReader, BlockReader blockReader) {
-        this.listReader = new ListReader(listReader);
+        this.listReader = new DeltaListReader(listReader);
         this.blockReader = blockReader;
     }
 

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 public final class ChunkListWriter {
 
     private static final int MIN_PAGE_ENTRIES = 4;
-    private static final int AVERAGE_EXTRA_ENTRIES = 12;
+    private static final int PAGE_BOUNDARY_MODULUS = 12;
     private static final int MAX_PAGE_ENTRIES = 128;
 
     /** The size of the pages that are stored together. */
     private static final int BATCH_SIZE_BYTES = 256 << 10;
 
     private final PackWriter packWriter;
-    private final ListWriter pageWriter = new ListWriter();
+    private final DeltaListWriter pageWriter = new DeltaListWriter();
     private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
     private final List<Integer> pageOffsets = new ArrayList<>();
     private int pageEntryCount;
@@ -42,7 +42,7 @@ public final class ChunkListWriter {
         chunkCount++;
         pageEntryCount++;
         if (pageEntryCount >= MAX_PAGE_ENTRIES
-                || (pageEntryCount >= MIN_PAGE_ENTRIES && chunk.hash().word3() % AVERAGE_EXTRA_ENTRIES == 0)) {
+                || (pageEntryCount >= MIN_PAGE_ENTRIES && chunk.hash().word3() % PAGE_BOUNDARY_MODULUS == 0)) {
             endPage();
         }
         if (batch.size() >= BATCH_SIZE_BYTES) {

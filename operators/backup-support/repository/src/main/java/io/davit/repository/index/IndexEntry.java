@@ -10,7 +10,7 @@ import io.davit.repository.pack.PendingChunk;
  */
 public record IndexEntry(String path, long size, ContentHash hash, int depth, PendingChunk content) {
 
-    void write(ListWriter list) {
+    void write(DeltaListWriter list) {
         list.writePath(path)
                 .writeHash(hash)
                 .writeNumber(depth)
@@ -18,7 +18,7 @@ public record IndexEntry(String path, long size, ContentHash hash, int depth, Pe
                 .writeLocation(content.location());
     }
 
-    static IndexEntry read(ListReader list) {
+    static IndexEntry read(DeltaListReader list) {
         String path = list.readPath();
         ContentHash hash = list.readHash();
         int depth = (int) list.readNumber();

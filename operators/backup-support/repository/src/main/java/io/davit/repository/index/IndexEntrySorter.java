@@ -43,7 +43,7 @@ public final class IndexEntrySorter {
     private void finishBatch() {
         flushPending.run();
         unsorted.sort(Comparator.comparing(IndexEntry::path));
-        ListWriter list = new ListWriter();
+        DeltaListWriter list = new DeltaListWriter();
         unsorted.forEach(indexEntry -> indexEntry.write(list));
         unsorted.clear();
         batches.add(list.drain());
@@ -57,7 +57,7 @@ public final class IndexEntrySorter {
 
         MergingIterator(List<byte[]> lists) {
             for (int i = 0; i < lists.size(); i++) {
-                ListReader list = new ListReader(lists.get(i));
+                DeltaListReader list = new DeltaListReader(lists.get(i));
                 if (!list.isAtEnd()) {
                     batches.add(new Batch(i, list));
                 }
@@ -101,10 +101,10 @@ public final class IndexEntrySorter {
     private static final class Batch {
 
         private final int number;
-        private final ListReader list;
+        private final DeltaListReader list;
         private IndexEntry next;
 
-        Batch(int number, ListReader list) {
+        Batch(int number, DeltaListReader list) {
             this.number = number;
             this.list = list;
             this.next = IndexEntry.read(list);

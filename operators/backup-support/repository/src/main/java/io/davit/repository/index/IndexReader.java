@@ -31,9 +31,9 @@ public final class IndexReader {
     public Optional<IndexEntry> find(String path) {
         ChunkLocation page = root.page();
         for (int height = root.height(); height > 0; height--) {
-            page = findChildPage(new ListReader(blockReader.read(page)), path);
+            page = findChildPage(new DeltaListReader(blockReader.read(page)), path);
         }
-        ListReader items = new ListReader(blockReader.read(page));
+        DeltaListReader items = new DeltaListReader(blockReader.read(page));
         while (!items.isAtEnd()) {
             IndexEntry indexEntry = IndexEntry.read(items);
             if (indexEntry.path().equals(path)) {
@@ -44,7 +44,7 @@ public final class IndexReader {
     }
 
     /** Returns the only page that can contain the path: the last one that does not start after it. */
-    private static ChunkLocation findChildPage(ListReader pages, String path) {
+    private static ChunkLocation findChildPage(DeltaListReader pages, String path) {
         pages.readPath();
         ChunkLocation page = pages.readLocation();
         while (!pages.isAtEnd() && pages.readPath().compareTo(path) <= 0) {
@@ -75,7 +75,7 @@ public final class IndexReader {
             if (indexEntry.depth() == 0) {
                 chunks.accept(indexEntry.hash(), content);
             } else {
-                visitLists(content, indexEntry.depth(), chunks);
+                visitChunkLists(content, indexEntry.depth(), chunks);
             }
         }
     }
@@ -84,11 +84,11 @@ public final class IndexReader {
      * Visits lists level by level, because a list is split at arbitrary offsets and a single chunk of it cannot be
      * parsed.
      */
-    private void visitLists(ChunkLocation content, int depth, BiConsumer<ContentHash, ChunkLocation> chunks) {
+    private void visitChunkLists(ChunkLocation content, int depth, BiConsumer<ContentHash, ChunkLocation> chunks) {
         byte[] top = blockReader.read(content);
         chunks.accept(ContentHash.of(top, top.length), content);
         for (int level = 0; level < depth; level++) {
-            ListReader parts = new ListReader(openContent(top, level));
+            DeltaListReader parts = new DeltaListReader(openContent(top, level));
             while (!parts.isAtEnd()) {
                 ContentHash hash = parts.readHash();
                 chunks.accept(hash, parts.readLocation());
@@ -100,7 +100,7 @@ public final class IndexReader {
     private final class EntryIterator implements Iterator<IndexEntry> {
 
         private final BiConsumer<ContentHash, ChunkLocation> pageVisitor;
-        private final Deque<ListReader> openPages = new ArrayDeque<>();
+        private final Deque<DeltaListReader> openPages = new ArrayDeque<>();
 
         EntryIterator(BiConsumer<ContentHash, ChunkLocation> pageVisitor) {
             this.pageVisitor = pageVisitor;
@@ -110,7 +110,7 @@ public final class IndexReader {
         @Override
         public boolean hasNext() {
             while (!openPages.isEmpty()) {
-                ListReader page = openPages.element();
+                DeltaListReader page = openPages.element();
                 if (page.isAtEnd()) {
                     openPages.remove();
                 } else if (openPages.size() > root.height()) {
@@ -134,7 +134,7 @@ public final class IndexReader {
         private void open(ChunkLocation page) {
             byte[] bytes = blockReader.read(page);
             pageVisitor.accept(ContentHash.of(bytes, bytes.length), page);
-            openPages.push(new ListReader(bytes));
+            openPages.push(new DeltaListReader(bytes));
         }
     }
 }

@@ -35,7 +35,7 @@ public final class IndexWriter {
      */
     private record Page(String path, PendingChunk chunk) {
 
-        void write(ListWriter list) {
+        void write(DeltaListWriter list) {
             list.writePath(path).writeLocation(chunk.location());
         }
     }
@@ -55,9 +55,9 @@ public final class IndexWriter {
     }
 
     private <T> List<Page> writePages(
-            Iterator<T> values, Function<T, String> path, BiConsumer<T, ListWriter> write, int height) {
+            Iterator<T> values, Function<T, String> path, BiConsumer<T, DeltaListWriter> write, int height) {
         List<Page> pages = new ArrayList<>();
-        ListWriter list = new ListWriter();
+        DeltaListWriter list = new DeltaListWriter();
         String firstPath = "";
         int length = 0;
         while (values.hasNext()) {
@@ -79,7 +79,7 @@ public final class IndexWriter {
         return pages;
     }
 
-    private Page writePage(String firstPath, ListWriter list) {
+    private Page writePage(String firstPath, DeltaListWriter list) {
         byte[] chunk = list.drain();
         return new Page(firstPath, packWriter.store(ContentHash.of(chunk, chunk.length), chunk));
     }

@@ -28,7 +28,7 @@ public final class BlockReader {
     /** Larger blocks are not cached: they belong to large entries and are read once. */
     public static final int MAX_CACHED_BLOCK_SIZE = 1 << 20;
 
-    private static final long MAX_CACHED_BYTES = HeapBudget.capacity(24, 1, 32 << 20);
+    private static final long MAX_CACHED_BYTES = HeapBudget.maxItemsInHeapFraction(24, 1, 32 << 20);
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
@@ -48,7 +48,7 @@ public final class BlockReader {
         this.derivedKeys = derivedKeys;
     }
 
-    public static String packFileForMarker(String file) {
+    public static String packFileForCorruptMarker(String file) {
         return PackId.FOLDER + file.substring(CORRUPT_MARKER_FOLDER.length());
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChunkIndex {
 
-    public static final int CAPACITY = HeapBudget.capacity(6, 64, 4_000_000);
+    public static final int CAPACITY = HeapBudget.maxItemsInHeapFraction(6, 64, 4_000_000);
 
     private static final int HASH_WORDS = 3;
     private static final int LOCATION_WORDS = 5;

@@ -13,25 +13,25 @@ final class CompressedBlock {
 
     private final byte[] bytes;
     private final int length;
-    private final List<Member> members;
+    private final List<ChunkEntry> chunkEntries;
 
     /**
      * A chunk in a block.
      *
      * @param position its offset in the block's plaintext
      */
-    record Member(ContentHash hash, PendingChunk pending, int position, int size) {}
+    record ChunkEntry(ContentHash hash, PendingChunk pending, int position, int size) {}
 
-    private CompressedBlock(byte[] bytes, int length, List<Member> members) {
+    private CompressedBlock(byte[] bytes, int length, List<ChunkEntry> chunkEntries) {
         this.bytes = bytes;
         this.length = length;
-        this.members = members;
+        this.chunkEntries = chunkEntries;
     }
 
-    static CompressedBlock compress(byte[] content, int level, List<Member> members) {
+    static CompressedBlock compress(byte[] content, int level, List<ChunkEntry> chunkEntries) {
         byte[] bytes = new byte[Math.toIntExact(Zstd.compressBound(content.length))];
         try (ZstdCompressCtx zstd = new ZstdCompressCtx()) {
-            return new CompressedBlock(bytes, zstd.setLevel(level).compress(bytes, content), members);
+            return new CompressedBlock(bytes, zstd.setLevel(level).compress(bytes, content), chunkEntries);
         }
     }
 
@@ -44,7 +44,7 @@ final class CompressedBlock {
         return length;
     }
 
-    List<Member> members() {
-        return members;
+    List<ChunkEntry> chunkEntries() {
+        return chunkEntries;
     }
 }

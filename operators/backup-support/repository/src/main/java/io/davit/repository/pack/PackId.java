@@ -1,6 +1,6 @@
 package io.davit.repository.pack;
 
-import io.davit.repository.blobstore.Prefixes;
+import io.davit.repository.blobstore.RepositoryPrefixes;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public record PackId(long writerId, int number) {
 
-    public static final String FOLDER = Prefixes.PACKS_PREFIX;
+    public static final String FOLDER = RepositoryPrefixes.PACKS_PREFIX;
 
     private static final Pattern FILE_NAME_PATTERN = Pattern.compile(FOLDER + "[0-9a-f]{16}-[0-9]{1,9}");
 

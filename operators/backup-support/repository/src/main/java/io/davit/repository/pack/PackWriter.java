@@ -38,7 +38,7 @@ public final class PackWriter implements AutoCloseable {
     private final Map<PackId, PackUsage> usageByPack;
 
     private final ByteArrayOutputStream blockBuffer = new ByteArrayOutputStream();
-    private final List<CompressedBlock.Member> pendingMembers = new ArrayList<>();
+    private final List<CompressedBlock.ChunkEntry> pendingChunkEntries = new ArrayList<>();
 
     private byte[] packBuffer = new byte[0];
     private int packSize;
@@ -75,9 +75,10 @@ public final class PackWriter implements AutoCloseable {
         }
         PendingChunk pendingChunk = new PendingChunk();
         if (chunk.length >= BLOCK_SIZE) {
-            writeBlock(chunk, List.of(new CompressedBlock.Member(hash, pendingChunk, 0, chunk.length)));
+            writeBlock(chunk, List.of(new CompressedBlock.ChunkEntry(hash, pendingChunk, 0, chunk.length)));
         } else {
-            pendingMembers.add(new CompressedBlock.Member(hash, pendingChunk, blockBuffer.size(), chunk.length));
+            pendingChunkEntries.add(
+                    new CompressedBlock.ChunkEntry(hash, pendingChunk, blockBuffer.size(), chunk.length));
             blockBuffer.writeBytes(chunk);
             if (blockBuffer.size() >= BLOCK_SIZE) {
                 flush();
@@ -111,11 +112,11 @@ public final class PackWriter implements AutoCloseable {
 
     /** Assigns a location to every pending chunk. */
     public synchronized void flush() {
-        if (!pendingMembers.isEmpty()) {
+        if (!pendingChunkEntries.isEmpty()) {
             byte[] content = blockBuffer.toByteArray();
-            List<CompressedBlock.Member> chunks = List.copyOf(pendingMembers);
+            List<CompressedBlock.ChunkEntry> chunks = List.copyOf(pendingChunkEntries);
             blockBuffer.reset();
-            pendingMembers.clear();
+            pendingChunkEntries.clear();
             writeBlock(content, chunks);
         }
     }
@@ -165,7 +166,7 @@ public final class PackWriter implements AutoCloseable {
         usedBytesByPack.merge(chunk.pack(), (long) chunk.size(), Long::sum);
     }
 
-    private void writeBlock(byte[] content, List<CompressedBlock.Member> chunks) {
+    private void writeBlock(byte[] content, List<CompressedBlock.ChunkEntry> chunks) {
         writeBlock(CompressedBlock.compress(
                 content,
                 content.length > BLOCK_SIZE
@@ -183,7 +184,7 @@ public final class PackWriter implements AutoCloseable {
         }
         FrameCipher.seal(currentPackKey, offset, compressed.bytes(), compressed.length(), packBuffer, offset);
         packSize += length;
-        for (CompressedBlock.Member chunk : compressed.members()) {
+        for (CompressedBlock.ChunkEntry chunk : compressed.chunkEntries()) {
             ChunkLocation location = new ChunkLocation(currentPackId, offset, length, chunk.position(), chunk.size());
             chunk.pending().setLocation(location);
             chunkIndex.add(chunk.hash(), location);

@@ -124,13 +124,13 @@ public final class PreparedChunk {
     private void compress(List<Part> block, int size) {
         boolean isEntireChunk = size == content.length;
         byte[] plain = isEntireChunk ? content : new byte[size];
-        List<CompressedBlock.Member> members = new ArrayList<>();
+        List<CompressedBlock.ChunkEntry> members = new ArrayList<>();
         int position = 0;
         for (Part part : block) {
             if (!isEntireChunk) {
                 System.arraycopy(content, part.from(), plain, position, part.size());
             }
-            members.add(new CompressedBlock.Member(part.hash(), part.pending(), position, part.size()));
+            members.add(new CompressedBlock.ChunkEntry(part.hash(), part.pending(), position, part.size()));
             position += part.size();
         }
         blocks.add(CompressedBlock.compress(plain, CompressedBlock.FAST_COMPRESSION_LEVEL, members));

@@ -47,7 +47,7 @@ final class ResticRepository {
     static final String VERIFIED_MARKER_PREFIX = "davit/verified-";
 
     /** Followed by the epoch second at which an unfinished backup began. */
-    static final String STARTED_MARKER_PREFIX = "davit/started-";
+    static final String IN_PROGRESS_MARKER_PREFIX = "davit/started-";
 
     /** Followed by the last epoch day whose share has been scrubbed. */
     static final String SCRUBBED_MARKER_PREFIX = "davit/scrubbed-";
@@ -87,7 +87,7 @@ final class ResticRepository {
     }
 
     /** Returns the numbers in the names of the markers with this prefix. */
-    static LongStream parseMarkerNumbers(Collection<String> files, String prefix) {
+    static LongStream parseMarkerSuffixes(Collection<String> files, String prefix) {
         return files.stream()
                 .filter(file -> file.startsWith(prefix))
                 .map(file -> file.substring(prefix.length()))
@@ -140,7 +140,7 @@ final class ResticRepository {
     void initialize(Set<String> existing) {
         generateConfigAndKeyFiles(derivePassword(derivedKeys)).forEach((file, content) -> {
             if (!existing.contains(file)
-                    || (!Arrays.equals(blobStore.openVolume(toBlobName(file)), content)
+                    || (!Arrays.equals(blobStore.readAllBytes(toBlobName(file)), content)
                             && blobStore.deleteIfAllowed(toBlobName(file)))) {
                 create(file, BlobContent.of(content));
             }
@@ -172,8 +172,8 @@ final class ResticRepository {
         blobStore.deleteIfAllowed(toBlobName(marker));
     }
 
-    void deleteStartMarkers() {
-        list(STARTED_MARKER_PREFIX).keySet().forEach(this::deleteMarker);
+    void deleteInProgressMarkers() {
+        list(IN_PROGRESS_MARKER_PREFIX).keySet().forEach(this::deleteMarker);
     }
 
     /** Gives access to a file. If it is missing, a read throws a {@link FormatException}, as for other damage. */
@@ -233,17 +233,17 @@ final class ResticRepository {
         return new BlobReader(key, index, id -> rangeReader(packFile(id)), onCorruption);
     }
 
-    void writeInventory(String file, Inventory inventory) {
+    void writeInventory(String file, VolumeInventory inventory) {
         if (!new EncryptedDocuments(blobStore, derivedKeys).create(toBlobName(file), inventory.toJson())) {
             throw new RepositoryException(Reason.Abandoned, blobStore + "/" + toBlobName(file) + " already exists");
         }
     }
 
     /** Returns empty if the file is missing or corrupt. */
-    Optional<Inventory> readInventory(String file) {
+    Optional<VolumeInventory> readInventory(String file) {
         try {
             return Optional.of(
-                    Inventory.fromJson(new EncryptedDocuments(blobStore, derivedKeys).read(toBlobName(file))));
+                    VolumeInventory.fromJson(new EncryptedDocuments(blobStore, derivedKeys).read(toBlobName(file))));
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Missing && e.reason() != Reason.Damaged) {
                 throw e;

@@ -64,7 +64,7 @@ public final class ResticServer {
      *
      * @throws IOException if the port cannot be opened
      */
-    public synchronized ResticSession openSession(RepositoryView view) throws IOException {
+    public synchronized ResticSession openSession(ResticRepositoryView view) throws IOException {
         String host = address instanceof Inet6Address ? "[" + address.getHostAddress() + "]" : address.getHostAddress();
         if (server == null) {
             try {
@@ -104,7 +104,7 @@ public final class ResticServer {
         if (session == null) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"davit\"");
             exchange.getResponseHeaders().set("Connection", "close");
-            RestProtocol.respond(exchange, 401);
+            ResticRestHandler.respond(exchange, 401);
         } else {
             session.handle(exchange);
         }

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One data mover's access to a {@link RepositoryView}. Closing it revokes the token and aborts the requests in progress. */
+/** One data mover's access to a {@link ResticRepositoryView}. Closing it revokes the token and aborts the requests in progress. */
 public final class ResticSession implements AutoCloseable {
 
     /** The number of requests that are handled at a time. */
@@ -30,21 +30,25 @@ public final class ResticSession implements AutoCloseable {
     /** How long restic is told to retry while the location is unavailable. */
     private static final Duration MAX_OUTAGE = Duration.ofMinutes(1);
 
-    private final RepositoryView view;
+    private final ResticRepositoryView view;
     private final String url;
     private final String caBundle;
     private final InstantSource clock;
     private final Consumer<ResticSession> onClose;
-    private final String token = RepositoryView.randomSecret();
+    private final String token = ResticRepositoryView.randomSecret();
     private final Semaphore requestPermits = new Semaphore(MAX_CONNECTIONS, true);
     private final Set<Thread> handlerThreads = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Instant> unavailableSince = new AtomicReference<>(Instant.MAX);
     private volatile @Nullable RuntimeException failure;
-    private volatile boolean contacted;
+    private volatile boolean requestReceived;
     private volatile boolean closed;
 
     ResticSession(
-            RepositoryView view, String url, String caBundle, InstantSource clock, Consumer<ResticSession> onClose) {
+            ResticRepositoryView view,
+            String url,
+            String caBundle,
+            InstantSource clock,
+            Consumer<ResticSession> onClose) {
         this.view = view;
         this.url = url;
         this.caBundle = caBundle;
@@ -80,8 +84,8 @@ public final class ResticSession implements AutoCloseable {
     }
 
     /** Returns whether a request with the token has arrived. */
-    public boolean wasContacted() {
-        return contacted;
+    public boolean hasReceivedRequest() {
+        return requestReceived;
     }
 
     /** Throws the failure that ended the session, if any. The data mover only sees a status code. */
@@ -97,7 +101,7 @@ public final class ResticSession implements AutoCloseable {
     }
 
     void handle(HttpExchange exchange) throws IOException {
-        contacted = true;
+        requestReceived = true;
         handlerThreads.add(Thread.currentThread());
         try {
             requestPermits.acquire();
@@ -116,11 +120,11 @@ public final class ResticSession implements AutoCloseable {
     /** restic retries a 503, and gives up after a 403. */
     private void serve(HttpExchange exchange) throws IOException {
         if (closed || failure != null) {
-            RestProtocol.respond(exchange, 403);
+            ResticRestHandler.respond(exchange, 403);
             return;
         }
         try {
-            new RestProtocol(view).handle(exchange);
+            new ResticRestHandler(view).handle(exchange);
             if (exchange.getResponseCode() < 300
                     && exchange.getRequestURI().getPath().contains(ResticRepository.PACKS_FOLDER)) {
                 unavailableSince.set(Instant.MAX);
@@ -135,7 +139,7 @@ public final class ResticSession implements AutoCloseable {
                 failure = e;
             }
             // Once the response has begun, this throws, and the server closes the connection.
-            RestProtocol.respond(exchange, retry ? 503 : 403);
+            ResticRestHandler.respond(exchange, retry ? 503 : 403);
         }
     }
 

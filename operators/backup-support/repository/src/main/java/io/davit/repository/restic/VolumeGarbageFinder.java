@@ -37,7 +37,7 @@ public final class VolumeGarbageFinder {
     }
 
     /** Returns the rank of a file in the order of deletion, in which restic never sees a reference to a deleted file. */
-    public static int deletionRank(String name) {
+    public static int deletionOrder(String name) {
         if (name.contains("/" + ResticRepository.SNAPSHOTS_FOLDER)) {
             return 0;
         }
@@ -59,12 +59,12 @@ public final class VolumeGarbageFinder {
                     .collect(Collectors.toMap(file -> file.name().substring(folder.length() + 1), file -> file));
             boolean unfinished = writers.values().stream()
                             .anyMatch(series -> folder.startsWith(VolumeRepositories.FOLDER + series))
-                    || ResticRepository.parseMarkerNumbers(files.keySet(), ResticRepository.STARTED_MARKER_PREFIX)
+                    || ResticRepository.parseMarkerSuffixes(files.keySet(), ResticRepository.IN_PROGRESS_MARKER_PREFIX)
                             .anyMatch(second -> second > resumableSince.getEpochSecond());
             retainUnreferenced(repository, files.keySet(), committed.getOrDefault(folder, List.of()));
             unreferenced.files().addAll(files.values());
             if (unfinished) {
-                removeExpired(repository, files.keySet(), writers.keySet());
+                excludeFilesOfDeletedRuns(repository, files.keySet(), writers.keySet());
                 files.values().forEach(file -> unreferenced.resumable().add(file.name()));
             }
         });
@@ -83,7 +83,7 @@ public final class VolumeGarbageFinder {
                 && Stream.of(
                                 ResticRepository.INVENTORY_PREFIX,
                                 ResticRepository.VERIFIED_MARKER_PREFIX,
-                                ResticRepository.STARTED_MARKER_PREFIX,
+                                ResticRepository.IN_PROGRESS_MARKER_PREFIX,
                                 ResticRepository.CORRUPT_MARKER_PREFIX)
                         .noneMatch(file::startsWith));
         for (StoredVolume volume : volumes) {
@@ -98,7 +98,7 @@ public final class VolumeGarbageFinder {
     }
 
     /** Removes the files of deleted runs, so that space is freed even if a backup is always in progress. */
-    private static void removeExpired(ResticRepository repository, Set<String> files, Set<Long> writers) {
+    private static void excludeFilesOfDeletedRuns(ResticRepository repository, Set<String> files, Set<Long> writers) {
         List<String> expired = files.stream()
                 .filter(file -> file.startsWith(ResticRepository.INVENTORY_PREFIX)
                         && writers.stream().map(VolumeWriter::inventoryFile).noneMatch(file::equals))

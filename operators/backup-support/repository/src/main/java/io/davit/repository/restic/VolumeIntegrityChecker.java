@@ -26,7 +26,7 @@ import java.util.concurrent.Semaphore;
 final class VolumeIntegrityChecker {
 
     /** Limits the memory of all checks in the process. */
-    private static final int MAX_CONCURRENT_READS = HeapBudget.capacity(5, 24 << 20, 8);
+    private static final int MAX_CONCURRENT_READS = HeapBudget.maxItemsInHeapFraction(5, 24 << 20, 8);
 
     private static final Semaphore READ_PERMITS = new Semaphore(MAX_CONCURRENT_READS, true);
 
@@ -41,7 +41,7 @@ final class VolumeIntegrityChecker {
     /** Returns the first file of a backup that is lost, truncated or marked as corrupt. */
     Optional<RepositoryException> findProblem(StoredVolume volume) {
         String required = ", and a backup of volume " + volume.name() + " needs it";
-        Optional<Inventory> inventory = repository.readInventory(volume.inventory());
+        Optional<VolumeInventory> inventory = repository.readInventory(volume.inventory());
         if (inventory.isEmpty()) {
             return Optional.of(repository.corruptFileException(volume.inventory(), "is missing or damaged" + required));
         }

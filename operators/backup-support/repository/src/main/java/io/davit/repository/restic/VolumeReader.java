@@ -75,8 +75,8 @@ public final class VolumeReader implements AutoCloseable {
     }
 
     /** Returns a read-only repository that has only this backup. */
-    public RepositoryView openView() {
-        return new RepositoryView(
+    public ResticRepositoryView openView() {
+        return new ResticRepositoryView(
                 repository,
                 getOrLoadIndex(),
                 repository.list(ResticRepository.PACKS_FOLDER),
@@ -114,7 +114,7 @@ public final class VolumeReader implements AutoCloseable {
                         repository,
                         repository
                                 .readInventory(volume.inventory())
-                                .map(Inventory::fileSizes)
+                                .map(VolumeInventory::fileSizes)
                                 .orElseGet(this::listPackSizes),
                         loaded);
             } catch (RuntimeException e) {

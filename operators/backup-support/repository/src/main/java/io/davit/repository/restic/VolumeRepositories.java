@@ -37,7 +37,7 @@ public final class VolumeRepositories {
      * @param series the prefix of the slot names of its series
      */
     public String folderFor(String series, String cluster, String volume) {
-        return FOLDER + series + derivedKeys.derivePseudonym("volume " + cluster + " " + volume, 16);
+        return FOLDER + series + derivedKeys.obfuscateName("volume " + cluster + " " + volume, 16);
     }
 
     public VolumeReader openReader(StoredVolume volume) {
@@ -51,15 +51,15 @@ public final class VolumeRepositories {
      */
     public VolumeWriter beginBackup(
             String folder,
-            VolumeWriter.Target target,
-            Optional<VolumeWriter.Parent> parent,
+            VolumeWriter.RunContext target,
+            Optional<VolumeWriter.ParentBackup> parent,
             Predicate<String> isMarkedForDeletion) {
         return new VolumeWriter(open(folder), target, parent, isMarkedForDeletion);
     }
 
     /** Records that no interrupted backup of the volume remains to be resumed. */
     public void markCommitted(StoredVolume volume) {
-        open(volume.repository()).deleteStartMarkers();
+        open(volume.repository()).deleteInProgressMarkers();
     }
 
     /** Returns the first file of each volume that is lost, truncated or known to be corrupt. Reads no packs. */

@@ -20,7 +20,7 @@ final class VolumeScrubber {
         long today = epochDay(now);
         Set<String> markers =
                 repository.list(ResticRepository.SCRUBBED_MARKER_PREFIX).keySet();
-        long lastScrubbedDay = ResticRepository.parseMarkerNumbers(markers, ResticRepository.SCRUBBED_MARKER_PREFIX)
+        long lastScrubbedDay = ResticRepository.parseMarkerSuffixes(markers, ResticRepository.SCRUBBED_MARKER_PREFIX)
                 .filter(day -> day <= today)
                 .max()
                 .orElse(epochDay(since));

@@ -37,10 +37,11 @@ import org.jspecify.annotations.Nullable;
 public final class VolumeWriter implements AutoCloseable {
 
     /** Limits the memory of all writers in the process. */
-    private static final Semaphore FINISH_PERMITS = new Semaphore(HeapBudget.capacity(4, 30 << 20, 8), true);
+    private static final Semaphore FINISH_PERMITS =
+            new Semaphore(HeapBudget.maxItemsInHeapFraction(4, 30 << 20, 8), true);
 
     /** Held while the header of an upload is in memory, because it can be as large as 16 MiB. */
-    private static final Object HEADER_LOCK = new Object();
+    private static final Object PACK_HEADER_LOCK = new Object();
 
     private static final int PERMIT_TIMEOUT_MINUTES = 5;
 
@@ -58,13 +59,13 @@ public final class VolumeWriter implements AutoCloseable {
      * @param volume {@code NAMESPACE/PVC}
      * @param writerId the ID of the run's writer
      */
-    public record Target(String volume, String run, long writerId, Instant time, Listener listener) {}
+    public record RunContext(String volume, String run, long writerId, Instant time, Listener listener) {}
 
     /** The previous backup of the volume. */
-    public record Parent(StoredVolume volume, Instant started) {}
+    public record ParentBackup(StoredVolume volume, Instant started) {}
 
     private final ResticRepository repository;
-    private final Target target;
+    private final RunContext runContext;
     private final BlobIndex index;
     private final UploadVerifier uploadVerifier;
 
@@ -79,23 +80,23 @@ public final class VolumeWriter implements AutoCloseable {
 
     VolumeWriter(
             ResticRepository repository,
-            Target target,
-            Optional<Parent> parent,
+            RunContext runContext,
+            Optional<ParentBackup> parent,
             Predicate<String> isMarkedForDeletion) {
         this.repository = repository;
-        this.target = target;
+        this.runContext = runContext;
         this.uploadVerifier = new UploadVerifier(repository);
         Map<String, Long> existing = repository.list("");
         repository.initialize(existing.keySet());
         repository.createMarker(
-                ResticRepository.STARTED_MARKER_PREFIX + target.time().getEpochSecond());
+                ResticRepository.IN_PROGRESS_MARKER_PREFIX + runContext.time().getEpochSecond());
 
-        Inventory previous = parent.flatMap(
+        VolumeInventory previous = parent.flatMap(
                         each -> repository.readInventory(each.volume().inventory()))
-                .orElse(Inventory.EMPTY);
+                .orElse(VolumeInventory.EMPTY);
         long previousStart = parent.map(each -> each.started().getEpochSecond()).orElse(0L);
         boolean resuming = previous.fileSizes().isEmpty()
-                || ResticRepository.parseMarkerNumbers(existing.keySet(), ResticRepository.STARTED_MARKER_PREFIX)
+                || ResticRepository.parseMarkerSuffixes(existing.keySet(), ResticRepository.IN_PROGRESS_MARKER_PREFIX)
                         .anyMatch(second -> second > previousStart);
         existing.forEach((file, size) -> {
             boolean desired = previous.fileSizes().containsKey(file)
@@ -135,27 +136,27 @@ public final class VolumeWriter implements AutoCloseable {
     }
 
     /** Returns an append-only repository with the previous backup and the packs of interrupted attempts. */
-    public RepositoryView openView() {
+    public ResticRepositoryView openView() {
         snapshotTree = null;
-        return new RepositoryView(repository, index, usableFileSizes, parentTree, this);
+        return new ResticRepositoryView(repository, index, usableFileSizes, parentTree, this);
     }
 
     /** Stores a pack whose hash has been checked. */
     void addPack(ContentHash id, BlobContent content) {
-        withValidHeader(content, _ -> {});
+        withPackHeader(content, _ -> {});
         store(ResticRepository.packFile(id), content);
         if (!index.hasPack(id) && uploadedPacks.add(id)) {
             uploadVerifier.submit(ResticRepository.packFile(id), content.size());
             // On another thread, because the interrupt that ends a session would close the index's files.
             CompletableFuture.runAsync(
-                            () -> withValidHeader(content, blobs -> index.addPack(id, blobs.iterator())),
+                            () -> withPackHeader(content, blobs -> index.addPack(id, blobs.iterator())),
                             Thread::startVirtualThread)
                     .join();
         }
     }
 
-    private void withValidHeader(BlobContent pack, Consumer<Iterable<Blob>> action) {
-        synchronized (HEADER_LOCK) {
+    private void withPackHeader(BlobContent pack, Consumer<Iterable<Blob>> action) {
+        synchronized (PACK_HEADER_LOCK) {
             action.accept(PackFile.readHeader(repository.key(), pack.size(), pack::read));
         }
     }
@@ -190,8 +191,8 @@ public final class VolumeWriter implements AutoCloseable {
         }
         Set<String> files = writeIndex(packs);
         packs.forEach(pack -> files.add(ResticRepository.packFile(pack)));
-        byte[] snapshot =
-                SnapshotFile.encode(repository.key(), root, target.time(), target.volume(), List.of(target.run()));
+        byte[] snapshot = SnapshotFile.encode(
+                repository.key(), root, runContext.time(), runContext.volume(), List.of(runContext.run()));
         String snapshotId = ContentHash.of(snapshot).toString();
         files.add(store(ResticRepository.SNAPSHOTS_FOLDER + snapshotId, BlobContent.of(snapshot)));
         usableFileSizes.keySet().retainAll(files);
@@ -199,14 +200,14 @@ public final class VolumeWriter implements AutoCloseable {
         files.removeAll(uploadVerifier.finish());
 
         StoredVolume volume = new StoredVolume(
-                target.volume(),
+                runContext.volume(),
                 repository.folder(),
                 snapshotId,
                 root.toString(),
-                inventoryFile(target.writerId()),
+                inventoryFile(runContext.writerId()),
                 bytes);
-        repository.writeInventory(volume.inventory(), new Inventory(usableFileSizes, files));
-        target.listener().onFinished(volume);
+        repository.writeInventory(volume.inventory(), new VolumeInventory(usableFileSizes, files));
+        runContext.listener().onFinished(volume);
         return volume;
     }
 
@@ -258,7 +259,7 @@ public final class VolumeWriter implements AutoCloseable {
     private String store(String file, BlobContent content) {
         repository.create(file, content);
         if (usableFileSizes.put(file, (long) content.size()) == null) {
-            target.listener().onStored(content.size());
+            runContext.listener().onStored(content.size());
         }
         return file;
     }
@@ -266,7 +267,7 @@ public final class VolumeWriter implements AutoCloseable {
     /** Closes the writer, and leaves the uploaded packs to garbage collection. */
     public void abandon() {
         close();
-        repository.deleteStartMarkers();
+        repository.deleteInProgressMarkers();
     }
 
     /** Keeps the uploaded packs, from which another attempt can resume. */

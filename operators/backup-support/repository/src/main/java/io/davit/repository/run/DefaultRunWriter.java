@@ -31,7 +31,7 @@ public final class DefaultRunWriter implements RunWriter {
     private final InstantSource clock;
     private final RunId id;
     private final Optional<Origin> origin;
-    private final RunSlot slot;
+    private final RunStorageId storageId;
     private final WriterMarker marker;
     private final Chunker chunker;
     private final PackWriter packWriter;
@@ -41,7 +41,7 @@ public final class DefaultRunWriter implements RunWriter {
     private final AtomicLong addedBytes = new AtomicLong();
 
     /** Splitting archives by file may take a third of the next run's index. Later files are stored in whole chunks. */
-    private final AtomicLong remainingSplits = new AtomicLong(ChunkIndex.CAPACITY / 3);
+    private final AtomicLong remainingFileSplits = new AtomicLong(ChunkIndex.CAPACITY / 3);
 
     private boolean finished;
 
@@ -51,7 +51,7 @@ public final class DefaultRunWriter implements RunWriter {
             InstantSource clock,
             RunId id,
             Optional<Origin> origin,
-            RunSlot slot,
+            RunStorageId storageId,
             WriterMarker marker,
             Chunker chunker,
             PackWriter packWriter,
@@ -61,7 +61,7 @@ public final class DefaultRunWriter implements RunWriter {
         this.clock = clock;
         this.id = id;
         this.origin = origin;
-        this.slot = slot;
+        this.storageId = storageId;
         this.marker = marker;
         this.chunker = chunker;
         this.packWriter = packWriter;
@@ -92,7 +92,7 @@ public final class DefaultRunWriter implements RunWriter {
 
     @Override
     public void add(String path, InputStream content) throws IOException {
-        StreamWriter stream = new StreamWriter(packWriter, remainingSplits);
+        StreamWriter stream = new StreamWriter(packWriter, remainingFileSplits);
         chunker.split(content, (chunk, only) -> {
             marker.renew();
             stream.accept(chunk, only);
@@ -142,7 +142,8 @@ public final class DefaultRunWriter implements RunWriter {
                 Optional.empty());
         // The manifest may be created even if the response is lost.
         finished = true;
-        if (!documents.create(slot.manifestFile(), new Manifest(run, list, packWriter.referencedPacks()).toJson())) {
+        if (!documents.create(
+                storageId.manifestFile(), new Manifest(run, list, packWriter.referencedPacks()).toJson())) {
             finished = false;
             throw new RepositoryException(
                     Reason.Abandoned,
@@ -150,7 +151,7 @@ public final class DefaultRunWriter implements RunWriter {
                             + " was abandoned, because it was started again or was idle for too long; retry it unless another "
                             + "attempt is running");
         }
-        cleanUpQuietly(() -> WriterMarker.remove(blobStore, slot));
+        cleanUpQuietly(() -> WriterMarker.remove(blobStore, storageId));
         cleanUpQuietly(volumes::onCommitted);
         return run;
     }
@@ -165,7 +166,7 @@ public final class DefaultRunWriter implements RunWriter {
             finished = true;
             cleanUpQuietly(() -> {
                 packWriter.deleteWrittenPacks();
-                WriterMarker.remove(blobStore, slot);
+                WriterMarker.remove(blobStore, storageId);
             });
         }
     }

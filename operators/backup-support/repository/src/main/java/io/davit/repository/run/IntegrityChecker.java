@@ -31,21 +31,23 @@ public final class IntegrityChecker {
     public List<RepositoryException> findCorruption() {
         List<RepositoryException> problems = new ArrayList<>(catalog.list("").problems());
         // The order matters, because runs may be committed concurrently.
-        List<RunSlot> slots = catalog.listSlots("");
+        List<RunStorageId> storageIds = catalog.listStorageIds("");
         Map<String, Long> packs = listPackSizes(blobStore);
         Map<StoredVolume, RepositoryException> damaged = findCorruptVolumes("");
-        Parallel.map(blobStore.concurrency(), slots, slot -> findCorruption(slot, packs, damaged))
+        Parallel.map(blobStore.concurrency(), storageIds, storageId -> findCorruption(storageId, packs, damaged))
                 .forEach(problems::addAll);
         return problems;
     }
 
-    /** Returns the first lost or truncated pack of each run whose slot name has this prefix. */
-    public Map<RunSlot, RepositoryException> findLostPacks(String prefix) {
-        List<RunSlot> slots = catalog.listSlots(prefix);
-        Map<String, Long> packs = slots.isEmpty() ? Map.of() : listPackSizes(blobStore);
+    /** Returns the first lost or truncated pack of each run whose storage ID name has this prefix. */
+    public Map<RunStorageId, RepositoryException> findLostPacks(String prefix) {
+        List<RunStorageId> storageIds = catalog.listStorageIds(prefix);
+        Map<String, Long> packs = storageIds.isEmpty() ? Map.of() : listPackSizes(blobStore);
         Map<StoredVolume, RepositoryException> damaged = findCorruptVolumes(prefix);
         return Parallel.map(
-                        blobStore.concurrency(), slots, slot -> Map.entry(slot, findCorruption(slot, packs, damaged)))
+                        blobStore.concurrency(),
+                        storageIds,
+                        storageId -> Map.entry(storageId, findCorruption(storageId, packs, damaged)))
                 .stream()
                 .filter(each -> !each.getValue().isEmpty())
                 .collect(Collectors.toMap(
@@ -59,10 +61,10 @@ public final class IntegrityChecker {
     }
 
     private List<RepositoryException> findCorruption(
-            RunSlot slot, Map<String, Long> packs, Map<StoredVolume, RepositoryException> damaged) {
+            RunStorageId storageId, Map<String, Long> packs, Map<StoredVolume, RepositoryException> damaged) {
         List<RepositoryException> problems = new ArrayList<>();
         try {
-            Manifest manifest = catalog.readManifest(slot);
+            Manifest manifest = catalog.readManifest(storageId);
             manifest.packs().forEach((id, pack) -> checkPack(manifest.run().id(), id, pack, packs, problems));
             manifest.run().volumes().stream()
                     .flatMap(volume -> Stream.ofNullable(damaged.get(volume)))

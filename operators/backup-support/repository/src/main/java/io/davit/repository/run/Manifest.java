@@ -1,9 +1,9 @@
 package io.davit.repository.run;
 
 import io.davit.model.json.Json;
+import io.davit.repository.index.DeltaListReader;
+import io.davit.repository.index.DeltaListWriter;
 import io.davit.repository.index.IndexWriter;
-import io.davit.repository.index.ListReader;
-import io.davit.repository.index.ListWriter;
 import io.davit.repository.pack.PackId;
 import io.davit.repository.pack.PackUsage;
 import java.time.Instant;
@@ -35,7 +35,9 @@ public record Manifest(Run run, IndexWriter.Root indexRoot, Map<PackId, PackUsag
                 .put("entries", run.entryCount())
                 .put("bytes", run.bytes())
                 .put("storedBytes", run.storedBytes())
-                .put("list", new ListWriter().writeLocation(indexRoot.page()).drain())
+                .put(
+                        "list",
+                        new DeltaListWriter().writeLocation(indexRoot.page()).drain())
                 .put("height", indexRoot.height());
         json.set("facts", run.metadata());
         Map<String, Map<Integer, PackUsage>> byWriter = new TreeMap<>();
@@ -80,7 +82,8 @@ public record Manifest(Run run, IndexWriter.Root indexRoot, Map<PackId, PackUsag
         return new Manifest(
                 run,
                 new IndexWriter.Root(
-                        new ListReader(page).readLocation(), json.path("height").asInt()),
+                        new DeltaListReader(page).readLocation(),
+                        json.path("height").asInt()),
                 packs);
     }
 }

@@ -26,7 +26,7 @@ public record Run(
         Optional<Verification> verification) {
 
     /** The metadata key that lists what the writer could not read. */
-    public static final String MISSING_KEY = "missing";
+    public static final String MISSING_METADATA_KEY = "missing";
 
     /** The metadata key that identifies the cluster. */
     static final String CLUSTER_KEY = "clusterUid";
@@ -35,7 +35,7 @@ public record Run(
 
     /** Returns whether the run lacks part of its intended content. */
     public boolean isPartial() {
-        return !metadata.path(MISSING_KEY).isEmpty();
+        return !metadata.path(MISSING_METADATA_KEY).isEmpty();
     }
 
     /** Returns the cluster that wrote the run; empty if the writer did not record it. */

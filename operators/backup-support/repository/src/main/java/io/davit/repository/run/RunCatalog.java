@@ -64,35 +64,35 @@ public final class RunCatalog {
     /**
      * @param prefix the prefix of the slot names
      */
-    public List<RunSlot> listSlots(String prefix) {
-        return committedSlots(blobStore.list(RunSlot.MANIFESTS_FOLDER + prefix));
+    public List<RunStorageId> listStorageIds(String prefix) {
+        return committedStorageIds(blobStore.list(RunStorageId.MANIFESTS_FOLDER + prefix));
     }
 
-    /** Returns the slots that hold a committed run. */
-    public static List<RunSlot> committedSlots(List<BlobInfo> manifests) {
+    /** Returns the storage IDs that hold a committed run. */
+    public static List<RunStorageId> committedStorageIds(List<BlobInfo> manifests) {
         return manifests.stream()
-                .filter(file -> file.size() != RunSlot.ABANDONED_MANIFEST_CONTENT.length)
-                .map(file -> RunSlot.fromFileName(file.name()))
+                .filter(file -> file.size() != RunStorageId.ABANDONED_MANIFEST_CONTENT.length)
+                .map(file -> RunStorageId.fromFileName(file.name()))
                 .toList();
     }
 
-    public Manifest readManifest(RunSlot slot) {
-        return Manifest.fromJson(documents.read(slot.manifestFile()));
+    public Manifest readManifest(RunStorageId storageId) {
+        return Manifest.fromJson(documents.read(storageId.manifestFile()));
     }
 
     /** Lists the runs, newest first. */
     public Listing list(String prefix) {
-        Map<RunSlot, List<String>> verificationRecords = listVerificationFiles(prefix);
-        List<RunSlot> slots = listSlots(prefix);
-        evictAllExcept(slots, verificationRecords, prefix);
+        Map<RunStorageId, List<String>> verificationRecords = listVerificationFiles(prefix);
+        List<RunStorageId> storageIds = listStorageIds(prefix);
+        evictAllExcept(storageIds, verificationRecords, prefix);
         List<Run> runsWithCorruptRecord = Collections.synchronizedList(new ArrayList<>());
         List<RepositoryException> problems = Collections.synchronizedList(new ArrayList<>());
         List<Run> runs = Parallel.map(
                         blobStore.concurrency(),
-                        slots,
-                        slot -> loadRunWithVerification(
-                                slot,
-                                verificationRecords.getOrDefault(slot, List.of()),
+                        storageIds,
+                        storageId -> loadRunWithVerification(
+                                storageId,
+                                verificationRecords.getOrDefault(storageId, List.of()),
                                 runsWithCorruptRecord,
                                 problems))
                 .stream()
@@ -104,17 +104,17 @@ public final class RunCatalog {
 
     /** Returns the run; empty if it was deleted concurrently, or is corrupt, which adds a problem. */
     private Optional<Run> loadRunWithVerification(
-            RunSlot slot,
+            RunStorageId storageId,
             List<String> verificationRecords,
             List<Run> runsWithCorruptRecord,
             List<RepositoryException> problems) {
         Optional<Run> readable = Optional.empty();
         try {
-            Run run = loadRun(slot);
+            Run run = loadRun(storageId);
             readable = Optional.of(withVerification(Optional.empty(), run));
             return verificationRecords.isEmpty()
                     ? readable
-                    : latestVerification(slot, verificationRecords)
+                    : latestVerification(storageId, verificationRecords)
                             .map(verification -> withVerification(Optional.of(verification), run));
         } catch (RepositoryException e) {
             switch (e.reason()) {
@@ -129,29 +129,31 @@ public final class RunCatalog {
         }
     }
 
-    private Run loadRun(RunSlot slot) {
-        return getOrLoad(runs, slot.manifestFile(), _ -> readManifest(slot).run());
+    private Run loadRun(RunStorageId storageId) {
+        return getOrLoad(
+                runs, storageId.manifestFile(), _ -> readManifest(storageId).run());
     }
 
     /** Returns the first corrupt or lost file that hides a run that may have started after this time. */
     public Optional<RepositoryException> findCorruptionAfter(String prefix, Instant time) {
-        Map<RunSlot, List<String>> verificationRecords = listVerificationFiles(prefix);
-        Set<RunSlot> slots = new HashSet<>(listSlots(prefix));
-        slots.addAll(verificationRecords.keySet());
-        return slots.stream()
-                .flatMap(slot ->
-                        findCorruptionAfter(slot, verificationRecords.getOrDefault(slot, List.of()), time).stream())
+        Map<RunStorageId, List<String>> verificationRecords = listVerificationFiles(prefix);
+        Set<RunStorageId> storageIds = new HashSet<>(listStorageIds(prefix));
+        storageIds.addAll(verificationRecords.keySet());
+        return storageIds.stream()
+                .flatMap(storageId ->
+                        findCorruptionAfter(storageId, verificationRecords.getOrDefault(storageId, List.of()), time)
+                                .stream())
                 .findFirst();
     }
 
     private Optional<RepositoryException> findCorruptionAfter(
-            RunSlot slot, List<String> verificationRecords, Instant time) {
+            RunStorageId storageId, List<String> verificationRecords, Instant time) {
         boolean readable = false;
         try {
-            boolean newer = loadRun(slot).started().isAfter(time);
+            boolean newer = loadRun(storageId).started().isAfter(time);
             readable = true;
             if (newer) {
-                latestVerification(slot, verificationRecords);
+                latestVerification(storageId, verificationRecords);
             }
             return Optional.empty();
         } catch (RepositoryException e) {
@@ -161,7 +163,7 @@ public final class RunCatalog {
             // A lost manifest is detectable only by the verification records that it leaves behind.
             boolean isRelevant = readable
                     ? e.reason() == Reason.Damaged
-                    : latestPossibleStart(verificationRecords)
+                    : startTimeUpperBound(verificationRecords)
                             .map(time::isBefore)
                             .orElse(e.reason() == Reason.Damaged);
             return isRelevant ? Optional.of(e) : Optional.empty();
@@ -170,15 +172,15 @@ public final class RunCatalog {
 
     /** Returns whether an orphaned verification record is the only evidence that the newest run of a series is lost. */
     public boolean indicatesLostRun(String verification) {
-        return latestPossibleStart(List.of(verification))
-                .flatMap(lost -> list(RunSlot.fromFileName(verification).seriesPrefix()).readableRuns().stream()
+        return startTimeUpperBound(List.of(verification))
+                .flatMap(lost -> list(RunStorageId.fromFileName(verification).seriesPrefix()).readableRuns().stream()
                         .findFirst()
                         .filter(newest -> newest.started().isBefore(lost)))
                 .isPresent();
     }
 
     /** Returns the latest time at which a run can have started, according to its verification records. */
-    private Optional<Instant> latestPossibleStart(List<String> verificationRecords) {
+    private Optional<Instant> startTimeUpperBound(List<String> verificationRecords) {
         for (String file : verificationRecords) {
             try {
                 ObjectNode json = documents.read(file);
@@ -193,17 +195,17 @@ public final class RunCatalog {
         return Optional.empty();
     }
 
-    private Map<RunSlot, List<String>> listVerificationFiles(String prefix) {
-        return blobStore.list(RunSlot.VERIFICATIONS_FOLDER + prefix).stream()
+    private Map<RunStorageId, List<String>> listVerificationFiles(String prefix) {
+        return blobStore.list(RunStorageId.VERIFICATIONS_FOLDER + prefix).stream()
                 .map(BlobInfo::name)
-                .collect(Collectors.groupingBy(RunSlot::fromFileName));
+                .collect(Collectors.groupingBy(RunStorageId::fromFileName));
     }
 
-    private Optional<Verification> latestVerification(RunSlot slot, List<String> files) {
+    private Optional<Verification> latestVerification(RunStorageId storageId, List<String> files) {
         try {
             return latestVerification(files);
         } catch (RepositoryException perhapsReplaced) {
-            return latestVerification(listSlotVerificationFiles(slot));
+            return latestVerification(listRunVerificationFiles(storageId));
         }
     }
 
@@ -213,8 +215,8 @@ public final class RunCatalog {
                 .max(BY_TIME);
     }
 
-    private List<String> listSlotVerificationFiles(RunSlot slot) {
-        return blobStore.list(slot.verificationPrefix()).stream()
+    private List<String> listRunVerificationFiles(RunStorageId storageId) {
+        return blobStore.list(storageId.verificationPrefix()).stream()
                 .map(BlobInfo::name)
                 .toList();
     }
@@ -223,10 +225,10 @@ public final class RunCatalog {
      * Records a verification result, and deletes the previous ones, even those with a later timestamp from a wrong
      * clock.
      */
-    public void recordVerification(RunSlot slot, Verification verification) {
-        List<String> before = listSlotVerificationFiles(slot);
+    public void recordVerification(RunStorageId storageId, Verification verification) {
+        List<String> before = listRunVerificationFiles(storageId);
         ObjectNode json = Json.object()
-                .put(STARTED_FIELD, loadRun(slot).started().toString())
+                .put(STARTED_FIELD, loadRun(storageId).started().toString())
                 .put("time", verification.time().toString())
                 .put("passed", verification.passed())
                 .put("compared", verification.comparedCount())
@@ -238,7 +240,7 @@ public final class RunCatalog {
         // older one.
         for (int copy = 0; copy < 2; copy++) {
             documents.create(
-                    slot.verificationPrefix()
+                    storageId.verificationPrefix()
                             + Long.toHexString(ThreadLocalRandom.current().nextLong()),
                     json);
         }
@@ -269,14 +271,17 @@ public final class RunCatalog {
         return value;
     }
 
-    private void evictAllExcept(List<RunSlot> slots, Map<RunSlot, List<String>> verificationRecords, String prefix) {
+    private void evictAllExcept(
+            List<RunStorageId> storageIds, Map<RunStorageId, List<String>> verificationRecords, String prefix) {
         Set<String> existing = new HashSet<>();
-        slots.forEach(slot -> existing.add(slot.manifestFile()));
+        storageIds.forEach(storageId -> existing.add(storageId.manifestFile()));
         verificationRecords.values().forEach(existing::addAll);
-        runs.keySet().removeIf(file -> file.startsWith(RunSlot.MANIFESTS_FOLDER + prefix) && !existing.contains(file));
+        runs.keySet()
+                .removeIf(file -> file.startsWith(RunStorageId.MANIFESTS_FOLDER + prefix) && !existing.contains(file));
         verificationCache
                 .keySet()
-                .removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS_FOLDER + prefix) && !existing.contains(file));
+                .removeIf(file ->
+                        file.startsWith(RunStorageId.VERIFICATIONS_FOLDER + prefix) && !existing.contains(file));
     }
 
     private static Run withVerification(Optional<Verification> verification, Run run) {

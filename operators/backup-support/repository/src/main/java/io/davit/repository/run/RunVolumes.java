@@ -17,40 +17,40 @@ public final class RunVolumes implements VolumeWriter.Listener {
 
     private final VolumeRepositories repositories;
     private final RunCatalog catalog;
-    private final RunSlot slot;
+    private final RunStorageId storageId;
     private final WriterMarker marker;
-    private final Supplier<Predicate<String>> deletionMarksLoader;
+    private final Supplier<Predicate<String>> pendingDeletionFilterLoader;
     private final Queue<VolumeWriter> writers = new ConcurrentLinkedQueue<>();
     private final Queue<StoredVolume> finishedVolumes = new ConcurrentLinkedQueue<>();
     private final AtomicLong storedBytes = new AtomicLong();
 
-    /** @param deletionMarksLoader reads which files garbage collection may delete */
+    /** @param pendingDeletionFilterLoader reads which files garbage collection may delete */
     public RunVolumes(
             VolumeRepositories repositories,
             RunCatalog catalog,
-            RunSlot slot,
+            RunStorageId storageId,
             WriterMarker marker,
-            Supplier<Predicate<String>> deletionMarksLoader) {
+            Supplier<Predicate<String>> pendingDeletionFilterLoader) {
         this.repositories = repositories;
         this.catalog = catalog;
-        this.slot = slot;
+        this.storageId = storageId;
         this.marker = marker;
-        this.deletionMarksLoader = deletionMarksLoader;
+        this.pendingDeletionFilterLoader = pendingDeletionFilterLoader;
     }
 
     VolumeWriter beginVolume(String volume, RunId id, Optional<Origin> origin, Instant started) {
         String folder = repositories.folderFor(
-                slot.seriesPrefix(), origin.map(Origin::cluster).orElse(""), volume);
-        Optional<VolumeWriter.Parent> parent = catalog.list(slot.seriesPrefix()).readableRuns().stream()
+                storageId.seriesPrefix(), origin.map(Origin::cluster).orElse(""), volume);
+        Optional<VolumeWriter.ParentBackup> parent = catalog.list(storageId.seriesPrefix()).readableRuns().stream()
                 .flatMap(run -> run.volumes().stream()
                         .filter(each -> each.repository().equals(folder))
-                        .map(each -> new VolumeWriter.Parent(each, run.started())))
+                        .map(each -> new VolumeWriter.ParentBackup(each, run.started())))
                 .findFirst();
         VolumeWriter writer = repositories.beginBackup(
                 folder,
-                new VolumeWriter.Target(volume, id.toString(), slot.writerId(), started, this),
+                new VolumeWriter.RunContext(volume, id.toString(), storageId.writerId(), started, this),
                 parent,
-                deletionMarksLoader.get());
+                pendingDeletionFilterLoader.get());
         writers.add(writer);
         return writer;
     }

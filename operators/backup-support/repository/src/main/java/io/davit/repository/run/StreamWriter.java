@@ -24,30 +24,31 @@ import org.jspecify.annotations.Nullable;
 final class StreamWriter implements Chunker.ChunkConsumer {
 
     /** Limits the chunks in progress. Each takes up to three times its size. */
-    private static final int MAX_BYTES_IN_PROGRESS = HeapBudget.capacity(12, 3, 16 << 20);
+    private static final int MAX_BYTES_IN_PROGRESS = HeapBudget.maxItemsInHeapFraction(12, 3, 16 << 20);
 
     private static final int[] NO_SPLIT_OFFSETS = {};
 
     private final PackWriter packWriter;
-    private final AtomicLong remainingSplits;
+    private final AtomicLong remainingFileSplits;
     private final ChunkListWriter chunkListWriter;
     private final MessageDigest digest = ContentHash.newDigest();
-    private final Deque<Task> tasks = new ArrayDeque<>();
+    private final Deque<ChunkTask> tasks = new ArrayDeque<>();
     private CompletableFuture<Void> digestFuture = CompletableFuture.completedFuture(null);
     private int bytesInProgress;
     private long size;
     private @Nullable SingleChunk singleChunk;
 
-    private record Task(int size, CompletableFuture<PreparedChunk> prepared, CompletableFuture<Void> digestFuture) {}
+    private record ChunkTask(
+            int size, CompletableFuture<PreparedChunk> prepared, CompletableFuture<Void> digestFuture) {}
 
     private record SingleChunk(ContentHash hash, PendingChunk chunk) {}
 
     /**
-     * @param remainingSplits how many more files of tar archives the run may add to the {@link ChunkIndex}
+     * @param remainingFileSplits how many more files of tar archives the run may add to the {@link ChunkIndex}
      */
-    StreamWriter(PackWriter packWriter, AtomicLong remainingSplits) {
+    StreamWriter(PackWriter packWriter, AtomicLong remainingFileSplits) {
         this.packWriter = packWriter;
-        this.remainingSplits = remainingSplits;
+        this.remainingFileSplits = remainingFileSplits;
         this.chunkListWriter = new ChunkListWriter(packWriter);
     }
 
@@ -61,7 +62,7 @@ final class StreamWriter implements Chunker.ChunkConsumer {
         }
         size += chunk.length;
         while (bytesInProgress > MAX_BYTES_IN_PROGRESS) {
-            storeOldest();
+            storeOldestChunk();
         }
     }
 
@@ -70,17 +71,18 @@ final class StreamWriter implements Chunker.ChunkConsumer {
             return new IndexEntry(path, size, singleChunk.hash(), 0, singleChunk.chunk());
         }
         while (!tasks.isEmpty()) {
-            storeOldest();
+            storeOldestChunk();
         }
         return chunkListWriter.finish(path, size, ContentHash.of(digest));
     }
 
     private void prepareAsync(byte[] chunk) {
-        int[] splitOffsets = remainingSplits.get() > 0 ? TarMembers.findStartOffsets(chunk, size) : NO_SPLIT_OFFSETS;
-        remainingSplits.addAndGet(-splitOffsets.length);
+        int[] splitOffsets =
+                remainingFileSplits.get() > 0 ? TarMembers.findStartOffsets(chunk, size) : NO_SPLIT_OFFSETS;
+        remainingFileSplits.addAndGet(-splitOffsets.length);
         digestFuture = digestFuture.thenRunAsync(
                 () -> ContentHash.updateDigest(digest, chunk, 0, chunk.length), Thread::startVirtualThread);
-        tasks.add(new Task(
+        tasks.add(new ChunkTask(
                 chunk.length,
                 CompletableFuture.supplyAsync(
                         () -> packWriter.prepare(chunk, splitOffsets), Thread::startVirtualThread),
@@ -88,8 +90,8 @@ final class StreamWriter implements Chunker.ChunkConsumer {
         bytesInProgress += chunk.length;
     }
 
-    private void storeOldest() {
-        Task task = tasks.remove();
+    private void storeOldestChunk() {
+        ChunkTask task = tasks.remove();
         task.digestFuture().join();
         packWriter.store(task.prepared().join()).forEach(chunkListWriter::add);
         bytesInProgress -= task.size();

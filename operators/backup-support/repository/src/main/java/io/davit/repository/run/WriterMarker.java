@@ -17,28 +17,30 @@ public final class WriterMarker {
     private static final byte[] EMPTY_CONTENT = {'\n'};
 
     private final BlobStore blobStore;
-    private final RunSlot slot;
+    private final RunStorageId storageId;
     private final InstantSource clock;
     private Instant lastHeartbeat;
     private long heartbeatCount;
 
-    private WriterMarker(BlobStore blobStore, RunSlot slot, InstantSource clock) {
+    private WriterMarker(BlobStore blobStore, RunStorageId storageId, InstantSource clock) {
         this.blobStore = blobStore;
-        this.slot = slot;
+        this.storageId = storageId;
         this.clock = clock;
         this.lastHeartbeat = clock.instant();
     }
 
     /** @param cluster a pseudonym of the writer's cluster; empty if it has none */
-    public static WriterMarker create(BlobStore blobStore, RunSlot slot, String cluster, InstantSource clock) {
-        blobStore.create(slot.markerFile(), (cluster + "\n").getBytes(StandardCharsets.US_ASCII));
-        return new WriterMarker(blobStore, slot, clock);
+    public static WriterMarker create(
+            BlobStore blobStore, RunStorageId storageId, String cluster, InstantSource clock) {
+        blobStore.create(storageId.markerFile(), (cluster + "\n").getBytes(StandardCharsets.US_ASCII));
+        return new WriterMarker(blobStore, storageId, clock);
     }
 
-    /** Returns whether the slot's mark exists and records a cluster other than the given one. */
-    public static boolean belongsToOtherCluster(BlobStore blobStore, RunSlot slot, String cluster) {
+    /** Returns whether the storage ID's mark exists and records a cluster other than the given one. */
+    public static boolean belongsToOtherCluster(BlobStore blobStore, RunStorageId storageId, String cluster) {
         try {
-            String writer = new String(blobStore.openVolume(slot.markerFile()), StandardCharsets.US_ASCII).strip();
+            String writer =
+                    new String(blobStore.readAllBytes(storageId.markerFile()), StandardCharsets.US_ASCII).strip();
             return !cluster.isEmpty() && !writer.isEmpty() && !writer.equals(cluster);
         } catch (RepositoryException e) {
             if (e.reason() != RepositoryException.Reason.Missing) {
@@ -54,13 +56,13 @@ public final class WriterMarker {
         if (now.isBefore(lastHeartbeat) || !now.isBefore(lastHeartbeat.plus(HEARTBEAT_INTERVAL))) {
             lastHeartbeat = now;
             heartbeatCount++;
-            blobStore.create(slot.heartbeatFile(heartbeatCount), EMPTY_CONTENT);
+            blobStore.create(storageId.heartbeatFile(heartbeatCount), EMPTY_CONTENT);
         }
     }
 
     /** Removes the marker once the run is committed or abandoned. */
-    public static void remove(BlobStore blobStore, RunSlot slot) {
-        for (BlobInfo file : blobStore.list(slot.markerFile()).reversed()) {
+    public static void remove(BlobStore blobStore, RunStorageId storageId) {
+        for (BlobInfo file : blobStore.list(storageId.markerFile()).reversed()) {
             blobStore.deleteIfAllowed(file.name());
         }
     }

@@ -11,7 +11,7 @@ public final class HeapBudget {
      * @param heapDivisor 8 for an eighth of the heap
      * @param itemBytes the size of one item
      */
-    public static int capacity(int heapDivisor, int itemBytes, int max) {
+    public static int maxItemsInHeapFraction(int heapDivisor, int itemBytes, int max) {
         return Math.clamp(Runtime.getRuntime().maxMemory() / heapDivisor / itemBytes, 1, max);
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Uploads files in the background while the next one is prepared. The first failure aborts all uploads. */
 public final class UploadQueue implements AutoCloseable {
 
-    private static final int MAX_CONCURRENCY = Math.max(2, HeapBudget.capacity(8, 12 << 20, 4));
+    private static final int MAX_CONCURRENCY = Math.max(2, HeapBudget.maxItemsInHeapFraction(8, 12 << 20, 4));
 
     private final int concurrency;
     private final Semaphore permits;

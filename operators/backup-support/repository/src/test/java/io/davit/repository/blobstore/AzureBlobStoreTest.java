@@ -54,7 +54,7 @@ class AzureBlobStoreTest extends ObjectStoreContract {
 
     private static void assertUsable(BlobStore store) {
         assertThat(store.create("runs/a", new byte[] {7})).isTrue();
-        assertThat(store.openVolume("runs/a")).containsExactly(7);
+        assertThat(store.readAllBytes("runs/a")).containsExactly(7);
         store.delete("runs/a");
         assertThat(store.list("")).isEmpty();
     }

@@ -40,7 +40,7 @@ abstract class BlobStoreContract {
         BlobStore blobStore = newBlobStore();
         assertThat(blobStore.create("runs/a-1", "one".getBytes(UTF_8))).isTrue();
         assertThat(blobStore.create("runs/a-1", "two".getBytes(UTF_8))).isFalse();
-        assertThat(blobStore.openVolume("runs/a-1")).asString(UTF_8).isEqualTo("one");
+        assertThat(blobStore.readAllBytes("runs/a-1")).asString(UTF_8).isEqualTo("one");
     }
 
     @Test
@@ -113,7 +113,7 @@ abstract class BlobStoreContract {
     void reportsAMissingBlob() {
         BlobStore blobStore = newBlobStore();
         blobStore.create("runs/a", new byte[1]);
-        assertThatThrownBy(() -> blobStore.openVolume("runs/b"))
+        assertThatThrownBy(() -> blobStore.readAllBytes("runs/b"))
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Missing))
                 .hasMessage(blobStore + "/runs/b is missing");
@@ -121,7 +121,7 @@ abstract class BlobStoreContract {
     }
 
     @Test
-    void storesARepository() {
+    void worksAsRepositoryBackend() {
         KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.generateKeyBytes());
         Instant[] now = {Instant.parse("2026-12-21T01:00:00Z")};
         byte[] large = new byte[5 << 20];

@@ -18,7 +18,7 @@ public class InMemoryBlobStore implements BlobStore {
     }
 
     @Override
-    public byte[] openVolume(String name) {
+    public byte[] readAllBytes(String name) {
         byte[] content = files.get(name);
         if (content == null) {
             throw new RepositoryException(Reason.Missing, this + "/" + name + " is missing");
@@ -28,7 +28,7 @@ public class InMemoryBlobStore implements BlobStore {
 
     @Override
     public byte[] read(String name, long from, int length) {
-        byte[] content = openVolume(name);
+        byte[] content = readAllBytes(name);
         int start = (int) Math.min(from, content.length);
         return Arrays.copyOfRange(content, start, Math.min(content.length, start + length));
     }

@@ -53,7 +53,7 @@ final class LegacyS3Server implements AutoCloseable {
         } else if (name.isEmpty()) {
             send(exchange, 200, listResponseBody(exchange.getRequestURI().getQuery()));
         } else if (blobStore.files.containsKey(name)) {
-            send(exchange, 200, blobStore.openVolume(name));
+            send(exchange, 200, blobStore.readAllBytes(name));
         } else {
             send(exchange, 404, errorResponseBody("NoSuchKey"));
         }

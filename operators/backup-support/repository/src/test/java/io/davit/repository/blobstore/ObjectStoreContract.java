@@ -36,7 +36,7 @@ abstract class ObjectStoreContract extends BlobStoreContract {
         try (store) {
             assertFails(reason, () -> store.list("keys/")).hasMessageContaining(message);
             assertFails(reason, () -> store.create("keys/1", new byte[1])).hasMessageContaining(message);
-            assertFails(reason, () -> store.openVolume("keys/1")).hasMessageContaining(message);
+            assertFails(reason, () -> store.readAllBytes("keys/1")).hasMessageContaining(message);
             assertFails(reason, () -> store.read("keys/1", 0, 1)).hasMessageContaining(message);
             assertFails(reason, () -> readRangeAsStream(store, "keys/1", 0, 1)).hasMessageContaining(message);
             assertFails(reason, () -> store.delete("keys/1")).hasMessageContaining(message);

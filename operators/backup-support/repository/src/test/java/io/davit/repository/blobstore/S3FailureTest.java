@@ -44,7 +44,7 @@ class S3FailureTest {
     })
     void failuresIncludeARemedy(String response, Reason reason, String help) {
         server.queuedFailures.addAll(Collections.nCopies(MAX_ATTEMPTS, response));
-        assertThatThrownBy(() -> blobStore.openVolume("runs/a"))
+        assertThatThrownBy(() -> blobStore.readAllBytes("runs/a"))
                 .isInstanceOfSatisfying(
                         RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(reason))
                 .hasMessageContaining(help)
@@ -55,7 +55,7 @@ class S3FailureTest {
     void retriesWhileTheServerIsBusy() {
         blobStore.create("runs/a", "one".getBytes(UTF_8));
         server.queuedFailures.add("503 SlowDown");
-        assertThat(blobStore.openVolume("runs/a")).asString(UTF_8).isEqualTo("one");
+        assertThat(blobStore.readAllBytes("runs/a")).asString(UTF_8).isEqualTo("one");
     }
 
     @Test
@@ -64,7 +64,7 @@ class S3FailureTest {
         assertThat(blobStore.create("runs/a", "two".getBytes(UTF_8))).isFalse();
         assertThat(new S3BlobStore(server.bucket(), MAX_ATTEMPTS).create("runs/a", "two".getBytes(UTF_8)))
                 .isFalse();
-        assertThat(blobStore.openVolume("runs/a")).asString(UTF_8).isEqualTo("one");
+        assertThat(blobStore.readAllBytes("runs/a")).asString(UTF_8).isEqualTo("one");
     }
 
     @Test
@@ -77,10 +77,10 @@ class S3FailureTest {
     }
 
     @Test
-    void keepsUsingAnExistingRepositoryUnderALeadingSlash() {
+    void keepsLeadingSlashInPrefixOfExistingRepository() {
         server.blobStore.create("/west/keys/1", new byte[1]);
         try (S3BlobStore west = new S3BlobStore(server.bucket().withPrefix("/west"))) {
-            assertThat(west.openVolume("keys/1")).hasSize(1);
+            assertThat(west.readAllBytes("keys/1")).hasSize(1);
             west.create("runs/a", new byte[1]);
         }
         assertThat(blobStore.list(""))

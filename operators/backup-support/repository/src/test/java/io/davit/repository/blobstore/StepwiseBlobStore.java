@@ -69,8 +69,8 @@ public final class StepwiseBlobStore implements BlobStore {
     }
 
     @Override
-    public byte[] openVolume(String name) {
-        return runOnNextStep(() -> delegate.openVolume(name));
+    public byte[] readAllBytes(String name) {
+        return runOnNextStep(() -> delegate.readAllBytes(name));
     }
 
     @Override

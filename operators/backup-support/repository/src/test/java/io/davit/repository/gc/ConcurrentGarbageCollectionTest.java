@@ -20,7 +20,7 @@ import io.davit.repository.run.Run;
 import io.davit.repository.run.RunCatalog;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
-import io.davit.repository.run.RunSlot;
+import io.davit.repository.run.RunStorageId;
 import io.davit.repository.run.RunWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -181,11 +181,13 @@ class ConcurrentGarbageCollectionTest {
         EncryptedDocuments documents =
                 new EncryptedDocuments(store, new DerivedKeys(new KeyFiles(store).unwrapRepositoryKey(KEY)));
         RunCatalog catalog = new RunCatalog(store, documents);
-        catalog.listSlots("")
-                .forEach(slot ->
-                        catalog.readManifest(slot).packs().keySet().forEach(pack -> required.add(pack.fileName())));
+        catalog.listStorageIds("")
+                .forEach(storageId -> catalog.readManifest(storageId)
+                        .packs()
+                        .keySet()
+                        .forEach(pack -> required.add(pack.fileName())));
         assertThat(store.list(PackId.FOLDER)).extracting(BlobInfo::name).containsExactlyInAnyOrderElementsOf(required);
-        assertThat(store.list(RunSlot.MARKERS_FOLDER)).isEmpty();
+        assertThat(store.list(RunStorageId.MARKERS_FOLDER)).isEmpty();
         assertThat(store.list(UnreferencedPacks.FOLDER)).isEmpty();
     }
 }

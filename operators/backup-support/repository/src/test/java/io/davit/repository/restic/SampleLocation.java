@@ -17,7 +17,7 @@ import io.davit.repository.restic.format.PackFile;
 import io.davit.repository.restic.format.SnapshotFile;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
-import io.davit.repository.run.RunSlotNames;
+import io.davit.repository.run.RunStorageIdFactory;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
 import java.time.Duration;
@@ -57,12 +57,12 @@ final class SampleLocation {
         }
 
         @Override
-        public byte[] openVolume(String name) {
+        public byte[] readAllBytes(String name) {
             readFileNames.add(name);
             if (readFailure != null) {
                 throw readFailure;
             }
-            return super.openVolume(name);
+            return super.readAllBytes(name);
         }
     };
 
@@ -72,7 +72,7 @@ final class SampleLocation {
             store,
             derivedKeys,
             new VolumeRepositories(store, derivedKeys)
-                    .folderFor(new RunSlotNames(derivedKeys).seriesPrefix(SERIES), "", VOLUME_NAME));
+                    .folderFor(new RunStorageIdFactory(derivedKeys).seriesPrefix(SERIES), "", VOLUME_NAME));
 
     /** The name in the store of the pack that was last uploaded for each content. */
     private final Map<String, String> packFilesByContent = new HashMap<>();
@@ -110,7 +110,7 @@ final class SampleLocation {
     VolumeWriter upload(RunWriter run, String... files) {
         VolumeWriter writer = run.beginVolume(VOLUME_NAME).orElseThrow();
         ObjectNode tree = Json.object();
-        try (RepositoryView view = writer.openView()) {
+        try (ResticRepositoryView view = writer.openView()) {
             for (String file : files) {
                 if (!packFilesByContent.containsKey(file)
                         || view.find("data/" + ResticRepository.parseId(packFileOf(file)))

@@ -99,7 +99,7 @@ class VolumeRepositoriesTest {
     }
 
     @Test
-    void garbageCollectionLeavesOnlyTheConfigAndTheKeyOfADeletedVolume() {
+    void gcOfDeletedVolumeKeepsOnlyConfigAndKey() {
         repository.delete(location.backUp("first", "old").id());
         try (RunWriter run = location.beginRun("interrupted")) {
             location.upload(run, "new");
@@ -184,7 +184,7 @@ class VolumeRepositoriesTest {
     }
 
     @Test
-    void checksARepeatedDirectoryOnceAndRejectsExcessiveDepth() {
+    void limitsDirectoryNestingDepth() {
         assertThat(backUpNestedDirectories(60).name()).isEqualTo(SampleLocation.VOLUME_NAME);
         assertThatThrownBy(() -> backUpNestedDirectories(100)).hasMessageContaining("too deep");
     }

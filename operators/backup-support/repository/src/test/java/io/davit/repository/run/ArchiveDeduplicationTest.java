@@ -120,7 +120,7 @@ class ArchiveDeduplicationTest {
 
     /** Earlier releases never split a chunk by file. */
     @Test
-    void reusesChunksThatWereStoredWhole() {
+    void reusesUnsplitChunksOfEarlierReleases() {
         PackFixture packs = new PackFixture();
         packs.write(archive.bytes(), 0);
         long before = packs.storedBytes;

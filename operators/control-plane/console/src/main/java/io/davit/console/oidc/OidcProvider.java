@@ -154,11 +154,11 @@ public final class OidcProvider implements IdentityProvider {
     @Override
     public void revoke(Tokens tokens) {
         if (!tokens.refreshToken().isEmpty()) {
-            Thread.ofVirtual().name("console").start(() -> revokeNow(tokens));
+            Thread.ofVirtual().name("console").start(() -> revokeBlocking(tokens));
         }
     }
 
-    private void revokeNow(Tokens tokens) {
+    private void revokeBlocking(Tokens tokens) {
         try {
             ClientRegistration registration = Discovery.toClientRegistration(requireIssuer(), settings);
             Discovery.findEndpoint(registration, "revocation_endpoint")

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class CsrCleanerController implements Controller {
 
-    private static final Duration DECIDED_TTL = Duration.ofHours(1);
+    private static final Duration APPROVED_OR_DENIED_TTL = Duration.ofHours(1);
     private static final Duration PENDING_TTL = Duration.ofHours(24);
 
     @Override
@@ -57,7 +57,7 @@ public final class CsrCleanerController implements Controller {
         String conditionType = Csrs.isIssued(request) ? Csrs.APPROVED_CONDITION : Csrs.DENIED_CONDITION;
         Optional<Instant> decidedAt = Csrs.findTrueCondition(request, conditionType)
                 .map(CertificateSigningRequestCondition::getLastUpdateTime)
-                .map(time -> Instant.parse(time).plus(DECIDED_TTL));
+                .map(time -> Instant.parse(time).plus(APPROVED_OR_DENIED_TTL));
         return Stream.of(decidedAt, certificateExpiry(request))
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo);

@@ -26,12 +26,12 @@ final class DependencyGraph {
     private final Map<String, GraphNode> nodesByUid = new HashMap<>();
     private final Map<String, Set<String>> dependentsByOwnerUid = new HashMap<>();
     private final Map<String, Integer> recheckCounts = new HashMap<>();
-    private final Set<Identity> absentOwners = newBoundedSet();
+    private final Set<ObjectIdentity> absentOwners = newBoundedSet();
     private final Set<String> orphaningOwners = newBoundedSet();
     private final Set<String> unblockedOwners = newBoundedSet();
 
     /** The UID alone is not enough: an unresolvable reference must not count as a reference to a deleted owner. */
-    private record Identity(
+    private record ObjectIdentity(
             String apiVersion, String kind, @Nullable String namespace, String uid) {}
 
     private static <T> Set<T> newBoundedSet() {
@@ -65,7 +65,7 @@ final class DependencyGraph {
         if (differs && graphNode.isDeleting()) {
             affected.addAll(dependentUidsOf(graphNode.uid()));
         }
-        return retainTrackedUids(affected);
+        return filterToKnownUids(affected);
     }
 
     /** Records the deletion of an object. */
@@ -74,15 +74,15 @@ final class DependencyGraph {
         GraphNode before = nodesByUid.remove(uid);
         Set<String> affected = new LinkedHashSet<>(dependentUidsOf(uid));
         // Even without dependents, because one may be observed after its owner's deletion.
-        absentOwners.add(new Identity(
+        absentOwners.add(new ObjectIdentity(
                 graphNode.resource().apiVersion(), graphNode.resource().kind(), graphNode.namespace(), uid));
         if (before != null) {
             unlink(before, affected);
         }
-        return retainTrackedUids(affected);
+        return filterToKnownUids(affected);
     }
 
-    private Collection<String> retainTrackedUids(Set<String> uids) {
+    private Collection<String> filterToKnownUids(Set<String> uids) {
         uids.removeIf(uid -> !nodesByUid.containsKey(uid));
         return uids;
     }
@@ -103,7 +103,7 @@ final class DependencyGraph {
     }
 
     /** Returns whether a dependent blocks the owner's deletion. */
-    synchronized boolean isBlocked(String owner) {
+    synchronized boolean hasBlockingDependents(String owner) {
         return dependentUidsOf(owner).stream().anyMatch(uid -> {
             GraphNode dependent = nodesByUid.get(uid);
             return dependent != null && dependent.blocksDeletionOf(owner);
@@ -122,9 +122,9 @@ final class DependencyGraph {
 
     /** Returns whether the owner's deletion was observed, either at cluster scope or in the dependent's namespace. */
     synchronized boolean isAbsent(OwnerReference owner, @Nullable String namespace) {
-        return absentOwners.contains(new Identity(owner.getApiVersion(), owner.getKind(), null, owner.getUid()))
+        return absentOwners.contains(new ObjectIdentity(owner.getApiVersion(), owner.getKind(), null, owner.getUid()))
                 || absentOwners.contains(
-                        new Identity(owner.getApiVersion(), owner.getKind(), namespace, owner.getUid()));
+                        new ObjectIdentity(owner.getApiVersion(), owner.getKind(), namespace, owner.getUid()));
     }
 
     /** Records that an owner orphans its dependents, including those that are observed after its deletion. */

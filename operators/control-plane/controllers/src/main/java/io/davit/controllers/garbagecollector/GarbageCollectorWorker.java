@@ -33,7 +33,7 @@ final class GarbageCollectorWorker {
      */
     private static final Duration NAMESPACE_DELETION_GRACE = Duration.ofSeconds(10);
 
-    private static final Duration LATE_EVENT_DELAY = Duration.ofMillis(100);
+    private static final Duration INITIAL_RECHECK_DELAY = Duration.ofMillis(100);
 
     /** The number of dependents that are orphaned concurrently. */
     private static final int ORPHAN_CONCURRENCY = 8;
@@ -59,7 +59,7 @@ final class GarbageCollectorWorker {
 
     Result process(GraphNode graphNode) {
         try {
-            if (graphNode.orphansDependents()) {
+            if (graphNode.isOrphaningDependents()) {
                 orphanDependents(graphNode);
             } else if (graphNode.isDeletingDependents()) {
                 return finalizeOwner(graphNode);
@@ -70,16 +70,16 @@ final class GarbageCollectorWorker {
                 }
                 // An owner that is deleted before its informer has listed it causes no event.
                 boolean observed = graphNode.owners().stream()
-                        .allMatch(owner -> ownerResolver.isObserved(graphNode, owner)
+                        .allMatch(owner -> ownerResolver.isSeenByInformer(graphNode, owner)
                                 || ownerResolver.isUnresolvable(graphNode, owner));
                 retryIfStale(graphNode, this::attemptToDelete);
                 if (!observed) {
-                    return recheckLater(graphNode);
+                    return requeueWithBackoff(graphNode);
                 }
             }
             return Result.done();
         } catch (UnknownKindException e) {
-            return recheckLater(graphNode);
+            return requeueWithBackoff(graphNode);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {
                 return Result.done();
@@ -91,9 +91,9 @@ final class GarbageCollectorWorker {
         }
     }
 
-    private Result recheckLater(GraphNode dependent) {
+    private Result requeueWithBackoff(GraphNode dependent) {
         Duration delay =
-                LATE_EVENT_DELAY.multipliedBy(1L << Math.min(graph.incrementRecheckCount(dependent.uid()), 10));
+                INITIAL_RECHECK_DELAY.multipliedBy(1L << Math.min(graph.incrementRecheckCount(dependent.uid()), 10));
         return Result.requeueAfter(delay.compareTo(MAX_RECHECK_DELAY) < 0 ? delay : MAX_RECHECK_DELAY);
     }
 
@@ -135,11 +135,11 @@ final class GarbageCollectorWorker {
      * after its owner's deletion.
      */
     private Result finalizeOwner(GraphNode owner) {
-        if (graph.isBlocked(owner.uid())) {
+        if (graph.hasBlockingDependents(owner.uid())) {
             return Result.done();
         }
         if (graph.markUnblocked(owner.uid())) {
-            return Result.requeueAfter(LATE_EVENT_DELAY);
+            return Result.requeueAfter(INITIAL_RECHECK_DELAY);
         }
         retryIfStale(owner, existing -> removeFinalizer(existing, GraphNode.FOREGROUND_FINALIZER));
         return Result.done();

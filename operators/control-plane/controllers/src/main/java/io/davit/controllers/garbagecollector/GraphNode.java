@@ -44,7 +44,7 @@ record GraphNode(ServerResource resource, ObjectMeta meta) {
     }
 
     /** Returns whether the object is being deleted with the orphan policy. */
-    boolean orphansDependents() {
+    boolean isOrphaningDependents() {
         return isDeleting() && hasFinalizer(ORPHAN_FINALIZER);
     }
 
@@ -57,7 +57,7 @@ record GraphNode(ServerResource resource, ObjectMeta meta) {
     boolean hasRelevantChange(GraphNode before) {
         return isDeleting() != before.isDeleting()
                 || isDeletingDependents() != before.isDeletingDependents()
-                || orphansDependents() != before.orphansDependents();
+                || isOrphaningDependents() != before.isOrphaningDependents();
     }
 
     /** Returns whether the object blocks the deletion of the owner with this UID. */

@@ -67,7 +67,7 @@ final class OwnerResolver {
     }
 
     /** Returns whether a watch has reported the owner, and so will report or has reported its deletion. */
-    boolean isObserved(GraphNode dependent, OwnerReference owner) {
+    boolean isSeenByInformer(GraphNode dependent, OwnerReference owner) {
         return graph.isAbsent(owner, dependent.namespace())
                 || informers
                         .findResource(owner.getApiVersion(), owner.getKind())

@@ -14,7 +14,7 @@ final class NamespaceContent {
 
     private final Map<ServerResource, Map<String, ObjectMeta>> objectsByResource = new HashMap<>();
     private final Instant expiresAt;
-    private Set<ServerResource> awaitedResources = Set.of();
+    private Set<ServerResource> resourcesPendingDeletion = Set.of();
     private Instant suspendedUntil = Instant.MIN;
 
     /**
@@ -47,12 +47,14 @@ final class NamespaceContent {
 
     /** Suspends processing until these resources have no objects, or until the given time. */
     synchronized void suspendUntilDeleted(Set<ServerResource> resources, Instant until) {
-        awaitedResources = Set.copyOf(resources);
+        resourcesPendingDeletion = Set.copyOf(resources);
         suspendedUntil = until;
     }
 
     /** Returns when to process the namespace next; see {@link NamespaceContentTracker#nextSyncTime}. */
     synchronized Instant nextSyncTime() {
-        return awaitedResources.stream().anyMatch(objectsByResource::containsKey) ? suspendedUntil : Instant.MIN;
+        return resourcesPendingDeletion.stream().anyMatch(objectsByResource::containsKey)
+                ? suspendedUntil
+                : Instant.MIN;
     }
 }

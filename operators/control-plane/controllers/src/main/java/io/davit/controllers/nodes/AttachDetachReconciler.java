@@ -53,7 +53,7 @@ final class AttachDetachReconciler implements Reconciler {
     private final Cache<VolumeAttachment> attachmentsByVolume;
 
     /** Since when each mounted volume has had no pod, by node and unique name. */
-    private final Map<String, Map<String, Instant>> unusedSince = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Instant>> detachRequestedTimes = new ConcurrentHashMap<>();
 
     AttachDetachReconciler(Cluster cluster) {
         this.cluster = cluster;
@@ -90,7 +90,7 @@ final class AttachDetachReconciler implements Reconciler {
                 : unused.stream()
                         .filter(each -> canDetach(node.orElseThrow(), each, since))
                         .toList();
-        unusedSince.compute(key.name(), (name, before) -> since.isEmpty() ? null : since);
+        detachRequestedTimes.compute(key.name(), (name, before) -> since.isEmpty() ? null : since);
         Optional<Node> managed = node.filter(AttachDetachReconciler::isManaged);
         // First, so that the kubelet does not mount a volume that is about to be detached.
         managed.ifPresent(existing -> updateStatus(existing, used, detachable));
@@ -124,7 +124,7 @@ final class AttachDetachReconciler implements Reconciler {
         if (!statusOf(node).getVolumesInUse().contains(name.get())) {
             return true;
         }
-        Instant start = unusedSince.getOrDefault(nodeName, Map.of()).getOrDefault(name.get(), cluster.now());
+        Instant start = detachRequestedTimes.getOrDefault(nodeName, Map.of()).getOrDefault(name.get(), cluster.now());
         since.put(name.get(), start);
         return !ZoneHealth.isReady(node).orElse(false) && !cluster.now().isBefore(start.plus(MAX_WAIT_FOR_UNMOUNT));
     }
@@ -155,7 +155,7 @@ final class AttachDetachReconciler implements Reconciler {
                             Events.Type.WARNING,
                             FAILED_ATTACH_VOLUME_REASON,
                             "AttachVolume.Attach failed for volume \"%s\" : %s".formatted(name, error.getMessage())));
-        } else if (isExclusive(volume)
+        } else if (isMultiAttachForbidden(volume)
                 && attachmentsByVolume.find(VOLUME_INDEX, name).stream()
                         .anyMatch(other -> !nodeName(other).equals(node))) {
             recordEvent(
@@ -225,7 +225,7 @@ final class AttachDetachReconciler implements Reconciler {
         pods.forEach(pod -> cluster.events().from(EVENT_SOURCE).record(pod, type, reason, message));
     }
 
-    private static boolean isExclusive(PersistentVolume volume) {
+    private static boolean isMultiAttachForbidden(PersistentVolume volume) {
         List<String> modes = volume.getSpec().getAccessModes();
         return !modes.contains("ReadWriteMany") && !modes.contains("ReadOnlyMany");
     }

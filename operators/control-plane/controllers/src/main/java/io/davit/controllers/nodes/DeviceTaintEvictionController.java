@@ -31,7 +31,7 @@ public final class DeviceTaintEvictionController implements Controller {
 
     private static final String NAME = "device-taint-eviction-controller";
     private static final String POOL_INDEX = "driver and pool";
-    private static final PodDisruptor.Cause DISRUPTION_CAUSE = new PodDisruptor.Cause(
+    private static final PodDisruptor.DisruptionCause DISRUPTION_CAUSE = new PodDisruptor.DisruptionCause(
             "DeletionByDeviceTaintManager", "Device Taint manager: deleting due to NoExecute taint");
 
     @Override

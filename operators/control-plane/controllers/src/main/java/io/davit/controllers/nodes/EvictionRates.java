@@ -17,7 +17,7 @@ public record EvictionRates(
     public static final EvictionRates DEFAULT = new EvictionRates(0.1, 0.01, 0.55, 50);
 
     /** Up to this many not-ready nodes never make a zone unhealthy. */
-    private static final int MAX_TOLERATED_NOT_READY = 2;
+    private static final int MAX_NOT_READY_IN_HEALTHY_ZONE = 2;
 
     /**
      * Returns a zone's eviction rate. The normal rate applies to a zone without any ready node, because that zone has
@@ -25,7 +25,7 @@ public record EvictionRates(
      */
     double rateFor(ZoneHealth.Zone zone) {
         boolean partialDisruption = zone.readyCount() > 0
-                && zone.notReadyCount() > MAX_TOLERATED_NOT_READY
+                && zone.notReadyCount() > MAX_NOT_READY_IN_HEALTHY_ZONE
                 && zone.notReadyCount() >= unhealthyZoneThreshold * zone.size();
         return !partialDisruption ? primaryRate : zone.size() > largeClusterThreshold ? secondaryRate : 0;
     }

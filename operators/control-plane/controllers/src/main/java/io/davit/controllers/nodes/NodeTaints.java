@@ -28,7 +28,7 @@ final class NodeTaints {
     private static final String UNREACHABLE_TAINT = TAINT_PREFIX + "unreachable";
 
     /** The taint keys, by condition type and status. */
-    private static final Map<String, String> KEYS_BY_CONDITION = Map.of(
+    private static final Map<String, String> TAINT_KEYS_BY_CONDITION = Map.of(
             "Ready=False", NOT_READY_TAINT,
             "Ready=Unknown", UNREACHABLE_TAINT,
             "MemoryPressure=True", TAINT_PREFIX + "memory-pressure",
@@ -47,7 +47,7 @@ final class NodeTaints {
         Map<String, Set<String>> desired = new TreeMap<>();
         if (node.getStatus() != null) {
             for (NodeCondition condition : node.getStatus().getConditions()) {
-                String key = KEYS_BY_CONDITION.get(condition.getType() + "=" + condition.getStatus());
+                String key = TAINT_KEYS_BY_CONDITION.get(condition.getType() + "=" + condition.getStatus());
                 if (key != null) {
                     desired.put(
                             key,
@@ -98,7 +98,7 @@ final class NodeTaints {
         boolean isReadinessTaint =
                 taint.getKey().equals(NOT_READY_TAINT) || taint.getKey().equals(UNREACHABLE_TAINT);
         return (taint.getEffect().equals(Taints.NO_SCHEDULE)
-                        && (KEYS_BY_CONDITION.containsValue(taint.getKey())
+                        && (TAINT_KEYS_BY_CONDITION.containsValue(taint.getKey())
                                 || taint.getKey().equals(UNSCHEDULABLE_TAINT)))
                 || (taint.getEffect().equals(Taints.NO_EXECUTE) && isReadinessTaint);
     }

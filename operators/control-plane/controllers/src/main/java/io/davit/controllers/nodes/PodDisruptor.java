@@ -26,15 +26,15 @@ final class PodDisruptor {
     }
 
     /** The reason and message of a pod's {@code DisruptionTarget} condition. */
-    record Cause(String reason, String message) {}
+    record DisruptionCause(String reason, String message) {}
 
     /** Deletes the pod gracefully, so that its kubelet stops it. */
-    void evict(Pod pod, Cause cause) {
+    void evict(Pod pod, DisruptionCause cause) {
         patchStatusAndDelete(pod, disruptionStatus(cause), null);
     }
 
     /** Force-deletes the pod without waiting for a kubelet. A pod that has not terminated is marked as failed. */
-    void forceDelete(Pod pod, @Nullable Cause cause) {
+    void forceDelete(Pod pod, @Nullable DisruptionCause cause) {
         ObjectNode status = disruptionStatus(cause);
         patchStatusAndDelete(
                 pod,
@@ -42,7 +42,7 @@ final class PodDisruptor {
                 0L);
     }
 
-    private ObjectNode disruptionStatus(@Nullable Cause cause) {
+    private ObjectNode disruptionStatus(@Nullable DisruptionCause cause) {
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         if (cause != null) {
             status.putArray("conditions")

@@ -30,24 +30,24 @@ import org.jspecify.annotations.Nullable;
 public final class PodGcController implements Controller {
 
     /** The default of {@code --terminated-pod-gc-threshold}, the number of terminated pods to keep. */
-    public static final int DEFAULT_THRESHOLD = 12_500;
+    public static final int DEFAULT_TERMINATED_POD_THRESHOLD = 12_500;
 
     private static final Duration QUARANTINE_TIME = Duration.ofSeconds(40);
     private static final Duration GC_PERIOD = Duration.ofSeconds(20);
     private static final String TERMINATED_INDEX = "ended";
-    private static final PodDisruptor.Cause ORPHANED =
-            new PodDisruptor.Cause("DeletionByPodGC", "PodGC: node no longer exists");
+    private static final PodDisruptor.DisruptionCause ORPHANED =
+            new PodDisruptor.DisruptionCause("DeletionByPodGC", "PodGC: node no longer exists");
 
     /** The single queue key for all terminated pods. */
     private static final Key TERMINATED_PODS_KEY = new Key(null, TERMINATED_INDEX);
 
-    private final int threshold;
+    private final int terminatedPodThreshold;
 
     /**
-     * @param threshold the number of terminated pods to keep; 0 for no limit
+     * @param terminatedPodThreshold the number of terminated pods to keep; 0 for no limit
      */
-    public PodGcController(int threshold) {
-        this.threshold = threshold;
+    public PodGcController(int terminatedPodThreshold) {
+        this.terminatedPodThreshold = terminatedPodThreshold;
     }
 
     @Override
@@ -86,13 +86,13 @@ public final class PodGcController implements Controller {
     }
 
     /** Returns the terminated pods above the threshold: evicted ones first, then the oldest. */
-    static List<Pod> excessPods(Collection<Pod> terminated, int threshold) {
+    static List<Pod> excessPods(Collection<Pod> terminated, int terminatedPodThreshold) {
         return terminated.stream()
                 .sorted(Comparator.comparing(
                                 (Pod pod) -> !"Evicted".equals(pod.getStatus().getReason()))
                         .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
                         .thenComparing(pod -> pod.getMetadata().getName()))
-                .limit(Math.max(0, terminated.size() - threshold))
+                .limit(Math.max(0, terminated.size() - terminatedPodThreshold))
                 .toList();
     }
 
@@ -135,7 +135,7 @@ public final class PodGcController implements Controller {
             if (decideAction(pod, nodeOf(pod)) != Action.KEEP) {
                 keys.add(Key.of(pod));
             }
-            if (threshold > 0 && PodStates.isTerminal(pod)) {
+            if (terminatedPodThreshold > 0 && PodStates.isTerminal(pod)) {
                 keys.add(TERMINATED_PODS_KEY);
             }
             return keys;
@@ -188,7 +188,7 @@ public final class PodGcController implements Controller {
                 return Result.requeueAfter(Duration.between(cluster.now(), next));
             }
             lastGcTime = cluster.now();
-            excessPods(pods.find(TERMINATED_INDEX, TERMINATED_INDEX), threshold)
+            excessPods(pods.find(TERMINATED_INDEX, TERMINATED_INDEX), terminatedPodThreshold)
                     .forEach(pod -> podDisruptor.forceDelete(pod, null));
             return Result.done();
         }

@@ -30,8 +30,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class TaintEvictionController implements Controller {
 
     private static final String NAME = "taint-eviction-controller";
-    private static final PodDisruptor.Cause DISRUPTION_CAUSE =
-            new PodDisruptor.Cause("DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint");
+    private static final PodDisruptor.DisruptionCause DISRUPTION_CAUSE = new PodDisruptor.DisruptionCause(
+            "DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint");
 
     @Override
     public String name() {

@@ -39,7 +39,7 @@ public final class ResourceQuotaController implements Controller {
     private static final int SYNC_DELAY_FACTOR = 10;
 
     /** The resources whose objects can use less quota after an update. */
-    private static final Set<String> REPLENISH_ON_UPDATE = Set.of("services.", "pods.");
+    private static final Set<String> RESOURCES_REPLENISHED_ON_UPDATE = Set.of("services.", "pods.");
 
     private final MetadataInformers informers;
 
@@ -123,7 +123,7 @@ public final class ResourceQuotaController implements Controller {
 
         @Override
         public void onUpsert(ServerResource resource, ObjectMeta object) {
-            if (REPLENISH_ON_UPDATE.contains(resource.groupResource())) {
+            if (RESOURCES_REPLENISHED_ON_UPDATE.contains(resource.groupResource())) {
                 onDelete(resource, object);
             }
         }

@@ -42,12 +42,17 @@ final class UsageCalculator {
                 continue;
             }
             for (int i = 0; i < quotas.size(); i++) {
-                addUsage(used, i, ResourceList.ofEach(List.copyOf(quotas.get(i).matchingResources(quotaEvaluator)), 0));
+                addUsage(
+                        used,
+                        i,
+                        ResourceList.withSameAmount(List.copyOf(quotas.get(i).matchingResources(quotaEvaluator)), 0));
             }
             if (quotas.stream()
                     .anyMatch(quota -> !quota.matchingResources(quotaEvaluator).isEmpty())) {
                 forEachObject(
-                        resource, quotaEvaluator.isCountOnly() ? ACCEPT_METADATA : ACCEPT_FULL_OBJECTS, object -> {
+                        resource,
+                        quotaEvaluator.countsObjectsOnly() ? ACCEPT_METADATA : ACCEPT_FULL_OBJECTS,
+                        object -> {
                             for (int i = 0; i < quotas.size(); i++) {
                                 if (quotas.get(i).appliesTo(quotaEvaluator, object)) {
                                     addUsage(

@@ -25,7 +25,7 @@ public final class MetadataClient {
     private static final int PAGE_SIZE = 500;
 
     /** The part of a {@code deletecollection} response that is read. */
-    private record Deleted(ListMeta metadata) {}
+    private record DeleteCollectionResponse(ListMeta metadata) {}
 
     private final ClusterClient api;
 
@@ -102,7 +102,7 @@ public final class MetadataClient {
             String path = resource.path(namespace) + "?limit=" + PAGE_SIZE
                     + (next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8));
             next = Objects.requireNonNullElse(
-                    api.send("DELETE", path, "application/json", options, Deleted.class)
+                    api.send("DELETE", path, "application/json", options, DeleteCollectionResponse.class)
                             .metadata()
                             .getContinue(),
                     "");

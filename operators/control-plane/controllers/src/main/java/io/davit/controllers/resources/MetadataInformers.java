@@ -33,15 +33,15 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataInformers {
 
     private static final Set<String> IGNORED_RESOURCES = Set.of("events.", "events.events.k8s.io");
-    private static final String CRDS = "customresourcedefinitions.apiextensions.k8s.io";
-    private static final String NAMESPACES = "namespaces.";
+    private static final String CRDS_RESOURCE = "customresourcedefinitions.apiextensions.k8s.io";
+    private static final String NAMESPACES_RESOURCE = "namespaces.";
     private static final Key DISCOVERY_KEY = new Key("", "resources");
     private static final Duration DISCOVERY_PERIOD = Duration.ofMinutes(5);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
     private static final Duration SHORT_RETRY_DELAY = Duration.ofMillis(50);
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(10);
 
-    private final IdentityHashMap<KubernetesClient, ClusterInformers> clusters = new IdentityHashMap<>();
+    private final IdentityHashMap<KubernetesClient, ClusterInformers> informersByClient = new IdentityHashMap<>();
 
     /** Receives events for all objects, including those that already exist. */
     public interface Listener {
@@ -57,8 +57,8 @@ public final class MetadataInformers {
      * must wrap its reconcile function with {@link ClusterInformers#gateOnCacheSync}.
      */
     public synchronized ClusterInformers register(Cluster cluster, Listener listener) {
-        ClusterInformers started =
-                clusters.computeIfAbsent(ControlPlaneCluster.of(cluster).commonClient(), client -> {
+        ClusterInformers started = informersByClient.computeIfAbsent(
+                ControlPlaneCluster.of(cluster).commonClient(), client -> {
                     ClusterInformers begun = new ClusterInformers(cluster);
                     cluster.onStop(() -> stop(client, begun));
                     return begun;
@@ -68,7 +68,7 @@ public final class MetadataInformers {
     }
 
     private synchronized void stop(KubernetesClient client, ClusterInformers informers) {
-        clusters.remove(client);
+        informersByClient.remove(client);
         informers.stop();
     }
 
@@ -115,7 +115,7 @@ public final class MetadataInformers {
                         .filter(resource -> !IGNORED_RESOURCES.contains(resource.groupResource()))
                         .toList();
                 Set<String> before = crdNames;
-                crdNames = listCached(CRDS).map(ObjectMeta::getName).collect(Collectors.toSet());
+                crdNames = listCached(CRDS_RESOURCE).map(ObjectMeta::getName).collect(Collectors.toSet());
                 watches.entrySet().removeIf(watch -> {
                     ServerResource resource = watch.getKey();
                     if (desired.contains(resource)) {
@@ -164,7 +164,7 @@ public final class MetadataInformers {
 
         /** Returns when a namespace started terminating; empty if it is not terminating. */
         public Optional<Instant> terminatingSince(@Nullable String namespace) {
-            return listCached(NAMESPACES)
+            return listCached(NAMESPACES_RESOURCE)
                     .filter(each -> each.getName().equals(namespace) && each.getDeletionTimestamp() != null)
                     .map(each -> Instant.parse(each.getDeletionTimestamp()))
                     .findFirst();
@@ -223,7 +223,7 @@ public final class MetadataInformers {
 
         /** Triggers a discovery refresh when a CRD changes. */
         private void refreshDiscovery(ServerResource changed) {
-            if (changed.groupResource().equals(CRDS)) {
+            if (changed.groupResource().equals(CRDS_RESOURCE)) {
                 cluster.enqueue(DISCOVERY_KEY);
             }
         }

@@ -15,11 +15,11 @@ final class ReducedMetadata {
         ObjectMeta full = object.getMetadata();
         String namespace =
                 full.getNamespace() == null ? null : full.getNamespace().intern();
-        ObjectMeta reduced = identity(namespace, full.getName(), full.getUid(), full.getResourceVersion());
-        reduced.setOwnerReferences(sharedIfEmpty(full.getOwnerReferences()));
-        reduced.setFinalizers(sharedIfEmpty(full.getFinalizers()));
+        ObjectMeta reduced = newMinimalMetadata(namespace, full.getName(), full.getUid(), full.getResourceVersion());
+        reduced.setOwnerReferences(orSharedEmptyList(full.getOwnerReferences()));
+        reduced.setFinalizers(orSharedEmptyList(full.getFinalizers()));
         reduced.setDeletionTimestamp(full.getDeletionTimestamp());
-        Packed packed = pack(reduced);
+        CompactMetadata packed = tryCompact(reduced);
         if (packed != null) {
             return packed;
         }
@@ -30,7 +30,7 @@ final class ReducedMetadata {
 
     /** Returns the namespace of a reduced object, without unpacking it. */
     static @Nullable String namespaceOf(PartialObjectMetadata object) {
-        return object instanceof Packed packed
+        return object instanceof CompactMetadata packed
                 ? packed.namespace
                 : object.getMetadata().getNamespace();
     }
@@ -40,7 +40,7 @@ final class ReducedMetadata {
      * keeps the {@link ObjectMeta} of most of those anyway, and for a UID or version that is not in Kubernetes' format,
      * as an extension server's may be.
      */
-    private static @Nullable Packed pack(ObjectMeta metadata) {
+    private static @Nullable CompactMetadata tryCompact(ObjectMeta metadata) {
         if (!metadata.getOwnerReferences().isEmpty()
                 || !metadata.getFinalizers().isEmpty()
                 || metadata.getDeletionTimestamp() != null) {
@@ -51,13 +51,13 @@ final class ReducedMetadata {
             long revision = Long.parseLong(metadata.getResourceVersion());
             boolean exact = uid.toString().equals(metadata.getUid())
                     && Long.toString(revision).equals(metadata.getResourceVersion());
-            return exact ? new Packed(metadata.getNamespace(), metadata.getName(), uid, revision) : null;
+            return exact ? new CompactMetadata(metadata.getNamespace(), metadata.getName(), uid, revision) : null;
         } catch (IllegalArgumentException e) {
             return null;
         }
     }
 
-    private static ObjectMeta identity(@Nullable String namespace, String name, String uid, String version) {
+    private static ObjectMeta newMinimalMetadata(@Nullable String namespace, String name, String uid, String version) {
         ObjectMeta metadata = new ObjectMeta();
         // Empty maps and lists would take more memory than all the rest.
         metadata.setLabels(null);
@@ -73,13 +73,13 @@ final class ReducedMetadata {
         return metadata;
     }
 
-    private static <T> List<T> sharedIfEmpty(@Nullable List<T> elements) {
+    private static <T> List<T> orSharedEmptyList(@Nullable List<T> elements) {
         return elements == null || elements.isEmpty() ? List.of() : elements;
     }
 
     /** An identity with its UID and version as numbers: 56 bytes instead of 216. */
     @SuppressWarnings("serial") // never serialized
-    private static final class Packed extends PartialObjectMetadata {
+    private static final class CompactMetadata extends PartialObjectMetadata {
 
         private final @Nullable String namespace;
         private final String name;
@@ -87,7 +87,7 @@ final class ReducedMetadata {
         private final long uidLow;
         private final long revision;
 
-        Packed(@Nullable String namespace, String name, UUID uid, long revision) {
+        CompactMetadata(@Nullable String namespace, String name, UUID uid, long revision) {
             this.namespace = namespace;
             this.name = name;
             this.uidHigh = uid.getMostSignificantBits();
@@ -98,7 +98,7 @@ final class ReducedMetadata {
         /** Returns a new copy on each call. */
         @Override
         public ObjectMeta getMetadata() {
-            return identity(namespace, name, new UUID(uidHigh, uidLow).toString(), Long.toString(revision));
+            return newMinimalMetadata(namespace, name, new UUID(uidHigh, uidLow).toString(), Long.toString(revision));
         }
     }
 }

@@ -18,7 +18,7 @@ final class Finalizers {
     private Finalizers() {}
 
     /** Returns whether the object is terminating and has this finalizer. */
-    static boolean isBlockedBy(HasMetadata object, String finalizer) {
+    static boolean isTerminatingWithFinalizer(HasMetadata object, String finalizer) {
         return object.getMetadata().getDeletionTimestamp() != null
                 && object.getMetadata().getFinalizers() != null
                 && object.getMetadata().getFinalizers().contains(finalizer);

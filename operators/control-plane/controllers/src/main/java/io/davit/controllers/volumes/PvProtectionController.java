@@ -30,7 +30,7 @@ public final class PvProtectionController implements Controller {
     }
 
     private static boolean canRemoveFinalizer(PersistentVolume volume) {
-        return Finalizers.isBlockedBy(volume, FINALIZER)
+        return Finalizers.isTerminatingWithFinalizer(volume, FINALIZER)
                 && (volume.getStatus() == null
                         || !"Bound".equals(volume.getStatus().getPhase()));
     }

@@ -38,11 +38,12 @@ public final class PvcProtectionController implements Controller {
     @Override
     public Reconciler start(Cluster cluster) {
         Cache<PersistentVolumeClaim> claims = cluster.watch(
-                PersistentVolumeClaim.class, claim -> Finalizers.isBlockedBy(claim, FINALIZER) ? Key.of(claim) : null);
+                PersistentVolumeClaim.class,
+                claim -> Finalizers.isTerminatingWithFinalizer(claim, FINALIZER) ? Key.of(claim) : null);
         Cache<PersistentVolumeClaim> waiting = cluster.indexed(
                 PersistentVolumeClaim.class,
                 TERMINATING_PVC_INDEX,
-                claim -> Finalizers.isBlockedBy(claim, FINALIZER)
+                claim -> Finalizers.isTerminatingWithFinalizer(claim, FINALIZER)
                         ? List.of(claim.getMetadata().getNamespace())
                         : List.of());
         MetadataInformers.ClusterInformers started = informers.register(cluster, new MetadataInformers.Listener() {
@@ -64,7 +65,7 @@ public final class PvcProtectionController implements Controller {
         PvcsInUse used = new PvcsInUse(cluster);
         return started.gateOnCacheSync(ControllerClient.requeueOnConflict(key -> {
             Optional<PersistentVolumeClaim> deleted =
-                    claims.get(key).filter(claim -> Finalizers.isBlockedBy(claim, FINALIZER));
+                    claims.get(key).filter(claim -> Finalizers.isTerminatingWithFinalizer(claim, FINALIZER));
             if (deleted.isPresent() && !used.contains(key)) {
                 Finalizers.remove(cluster, deleted.get(), FINALIZER);
             }

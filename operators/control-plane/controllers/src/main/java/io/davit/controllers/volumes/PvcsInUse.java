@@ -28,12 +28,12 @@ final class PvcsInUse {
     }
 
     boolean contains(Key claim) {
-        return namesInNamespace(Objects.requireNonNullElse(claim.namespace(), ""), System.nanoTime())
+        return pvcNamesInUse(Objects.requireNonNullElse(claim.namespace(), ""), System.nanoTime())
                 .contains(claim.name());
     }
 
     /** Returns the PVCs in use in a namespace, as of this {@link System#nanoTime()} or later. */
-    private synchronized Set<String> namesInNamespace(String targetNamespace, long sinceNanos) {
+    private synchronized Set<String> pvcNamesInUse(String targetNamespace, long sinceNanos) {
         if (!targetNamespace.equals(cachedNamespace) || listedAtNanos - sinceNanos < 0) {
             long now = System.nanoTime();
             cachedPvcNames = cluster.client().pods().inNamespace(targetNamespace).list().getItems().stream()

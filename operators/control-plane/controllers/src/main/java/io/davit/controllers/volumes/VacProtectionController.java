@@ -40,7 +40,7 @@ public final class VacProtectionController implements Controller {
         cluster.watchAll(PersistentVolumeClaim.class, each -> toKeys(attributesClassNames(each)));
         return ControllerClient.requeueOnConflict(key -> {
             classes.get(key)
-                    .filter(found -> Finalizers.isBlockedBy(found, FINALIZER))
+                    .filter(found -> Finalizers.isTerminatingWithFinalizer(found, FINALIZER))
                     .filter(found -> volumes.find(ATTRIBUTES_CLASS_INDEX, key.name())
                                     .isEmpty()
                             && claims.find(ATTRIBUTES_CLASS_INDEX, key.name()).isEmpty())

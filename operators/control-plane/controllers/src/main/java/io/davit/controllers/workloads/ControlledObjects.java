@@ -40,12 +40,12 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     private final Kind<O> ownerKind;
     private final Cache<O> owners;
     private final Cache<T> objects;
-    private final Function<O, @Nullable LabelSelector> selectorOf;
+    private final Function<O, @Nullable LabelSelector> selectorGetter;
     private final BiPredicate<O, T> ownershipFilter;
 
     public ControlledObjects(
-            Cluster cluster, Class<O> owner, Class<T> kind, Function<O, @Nullable LabelSelector> selectorOf) {
-        this(cluster, owner, kind, selectorOf, (any, object) -> true);
+            Cluster cluster, Class<O> owner, Class<T> kind, Function<O, @Nullable LabelSelector> selectorGetter) {
+        this(cluster, owner, kind, selectorGetter, (any, object) -> true);
     }
 
     /**
@@ -55,16 +55,16 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
             Cluster cluster,
             Class<O> owner,
             Class<T> kind,
-            Function<O, @Nullable LabelSelector> selectorOf,
+            Function<O, @Nullable LabelSelector> selectorGetter,
             BiPredicate<O, T> ownershipFilter) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
         this.ownerKind = Kind.of(owner);
-        this.selectorOf = selectorOf;
+        this.selectorGetter = selectorGetter;
         this.ownershipFilter = ownershipFilter;
-        this.owners = cluster.indexed(owner, SELECTOR_INDEX, each -> List.of(selectorKey(each)));
+        this.owners = cluster.indexed(owner, SELECTOR_INDEX, each -> List.of(selectorIndexKey(each)));
         this.objects = cacheByController(cluster, kind);
-        cluster.watchAll(kind, this::affectedOwners);
+        cluster.watchAll(kind, this::ownersToEnqueue);
     }
 
     /** Returns the informer of a kind, indexed for {@link #controlledBy}. */
@@ -84,8 +84,8 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
         return objects.find(CONTROLLER_INDEX, uid);
     }
 
-    private String selectorKey(O owner) {
-        LabelSelector selecting = selectorOf.apply(owner);
+    private String selectorIndexKey(O owner) {
+        LabelSelector selecting = selectorGetter.apply(owner);
         return SelectorKeys.ofSelector(
                 owner.getMetadata().getNamespace(), selecting == null ? null : selecting.getMatchLabels());
     }
@@ -111,7 +111,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     /** Records a created or updated object in the cache before the watch reports it, and requeues the owner. */
-    public T recordWrite(O owner, T object) {
+    public T cacheAndRequeueOwner(O owner, T object) {
         objects.wrote(object);
         cluster.enqueue(Key.of(owner));
         return object;
@@ -149,7 +149,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     private void adoptOrphans(O owner, List<T> all) {
-        List<T> orphans = objects.find(CONTROLLER_INDEX, ORPHAN_KEY_PREFIX + selectorKey(owner)).stream()
+        List<T> orphans = objects.find(CONTROLLER_INDEX, ORPHAN_KEY_PREFIX + selectorIndexKey(owner)).stream()
                 .filter(each -> selects(owner, each) && !isDeleted(each))
                 .toList();
         if (orphans.isEmpty() || !canAdopt(owner)) {
@@ -160,7 +160,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
             ControllerRefs.ownerReferences(each)
                     .forEach(reference -> references.add(cluster.api().toTree(reference)));
             references.add(cluster.api().toTree(ControllerRefs.newControllerRef(owner)));
-            all.add(controllerClient.patchMetadata(each, ownerPatch(each, references)));
+            all.add(controllerClient.patchMetadata(each, ownerReferencesPatch(each, references)));
         }
     }
 
@@ -170,10 +170,10 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
                 .filter(reference ->
                         !reference.getUid().equals(owner.getMetadata().getUid()))
                 .forEach(reference -> references.add(cluster.api().toTree(reference)));
-        controllerClient.patchMetadata(object, ownerPatch(object, references));
+        controllerClient.patchMetadata(object, ownerReferencesPatch(object, references));
     }
 
-    private static ObjectNode ownerPatch(HasMetadata object, ArrayNode references) {
+    private static ObjectNode ownerReferencesPatch(HasMetadata object, ArrayNode references) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         metadata.put("resourceVersion", object.getMetadata().getResourceVersion());
         metadata.set("ownerReferences", references);
@@ -195,11 +195,11 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
 
     private boolean selects(O owner, T object) {
         return LabelSelectors.matches(
-                        selectorOf.apply(owner), object.getMetadata().getLabels())
+                        selectorGetter.apply(owner), object.getMetadata().getLabels())
                 && ownershipFilter.test(owner, object);
     }
 
-    private Collection<Key> affectedOwners(T object) {
+    private Collection<Key> ownersToEnqueue(T object) {
         String namespace = object.getMetadata().getNamespace();
         return ControllerRefs.controllerOf(object)
                 .map(reference ->

@@ -65,7 +65,7 @@ public final class PodControl<O extends HasMetadata> {
 
     private void create(O owner, Pod desired) {
         try {
-            Pod pod = pods.recordWrite(owner, controllerClient.create(desired));
+            Pod pod = pods.cacheAndRequeueOwner(owner, controllerClient.create(desired));
             recordEvent(
                     owner,
                     Events.Type.NORMAL,

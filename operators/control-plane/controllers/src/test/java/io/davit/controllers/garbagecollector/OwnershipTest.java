@@ -75,7 +75,7 @@ class OwnershipTest {
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("slow")
-    void collectsRandomOwnerGraphsLikeReferenceModel(long seed) throws Exception {
+    void matchesReferenceModelOnRandomOwnerGraphs(long seed) throws Exception {
         Random random = new Random(seed);
         namespace = "graph-" + seed;
         client.resource(new NamespaceBuilder()

@@ -93,7 +93,7 @@ class AttachDetachControllerTest {
     }
 
     @Test
-    void multiAttachesReadWriteManyAndHonorsAttachRequired() {
+    void attachesRwxVolumeToEachNodeIfAttachRequired() {
         client.resource(
                         "apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: {name: nfs}\nspec: {attachRequired: false}")
                 .create();

@@ -38,7 +38,7 @@ class ReducedMetadataTest {
     }
 
     @Test
-    void keepsOwnersFinalizersAndDeletion() {
+    void keepsOwnerReferencesFinalizersAndDeletionTimestamp() {
         ObjectMetaBuilder owned =
                 sampleMetadata().addNewOwnerReference().withName("owner").endOwnerReference();
         assertThat(reduce(owned).getMetadata().getOwnerReferences())

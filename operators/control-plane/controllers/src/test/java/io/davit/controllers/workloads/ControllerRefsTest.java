@@ -18,7 +18,7 @@ class ControllerRefsTest {
     }
 
     @Test
-    void truncatesOnlyNamesThatWouldBeInvalid() {
+    void truncatesRevisionNameOnlyIfTooLong() {
         assertThat(revisionName("a".repeat(242))).isEqualTo("a".repeat(242) + "-5d8f7c9b64");
         assertThat(revisionName("a".repeat(253))).isEqualTo("a".repeat(242) + "-5d8f7c9b64");
         assertThat(revisionName("a".repeat(241) + ".example")).isEqualTo("a".repeat(241) + "-5d8f7c9b64");

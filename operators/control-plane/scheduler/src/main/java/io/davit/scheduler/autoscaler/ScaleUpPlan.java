@@ -29,14 +29,14 @@ import java.util.stream.Collectors;
  *     href="https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#how-does-scale-up-work">How
  *     scale-up works</a>
  */
-record ScaleUpPlan(Optional<Expansion> expansion, List<Pod> triggeringPods, Map<Pod, String> rejectionReasons) {
+record ScaleUpPlan(Optional<NodeGroupScaleUp> expansion, List<Pod> triggeringPods, Map<Pod, String> rejectionReasons) {
 
     private static final String MAX_SIZE_REACHED_REASON = "max node group size reached";
 
     /**
      * @param currentSize the group's current size
      */
-    record Expansion(NodeGroup group, int currentSize, List<Node> nodes) {
+    record NodeGroupScaleUp(NodeGroup group, int currentSize, List<Node> nodes) {
 
         /** Returns a summary such as {@code worker 1->3 (max: 5)}. */
         @Override
@@ -47,7 +47,7 @@ record ScaleUpPlan(Optional<Expansion> expansion, List<Pod> triggeringPods, Map<
     }
 
     /** A candidate expansion of one node group. */
-    private record ExpansionOption(Expansion expansion, List<Pod> triggeringPods, double waste) {}
+    private record ExpansionOption(NodeGroupScaleUp expansion, List<Pod> triggeringPods, double waste) {}
 
     /**
      * Computes the plan.
@@ -129,14 +129,14 @@ record ScaleUpPlan(Optional<Expansion> expansion, List<Pod> triggeringPods, Map<
         }
         double idle = added.stream()
                 .map(node -> simulation.nodeInfo(node.getMetadata().getName()))
-                .mapToDouble(ScaleUpPlan::wasteOf)
+                .mapToDouble(ScaleUpPlan::wastedResourceFraction)
                 .average()
                 .orElse(1);
-        return Optional.of(
-                new ExpansionOption(new Expansion(group, group.maxSize() - spare.size(), added), triggeringPods, idle));
+        return Optional.of(new ExpansionOption(
+                new NodeGroupScaleUp(group, group.maxSize() - spare.size(), added), triggeringPods, idle));
     }
 
-    private static double wasteOf(NodeInfo node) {
+    private static double wastedResourceFraction(NodeInfo node) {
         long cpu = Math.max(1, node.allocatable(PodRequests.CPU_RESOURCE));
         long memory = Math.max(1, node.allocatable(PodRequests.MEMORY_RESOURCE));
         // Memory breaks ties in CPU.

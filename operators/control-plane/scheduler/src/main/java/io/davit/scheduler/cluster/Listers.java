@@ -29,7 +29,7 @@ public record Listers(
         ObjectLister<DeviceClass> deviceClasses) {
 
     /** Provides a lister for each kind. */
-    public interface Source {
+    public interface ListerFactory {
         <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind);
     }
 
@@ -51,7 +51,7 @@ public record Listers(
 
     /** Returns listers backed by the informers of a running cluster. */
     public static Listers of(Cluster cluster) {
-        return from(new Source() {
+        return from(new ListerFactory() {
             @Override
             public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
                 return ObjectLister.of(cluster.cache(kind));
@@ -59,7 +59,7 @@ public record Listers(
         });
     }
 
-    public static Listers from(Source source) {
+    public static Listers from(ListerFactory source) {
         return new Listers(
                 source.lister(Namespace.class),
                 source.lister(PodDisruptionBudget.class),

@@ -27,8 +27,8 @@ public final class NodeInfo {
     private final ResourceAmounts nonZeroRequested;
 
     // A decision reads these from hundreds of nodes, where each map lookup would be a CPU cache miss.
-    private long freePodSlots;
-    private boolean everNominated;
+    private long remainingPodCapacity;
+    private boolean mayHaveNominatedPods;
 
     public NodeInfo(Node node, Collection<PodInfo> pods) {
         this.node = node;
@@ -45,7 +45,7 @@ public final class NodeInfo {
         this.nominatedPods = new LinkedHashMap<>();
         this.requested = new ResourceAmounts();
         this.nonZeroRequested = new ResourceAmounts();
-        this.freePodSlots = allocatable.get(ResourceAmounts.PODS_RESOURCE);
+        this.remainingPodCapacity = allocatable.get(ResourceAmounts.PODS_RESOURCE);
         pods.forEach(this::addPod);
     }
 
@@ -59,7 +59,7 @@ public final class NodeInfo {
         this.original = other.original;
         this.nominatedPods = other.nominatedPods;
         this.pods.putAll(other.pods);
-        this.freePodSlots = other.freePodSlots;
+        this.remainingPodCapacity = other.remainingPodCapacity;
         this.requested = other.requested.copy();
         this.nonZeroRequested = other.nonZeroRequested.copy();
     }
@@ -117,7 +117,7 @@ public final class NodeInfo {
 
     /** Returns whether the node has reached its pod limit. */
     public boolean isAtPodLimit() {
-        return freePodSlots <= 0;
+        return remainingPodCapacity <= 0;
     }
 
     /** Returns the sizes of the node's images, by image name. */
@@ -146,7 +146,7 @@ public final class NodeInfo {
     public void addPod(PodInfo pod) {
         removePod(pod.uid());
         pods.put(pod.uid(), pod);
-        freePodSlots--;
+        remainingPodCapacity--;
         requested.add(pod.requests());
         nonZeroRequested.add(pod.nonZeroRequests());
     }
@@ -154,7 +154,7 @@ public final class NodeInfo {
     public void removePod(String uid) {
         PodInfo removed = pods.remove(uid);
         if (removed != null) {
-            freePodSlots++;
+            remainingPodCapacity++;
             requested.subtract(removed.requests());
             nonZeroRequested.subtract(removed.nonZeroRequests());
         }
@@ -163,7 +163,7 @@ public final class NodeInfo {
     /** Nominates a pod to this node. It may still be scheduled elsewhere. */
     public void addNominatedPod(PodInfo pod) {
         nominatedPods.put(pod.uid(), pod);
-        original.everNominated = true;
+        original.mayHaveNominatedPods = true;
     }
 
     void removeNomination(String uid) {
@@ -176,7 +176,7 @@ public final class NodeInfo {
 
     /** Returns the other nominated pods of equal or higher priority. */
     public List<PodInfo> competingNominatedPods(PodInfo pod) {
-        return !original.everNominated || nominatedPods.isEmpty()
+        return !original.mayHaveNominatedPods || nominatedPods.isEmpty()
                 ? List.of()
                 : nominatedPods.values().stream()
                         .filter(other -> other.priority() >= pod.priority()

@@ -58,7 +58,7 @@ public final class PodIndex {
         }
         adjustControllerPodCount(located, 1);
         pod.labels().forEach((key, value) -> put(byLabel, indexKey(key, value), located));
-        affinityLabels(pod).forEach(label -> put(byAffinityLabel, label, located));
+        affinityIndexKeys(pod).forEach(label -> put(byAffinityLabel, label, located));
     }
 
     void remove(PodInfo pod) {
@@ -67,11 +67,11 @@ public final class PodIndex {
             adjustControllerPodCount(before, -1);
         }
         pod.labels().forEach((key, value) -> removeFromIndex(byLabel, indexKey(key, value), pod));
-        affinityLabels(pod).forEach(label -> removeFromIndex(byAffinityLabel, label, pod));
+        affinityIndexKeys(pod).forEach(label -> removeFromIndex(byAffinityLabel, label, pod));
     }
 
     /** Returns the pods that the selector may match. */
-    public Collection<AssignedPod> findCandidates(@Nullable LabelSelector selector) {
+    public Collection<AssignedPod> findCandidatePods(@Nullable LabelSelector selector) {
         String label = indexKey(selector);
         return label.equals(WILDCARD_KEY)
                 ? allPods.values()
@@ -104,12 +104,12 @@ public final class PodIndex {
     }
 
     /** Returns the pods that any of the terms may match. */
-    public Collection<AssignedPod> findCandidatesForTerms(List<PodAffinityTerm> terms) {
+    public Collection<AssignedPod> findCandidatePodsForTerms(List<PodAffinityTerm> terms) {
         if (terms.size() == 1) {
-            return findCandidates(terms.getFirst().getLabelSelector());
+            return findCandidatePods(terms.getFirst().getLabelSelector());
         }
         Map<String, AssignedPod> found = new LinkedHashMap<>();
-        terms.forEach(term -> findCandidates(term.getLabelSelector())
+        terms.forEach(term -> findCandidatePods(term.getLabelSelector())
                 .forEach(each -> found.put(each.pod().uid(), each)));
         return found.values();
     }
@@ -126,7 +126,7 @@ public final class PodIndex {
     }
 
     /** Returns an index label for each affinity term of the pod. */
-    private static Set<String> affinityLabels(PodInfo pod) {
+    private static Set<String> affinityIndexKeys(PodInfo pod) {
         AffinityTerms terms = pod.affinityTerms();
         if (terms.isEmpty()) {
             return Set.of();

@@ -19,12 +19,12 @@ public final class SchedulerCache {
     private Topology topology = new Topology(sortedNodes);
 
     /** The node of each pod, by pod UID, even if the node is not in the cache. */
-    private final Map<String, Assignment> assignedPods = new HashMap<>();
+    private final Map<String, PodAssignment> assignedPods = new HashMap<>();
 
     /** The nominated node of each preempting pod, by pod UID. */
-    private final Map<String, Assignment> nominatedPods = new HashMap<>();
+    private final Map<String, PodAssignment> nominatedPods = new HashMap<>();
 
-    private record Assignment(String node, PodInfo pod) {}
+    private record PodAssignment(String node, PodInfo pod) {}
 
     /** Returns the nodes, sorted by name. */
     public List<NodeInfo> nodes() {
@@ -56,10 +56,10 @@ public final class SchedulerCache {
         sortedNodes = List.of();
     }
 
-    private static Collection<PodInfo> podsOnNode(String node, Map<String, Assignment> pods) {
+    private static Collection<PodInfo> podsOnNode(String node, Map<String, PodAssignment> pods) {
         return pods.values().stream()
                 .filter(each -> each.node().equals(node))
-                .map(Assignment::pod)
+                .map(PodAssignment::pod)
                 .toList();
     }
 
@@ -96,7 +96,7 @@ public final class SchedulerCache {
 
     public void assign(PodInfo pod, String node) {
         unassign(pod.uid());
-        assignedPods.put(pod.uid(), new Assignment(node, pod));
+        assignedPods.put(pod.uid(), new PodAssignment(node, pod));
         @Nullable NodeInfo nodeInfo = nodesByName.get(node);
         if (nodeInfo != null) {
             nodeInfo.addPod(pod);
@@ -107,7 +107,7 @@ public final class SchedulerCache {
     /** Records the pod's nominated node. */
     public void nominate(PodInfo pod, String node) {
         removeNomination(pod.uid());
-        nominatedPods.put(pod.uid(), new Assignment(node, pod));
+        nominatedPods.put(pod.uid(), new PodAssignment(node, pod));
         @Nullable NodeInfo nodeInfo = nodesByName.get(node);
         if (nodeInfo != null) {
             nodeInfo.addNominatedPod(pod);
@@ -121,7 +121,7 @@ public final class SchedulerCache {
 
     /** Removes a pod from its node, but keeps its nomination. */
     public void unassign(String uid) {
-        Assignment removed = assignedPods.remove(uid);
+        PodAssignment removed = assignedPods.remove(uid);
         if (removed != null && nodesByName.containsKey(removed.node())) {
             nodesByName.get(removed.node()).removePod(uid);
             podIndex.remove(removed.pod());
@@ -129,7 +129,7 @@ public final class SchedulerCache {
     }
 
     private void removeNomination(String uid) {
-        Assignment removed = nominatedPods.remove(uid);
+        PodAssignment removed = nominatedPods.remove(uid);
         if (removed != null && nodesByName.containsKey(removed.node())) {
             nodesByName.get(removed.node()).removeNomination(uid);
         }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  */
 final class Preemption {
 
-    private static final List<Reason> NOT_HELPFUL_REASONS =
+    private static final List<Reason> PREEMPTION_NOT_HELPFUL_REASONS =
             Reason.unresolvable("Preemption is not helpful for scheduling");
     private static final List<Reason> NO_VICTIMS_REASONS =
             Reason.unresolvable("No preemption victims found for incoming pod");
@@ -93,7 +93,7 @@ final class Preemption {
             if (reasons.stream().allMatch(Reason::resolvable)) {
                 potentialNodes.add(node);
             } else {
-                failedNodes.put(node, NOT_HELPFUL_REASONS);
+                failedNodes.put(node, PREEMPTION_NOT_HELPFUL_REASONS);
             }
         });
         int candidatesToFind = Math.max(MIN_CANDIDATES, rejected.size() / 10);

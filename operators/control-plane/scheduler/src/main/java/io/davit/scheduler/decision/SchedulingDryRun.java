@@ -30,7 +30,7 @@ public final class SchedulingDryRun {
             Collection<? extends HasMetadata> objects,
             long seed) {
         this.profile = Profile.fromConfiguration(configuration).getFirst();
-        this.listers = Listers.from(new Listers.Source() {
+        this.listers = Listers.from(new Listers.ListerFactory() {
             @Override
             public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
                 return ObjectLister.of(objects.stream()

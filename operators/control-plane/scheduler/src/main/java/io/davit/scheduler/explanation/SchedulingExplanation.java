@@ -126,7 +126,7 @@ public final class SchedulingExplanation {
         source.list(Node.class).forEach(schedulerCache::put);
         source.list(Pod.class).forEach(schedulerCache::put);
         schedulerCache.removePod(pod.getMetadata().getUid());
-        ClusterSnapshot cluster = schedulerCache.snapshot(Listers.from(new Listers.Source() {
+        ClusterSnapshot cluster = schedulerCache.snapshot(Listers.from(new Listers.ListerFactory() {
             @Override
             public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
                 return ObjectLister.of(source.list(kind));
@@ -148,7 +148,7 @@ public final class SchedulingExplanation {
             }
         }
         StringBuilder text = new StringBuilder();
-        text.append(Key.of(pod)).append(describeState());
+        text.append(Key.of(pod)).append(describeSchedulingState());
         text.append("It fits %d of %d nodes.%n"
                 .formatted(fitting.size(), snapshot.nodes().size()));
         if (!rejection.isEmpty()) {
@@ -169,7 +169,7 @@ public final class SchedulingExplanation {
     }
 
     /** Describes the pod's current scheduling state. */
-    private String describeState() {
+    private String describeSchedulingState() {
         String node = pod.getSpec().getNodeName();
         if (node != null && !node.isEmpty()) {
             return " is on " + node + ". This is how it would be scheduled now.\n";
@@ -195,7 +195,7 @@ public final class SchedulingExplanation {
             String name = node.name();
             for (Map.Entry<String, List<Reason>> each : reasons.entrySet()) {
                 for (Reason reason : each.getValue()) {
-                    table.add(List.of(name, each.getKey(), describeWithAmounts(reason, node)));
+                    table.add(List.of(name, each.getKey(), describeRejectionReason(reason, node)));
                     name = "";
                 }
             }
@@ -204,7 +204,7 @@ public final class SchedulingExplanation {
     }
 
     /** Adds the amounts to a lack of resources, which kube-scheduler's message omits. */
-    private String describeWithAmounts(Reason reason, NodeInfo node) {
+    private String describeRejectionReason(Reason reason, NodeInfo node) {
         for (Map.Entry<String, Long> request : podInfo.requests().entrySet()) {
             String resource = request.getKey();
             if (reason.message().equals(NodeFilters.insufficientMessage(resource))) {

@@ -15,16 +15,16 @@ import java.util.Optional;
 public final class FilterRunner {
 
     private final PodInfo pod;
-    private final List<PreparedCheck> checks;
+    private final List<NamedNodeCheck> checks;
     private final NodeCheck[] activeChecks;
 
-    private record PreparedCheck(String plugin, NodeCheck check) {}
+    private record NamedNodeCheck(String plugin, NodeCheck check) {}
 
-    private FilterRunner(PodInfo pod, List<PreparedCheck> checks) {
+    private FilterRunner(PodInfo pod, List<NamedNodeCheck> checks) {
         this.pod = pod;
         this.checks = checks;
         this.activeChecks = checks.stream()
-                .map(PreparedCheck::check)
+                .map(NamedNodeCheck::check)
                 .filter(check -> check != FilterPlugin.ACCEPT_ALL_NODES)
                 .toArray(NodeCheck[]::new);
     }
@@ -34,14 +34,14 @@ public final class FilterRunner {
                 pod,
                 filters.stream()
                         .map(each ->
-                                new PreparedCheck(each.name(), each.filter().preFilter(pod, cluster)))
+                                new NamedNodeCheck(each.name(), each.filter().preFilter(pod, cluster)))
                         .toList());
     }
 
     /** Returns why the pod is unschedulable on any node, if it is. */
     public Optional<String> preFilterRejection() {
         return checks.stream()
-                .map(PreparedCheck::check)
+                .map(NamedNodeCheck::check)
                 .filter(PreFilterRejection.class::isInstance)
                 .map(check -> ((PreFilterRejection) check).message())
                 .findFirst();
@@ -58,8 +58,8 @@ public final class FilterRunner {
     public List<Reason> rejectionReasons(NodeInfo node) {
         List<PodInfo> nominatedPods = node.competingNominatedPods(pod);
         List<Reason> reasons =
-                nominatedPods.isEmpty() ? List.of() : firstRejection(withNominatedPods(node, nominatedPods));
-        return reasons.isEmpty() ? firstRejection(node) : reasons;
+                nominatedPods.isEmpty() ? List.of() : firstFailingFilterReasons(withNominatedPods(node, nominatedPods));
+        return reasons.isEmpty() ? firstFailingFilterReasons(node) : reasons;
     }
 
     /** Returns the reasons of every filter that rejects the node, by plugin name. */
@@ -67,7 +67,7 @@ public final class FilterRunner {
         List<PodInfo> nominatedPods = node.competingNominatedPods(pod);
         NodeInfo full = nominatedPods.isEmpty() ? node : withNominatedPods(node, nominatedPods);
         Map<String, List<Reason>> all = new LinkedHashMap<>();
-        for (PreparedCheck each : checks) {
+        for (NamedNodeCheck each : checks) {
             List<Reason> reasons = each.check().rejectionReasons(node);
             List<Reason> secondPass =
                     reasons.isEmpty() && full != node ? each.check().rejectionReasons(full) : reasons;
@@ -84,7 +84,7 @@ public final class FilterRunner {
         return full;
     }
 
-    private List<Reason> firstRejection(NodeInfo node) {
+    private List<Reason> firstFailingFilterReasons(NodeInfo node) {
         for (NodeCheck each : activeChecks) {
             List<Reason> reasons = each.rejectionReasons(node);
             if (!reasons.isEmpty()) {

@@ -62,10 +62,10 @@ public final class NodeMatcher {
             case "DoesNotExist" -> value == null;
             case "Gt" ->
                 value != null
-                        && IntegerStrings.matchesComparison(value, values.getFirst(), difference -> difference > 0);
+                        && IntegerComparison.matchesComparison(value, values.getFirst(), difference -> difference > 0);
             case "Lt" ->
                 value != null
-                        && IntegerStrings.matchesComparison(value, values.getFirst(), difference -> difference < 0);
+                        && IntegerComparison.matchesComparison(value, values.getFirst(), difference -> difference < 0);
             default -> false;
         };
     }

@@ -43,8 +43,8 @@ public final class Taints {
         return switch (operator) {
             case "Exists" -> true;
             case "Equal" -> tolerationValue.equals(taintValue);
-            case "Gt" -> IntegerStrings.matchesComparison(taintValue, tolerationValue, difference -> difference > 0);
-            case "Lt" -> IntegerStrings.matchesComparison(taintValue, tolerationValue, difference -> difference < 0);
+            case "Gt" -> IntegerComparison.matchesComparison(taintValue, tolerationValue, difference -> difference > 0);
+            case "Lt" -> IntegerComparison.matchesComparison(taintValue, tolerationValue, difference -> difference < 0);
             default -> false;
         };
     }

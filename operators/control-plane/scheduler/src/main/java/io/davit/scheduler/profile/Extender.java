@@ -35,7 +35,7 @@ public final class Extender {
     private static final ObjectMapper JSON_MAPPER = new KubernetesJson().mapper();
 
     /** Scales extender scores (0 to 10) to plugin scores (0 to 100). */
-    private static final int SCORE_FACTOR = 10;
+    private static final int SCORE_SCALE_FACTOR = 10;
 
     private final ExtenderSettings settings;
     private final HttpClient httpClient;
@@ -118,7 +118,7 @@ public final class Extender {
             return new long[nodes.size()];
         }
         return ScorePlugin.scoreEach(
-                nodes, node -> scores.getOrDefault(node.name(), 0L) * SCORE_FACTOR * settings.weight());
+                nodes, node -> scores.getOrDefault(node.name(), 0L) * SCORE_SCALE_FACTOR * settings.weight());
     }
 
     public boolean isBinderFor(PodInfo pod) {

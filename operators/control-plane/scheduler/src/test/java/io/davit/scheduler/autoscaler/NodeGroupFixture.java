@@ -117,7 +117,7 @@ final class NodeGroupFixture {
         return new SchedulingSimulation(
                 nodes,
                 pods,
-                Listers.from(new Listers.Source() {
+                Listers.from(new Listers.ListerFactory() {
                     @Override
                     public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
                         return ObjectLister.of(List.of());

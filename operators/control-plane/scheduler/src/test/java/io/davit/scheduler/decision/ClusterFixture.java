@@ -85,7 +85,7 @@ public final class ClusterFixture {
     }
 
     public ClusterSnapshot snapshot() {
-        return ClusterSnapshot.of(nodes, Listers.from(new Listers.Source() {
+        return ClusterSnapshot.of(nodes, Listers.from(new Listers.ListerFactory() {
             @Override
             public <T extends HasMetadata> ObjectLister<T> lister(Class<T> kind) {
                 return ObjectLister.of(list(kind));

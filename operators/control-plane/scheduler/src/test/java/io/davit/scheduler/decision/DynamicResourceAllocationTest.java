@@ -259,7 +259,7 @@ class DynamicResourceAllocationTest {
                 devices: [{driver: gpu.example.com, pool: a, device: far, conditions: [%s]}],
                 allocation: {allocationTimestamp: "%s", devices: {results: [{request: gpu, driver: gpu.example.com, pool: a,
                 device: far, bindingConditions: [attached], bindingFailureConditions: [broken]}]}}""".formatted(condition, start).replace('\n', ' '));
-        return BindingConditions.remainingWait(
+        return BindingConditions.remainingBindingTimeout(
                 List.of(clusterFixture.list(ResourceClaim.class).getLast()), start.plus(Duration.ofMinutes(minutes)));
     }
 

@@ -117,7 +117,7 @@ class ExtenderTest {
     }
 
     @Test
-    void filtersTheNominatedNode() {
+    void extenderCanRejectTheNominatedNode() {
         stubResponse("/x/filter", 200, REJECT_ALL_RESPONSE);
         PodInfo nominated =
                 PodInfo.of(new PodBuilder(clusterFixture.newPod("", "").pod())
@@ -130,7 +130,7 @@ class ExtenderTest {
     }
 
     @Test
-    void preemptsNothingOnNodesThatOnlyTheExtenderRejects() {
+    void doesNotPreemptOnNodesRejectedByExtender() {
         stubResponse("/x/filter", 200, REJECT_ALL_RESPONSE);
         clusterFixture.nodes.forEach(node -> node.addPod(clusterFixture.newPod("", "priority: 1")));
 

@@ -69,14 +69,14 @@ public final class AdmissionFlags {
         }
         String name = "the admission configuration";
         try {
-            return AdmissionConfiguration.parse(TextFiles.read(name, file), new RelativeFiles(file));
+            return AdmissionConfiguration.parse(TextFiles.read(name, file), new RelativeFileResolver(file));
         } catch (ConfigurationException e) {
             throw new CommandException(name + " " + file + " cannot be used: " + e.getMessage(), e);
         }
     }
 
     /** Resolves referenced files relative to the admission configuration file. */
-    private record RelativeFiles(Path file) implements AdmissionFiles {
+    private record RelativeFileResolver(Path file) implements AdmissionFiles {
 
         @Override
         public String readText(String path) {
@@ -85,7 +85,7 @@ public final class AdmissionFlags {
 
         @Override
         public WebhookTarget readWebhookTarget(Path kubeconfig) {
-            return WebhookFile.read(resolve(kubeconfig));
+            return WebhookConfigReader.read(resolve(kubeconfig));
         }
 
         @Override

@@ -77,7 +77,9 @@ public final class AuditFlags {
         return new AuditOptions(
                 readPolicy(rules),
                 logFile == null ? null : new AuditOptions.Log(logFile, maxSizeMib, maxBackups, maxAgeDays, compress),
-                webhookConfigFile == null ? null : WebhookFile.read("--audit-webhook-config-file", webhookConfigFile));
+                webhookConfigFile == null
+                        ? null
+                        : WebhookConfigReader.read("--audit-webhook-config-file", webhookConfigFile));
     }
 
     private static void requireNonNegative(String option, int value) {

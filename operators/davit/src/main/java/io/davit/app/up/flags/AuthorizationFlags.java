@@ -92,7 +92,7 @@ final class AuthorizationFlags {
 
     private static Authorization watchConfiguration(String description, Supplier<String> text) {
         try {
-            return Authorization.follow(text, WebhookFile::read, Clock.systemUTC());
+            return Authorization.follow(text, WebhookConfigReader::read, Clock.systemUTC());
         } catch (ConfigurationException e) {
             throw new CommandException(description + " cannot be used: " + e.getMessage(), e);
         }
@@ -121,7 +121,7 @@ final class AuthorizationFlags {
             throw new CommandException("cannot specify --authorization-webhook-config-file without mode Webhook");
         }
         if (webhookConfigFile != null) {
-            WebhookFile.read("--authorization-webhook-config-file", webhookConfigFile);
+            WebhookConfigReader.read("--authorization-webhook-config-file", webhookConfigFile);
         }
         if (webhookVersion != null && !List.of("v1", "v1beta1").contains(webhookVersion)) {
             throw new CommandException("--authorization-webhook-version must be v1 or v1beta1, not " + webhookVersion);

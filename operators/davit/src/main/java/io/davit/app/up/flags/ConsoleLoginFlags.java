@@ -2,7 +2,7 @@ package io.davit.app.up.flags;
 
 import io.davit.apiserver.jwt.TrustedIssuer;
 import io.davit.app.cli.CommandException;
-import io.davit.app.console.OidcClientValues;
+import io.davit.app.console.OidcClientOptionParser;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
 import io.davit.console.oidc.OidcSettings;
@@ -59,8 +59,8 @@ final class ConsoleLoginFlags {
         return new OidcSettings(
                 selectIssuer(issuers),
                 clientId,
-                OidcClientValues.readSecret("--console-oidc-client-secret-file", clientSecretFile),
-                OidcClientValues.validateScopes("--console-oidc-scopes", scopes),
+                OidcClientOptionParser.readSecret("--console-oidc-client-secret-file", clientSecretFile),
+                OidcClientOptionParser.validateScopes("--console-oidc-scopes", scopes),
                 logout);
     }
 

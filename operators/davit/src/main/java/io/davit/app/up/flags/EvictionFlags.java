@@ -49,7 +49,7 @@ public final class EvictionFlags {
             paramLabel = "NUMBER",
             description =
                     "The number of terminated pods to keep before garbage collection; 0 keeps all (default: 12500).")
-    private int terminatedPodThreshold = PodGcController.DEFAULT_THRESHOLD;
+    private int terminatedPodThreshold = PodGcController.DEFAULT_TERMINATED_POD_THRESHOLD;
 
     public List<Controller> applyTo(List<Controller> controllers) {
         validateOption(

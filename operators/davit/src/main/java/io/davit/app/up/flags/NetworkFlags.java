@@ -3,9 +3,9 @@ package io.davit.app.up.flags;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
-import io.davit.app.network.ClusterRanges;
+import io.davit.app.network.ClusterCidrs;
 import io.davit.app.network.HostNetwork;
-import io.davit.app.network.StoredRanges;
+import io.davit.app.network.StoredCidrs;
 import io.davit.model.name.Cidr;
 import java.util.List;
 import java.util.Objects;
@@ -20,32 +20,32 @@ import picocli.CommandLine.Option;
 final class NetworkFlags {
 
     @Option(
-            names = ClusterRanges.SERVICE_CIDR_FLAG,
+            names = ClusterCidrs.SERVICE_CIDR_FLAG,
             paramLabel = "CIDR",
             description =
                     "The CIDR range for the Services of a new cluster (default: 10.0.0.0/16, or another if this machine uses that).")
     private @Nullable String serviceCidr;
 
     @Option(
-            names = ClusterRanges.POD_CIDR_FLAG,
+            names = ClusterCidrs.POD_CIDR_FLAG,
             paramLabel = "CIDR",
             description = "The CIDR range for real pods; each node gets a /24 (default: as at the last start, or "
-                    + ClusterRanges.DEFAULT_POD_CIDR + ").")
+                    + ClusterCidrs.DEFAULT_POD_CIDR + ").")
     private @Nullable String podCidr;
 
-    private volatile @Nullable ClusterRanges selectedRanges;
+    private volatile @Nullable ClusterCidrs selectedRanges;
 
     /** Validates the flags, and returns the settings that choose the ranges once the store is open. */
     UnaryOperator<DavitServerOptions> toCustomizer(boolean realNodes) {
-        Optional<Cidr> serviceRange = Optional.ofNullable(serviceCidr).map(ClusterRanges::parseServiceCidr);
-        Optional<Cidr> podRange = Optional.ofNullable(podCidr).map(ClusterRanges::parsePodCidr);
+        Optional<Cidr> serviceRange = Optional.ofNullable(serviceCidr).map(ClusterCidrs::parseServiceCidr);
+        Optional<Cidr> podRange = Optional.ofNullable(podCidr).map(ClusterCidrs::parsePodCidr);
         if (serviceRange.isPresent() && podRange.isPresent()) {
-            new ClusterRanges(serviceRange.get(), podRange.get()).checkOverlaps(StoredRanges.NONE, List.of());
+            new ClusterCidrs(serviceRange.get(), podRange.get()).checkOverlaps(StoredCidrs.NONE, List.of());
         }
         return options -> {
-            StoredRanges stored = StoredRanges.read(options.store(), options.encryption());
+            StoredCidrs stored = StoredCidrs.read(options.store(), options.encryption());
             List<HostNetwork> hostNetworks = HostNetwork.discover();
-            ClusterRanges ranges = ClusterRanges.resolve(serviceRange, podRange, stored, hostNetworks);
+            ClusterCidrs ranges = ClusterCidrs.resolve(serviceRange, podRange, stored, hostNetworks);
             if (realNodes) {
                 ranges.checkOverlaps(stored, hostNetworks).forEach(LoggerFactory.getLogger(NetworkFlags.class)::warn);
             }
@@ -54,7 +54,7 @@ final class NetworkFlags {
         };
     }
 
-    ClusterRanges ranges() {
+    ClusterCidrs ranges() {
         return Objects.requireNonNull(selectedRanges, "the store is not open yet");
     }
 }

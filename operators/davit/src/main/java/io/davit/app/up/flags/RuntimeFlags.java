@@ -4,7 +4,7 @@ import io.davit.admin.client.ClientConfig;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.app.kubeadm.AddonController;
 import io.davit.app.kubeadm.KubeadmManifests;
-import io.davit.app.network.ClusterRanges;
+import io.davit.app.network.ClusterCidrs;
 import io.davit.app.node.AgentFlags;
 import io.davit.app.node.NodeAgent;
 import io.davit.app.node.NodeCommand;
@@ -83,7 +83,7 @@ public final class RuntimeFlags {
     public List<Controller> createNodeControllers(
             Path data, ServerAddresses serverAddresses, int port, boolean loadBalancerEnabled) {
         rejectOptionIf(usesRealNodes(), "--nodes", "is for --runtime simulated");
-        List.of(ClusterRanges.POD_CIDR_FLAG, "--addons", "--image-repository")
+        List.of(ClusterCidrs.POD_CIDR_FLAG, "--addons", "--image-repository")
                 .forEach(option -> rejectOptionIf(!usesRealNodes(), option, "needs --runtime containerd or none"));
         CommandSpec.forAnnotatedObject(new AgentFlags())
                 .options()
@@ -121,7 +121,7 @@ public final class RuntimeFlags {
             kubeadmManifests().publishJoinConfiguration(registry);
         }
         if (nodeSettings != null) {
-            NodeRbac.grantToNodes(object -> BundledManifests.applyOrLog(registry, object, true));
+            NodeRbac.grantNodePermissions(object -> BundledManifests.applyOrLog(registry, object, true));
         }
     }
 
@@ -148,7 +148,7 @@ public final class RuntimeFlags {
                             identity,
                             () -> NodeCommand.printReady(out, settings),
                             server.server()::advertiseRelay)
-                    .run(identity.joinLocally(
+                    .run(identity.joinWithLocalSigner(
                             ClientConfig.read(server.kubeconfig()),
                             server.server().options().keyring().signer(),
                             Instant.now()));

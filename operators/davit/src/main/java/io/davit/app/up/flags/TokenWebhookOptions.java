@@ -45,7 +45,7 @@ final class TokenWebhookOptions {
             throw new CommandException(
                     "--authentication-token-webhook-version must be v1 or v1beta1, not " + apiVersion);
         }
-        WebhookTarget target = WebhookFile.read("--authentication-token-webhook-config-file", configFile);
+        WebhookTarget target = WebhookConfigReader.read("--authentication-token-webhook-config-file", configFile);
         if (!target.server().getScheme().equals("https")) {
             throw new CommandException(
                     "the server in " + configFile + " would receive tokens in plain text: its URL must use https");

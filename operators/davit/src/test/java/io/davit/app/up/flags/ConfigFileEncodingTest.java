@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.admin.client.ClientConfig;
-import io.davit.app.explain.SchedulerFile;
+import io.davit.app.explain.SchedulerConfigReader;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
@@ -42,8 +42,8 @@ class ConfigFileEncodingTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
     void readsAnyUnicodeEncoding(String encoding) throws IOException {
-        assertThat(SchedulerFile.read(writeEncoded("schedulers.yaml", SCHEDULER_CONFIG, encoding)))
-                .isEqualTo(SchedulerFile.read(Files.writeString(temp.resolve("plain.yaml"), SCHEDULER_CONFIG)));
+        assertThat(SchedulerConfigReader.read(writeEncoded("schedulers.yaml", SCHEDULER_CONFIG, encoding)))
+                .isEqualTo(SchedulerConfigReader.read(Files.writeString(temp.resolve("plain.yaml"), SCHEDULER_CONFIG)));
 
         writeEncoded("ca.crt", certificate(), encoding);
         writeEncoded("token", "secret\n", encoding);
@@ -54,12 +54,12 @@ class ConfigFileEncodingTest {
 
     /** Windows' own encodings don't say which they are. */
     @Test
-    void rejectsOtherEncodingsWithARemedy() throws IOException {
+    void rejectsNonUnicodeFileAndSuggestsUtf8() throws IOException {
         byte[] old = "# Zoë\n".getBytes(StandardCharsets.ISO_8859_1);
         Path file = Files.write(temp.resolve("old"), old);
         String remedy = file + " is not in UTF-8: save it again with this encoding";
 
-        assertThatThrownBy(() -> SchedulerFile.read(file)).hasMessageContaining(remedy);
+        assertThatThrownBy(() -> SchedulerConfigReader.read(file)).hasMessageContaining(remedy);
         assertThatThrownBy(() -> ClientConfig.read(file)).hasMessage("the kubeconfig " + remedy);
     }
 
@@ -67,7 +67,7 @@ class ConfigFileEncodingTest {
     @ValueSource(strings = {"", "\n", "# later\n"})
     void reportsAnEmptyFile(String text) throws IOException {
         Path file = writeEncoded("schedulers.yaml", text, "UTF-8");
-        assertThatThrownBy(() -> SchedulerFile.read(file)).hasMessageContaining(file + ": the file is empty");
+        assertThatThrownBy(() -> SchedulerConfigReader.read(file)).hasMessageContaining(file + ": the file is empty");
     }
 
     private static String certificate() {

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /** One benchmark run of an operator, in its own namespace. */
 final class BenchmarkRound {
 
-    private static final int CHANGE_COUNT = 50;
+    private static final int LATENCY_SAMPLE_COUNT = 50;
     private static final long TIMEOUT_MINUTES = 10;
 
     private final Config config;
@@ -72,8 +72,8 @@ final class BenchmarkRound {
 
     /** Returns the median time from an update's response until the dependent's update is observed. */
     private double measureMedianLatencyMillis(KubernetesClient client) throws InterruptedException {
-        double[] millis = new double[CHANGE_COUNT];
-        for (int i = 0; i < CHANGE_COUNT; i++) {
+        double[] millis = new double[LATENCY_SAMPLE_COUNT];
+        for (int i = 0; i < LATENCY_SAMPLE_COUNT; i++) {
             Parcel changed = newParcel(i % resourceCount, "change-" + i);
             CountDownLatch observed = new CountDownLatch(1);
             try (var _ = client.configMaps()
@@ -93,7 +93,7 @@ final class BenchmarkRound {
             }
         }
         Arrays.sort(millis);
-        return millis[CHANGE_COUNT / 2];
+        return millis[LATENCY_SAMPLE_COUNT / 2];
     }
 
     private Parcel newParcel(int number, String address) {

@@ -81,14 +81,14 @@ public final class CriClient implements AutoCloseable {
     }
 
     /** The pod that a sandbox or a container belongs to. */
-    public record Owner(Key pod, String uid) {
+    public record PodIdentity(Key pod, String uid) {
 
-        public static Owner of(Pod pod) {
-            return new Owner(Key.of(pod), pod.getMetadata().getUid());
+        public static PodIdentity of(Pod pod) {
+            return new PodIdentity(Key.of(pod), pod.getMetadata().getUid());
         }
 
-        private static Owner of(Map<String, String> labels) {
-            return new Owner(
+        private static PodIdentity of(Map<String, String> labels) {
+            return new PodIdentity(
                     new Key(labels.get(POD_NAMESPACE_LABEL), labels.getOrDefault(POD_NAME_LABEL, "")),
                     labels.getOrDefault(POD_UID_LABEL, ""));
         }
@@ -112,10 +112,11 @@ public final class CriClient implements AutoCloseable {
         }
     }
 
-    public record SandboxItem(String id, Owner owner, int attempt, boolean ready, Map<String, String> labels) {}
+    public record SandboxSummary(
+            String id, PodIdentity owner, int attempt, boolean ready, Map<String, String> labels) {}
 
-    public record ContainerItem(
-            String id, Owner owner, String sandboxId, String name, int attempt, Phase phase, String imageId) {}
+    public record ContainerSummary(
+            String id, PodIdentity owner, String sandboxId, String name, int attempt, Phase phase, String imageId) {}
 
     /**
      * @param startedAt the epoch if the container never started
@@ -193,40 +194,40 @@ public final class CriClient implements AutoCloseable {
     /**
      * @param uid a pod's UID; empty for all pods
      */
-    public List<SandboxItem> listSandboxes(String uid) {
+    public List<SandboxSummary> listSandboxes(String uid) {
         var request = ListPodSandboxRequest.newBuilder();
         request.getFilterBuilder().putAllLabelSelector(labelSelector(uid));
         return callRuntime("ListPodSandbox", request, ListPodSandboxResponse.getDefaultInstance())
                 .getItemsList()
                 .stream()
-                .map(item -> new SandboxItem(
+                .map(item -> new SandboxSummary(
                         item.getId(),
-                        Owner.of(item.getLabelsMap()),
+                        PodIdentity.of(item.getLabelsMap()),
                         item.getMetadata().getAttempt(),
                         item.getState() == SANDBOX_READY_STATE,
                         item.getLabelsMap()))
-                .sorted(Comparator.comparingInt(SandboxItem::attempt))
+                .sorted(Comparator.comparingInt(SandboxSummary::attempt))
                 .toList();
     }
 
     /**
      * @param uid a pod's UID; empty for all pods
      */
-    public List<ContainerItem> listContainers(String uid) {
+    public List<ContainerSummary> listContainers(String uid) {
         var request = ListContainersRequest.newBuilder();
         request.getFilterBuilder().putAllLabelSelector(labelSelector(uid));
         return callRuntime("ListContainers", request, ListContainersResponse.getDefaultInstance())
                 .getContainersList()
                 .stream()
-                .map(item -> new ContainerItem(
+                .map(item -> new ContainerSummary(
                         item.getId(),
-                        Owner.of(item.getLabelsMap()),
+                        PodIdentity.of(item.getLabelsMap()),
                         item.getPodSandboxId(),
                         item.getMetadata().getName(),
                         item.getMetadata().getAttempt(),
                         toPhase(item.getState()),
                         item.getImageRef()))
-                .sorted(Comparator.comparingInt(ContainerItem::attempt))
+                .sorted(Comparator.comparingInt(ContainerSummary::attempt))
                 .toList();
     }
 

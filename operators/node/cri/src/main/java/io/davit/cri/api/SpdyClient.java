@@ -85,7 +85,7 @@ final class SpdyClient implements AutoCloseable {
     /**
      * Opens a stream and waits until the server has accepted it.
      *
-     * @param receiver receives the stream's data during {@link #receiveUntilEnd}; null to discard it
+     * @param receiver receives the stream's data during {@link #receiveUntilClosed}; null to discard it
      * @return the stream for sending data; closing it half-closes the SPDY stream
      */
     OutputStream openStream(Map<String, String> streamHeaders, @Nullable OutputStream receiver) throws IOException {
@@ -119,7 +119,7 @@ final class SpdyClient implements AutoCloseable {
     }
 
     /** Dispatches data to the receivers until their streams or the connection are closed. */
-    void receiveUntilEnd() throws IOException {
+    void receiveUntilClosed() throws IOException {
         try {
             while (!receiversByStreamId.isEmpty()) {
                 receiveFrame();

@@ -89,7 +89,7 @@ public final class StreamingClient {
                 .map(Thread.ofVirtual().name("stream-input")::start)
                 .toList();
         try {
-            client.receiveUntilEnd();
+            client.receiveUntilClosed();
         } finally {
             threads.forEach(Thread::interrupt);
         }

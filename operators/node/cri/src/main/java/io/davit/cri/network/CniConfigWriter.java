@@ -20,7 +20,7 @@ final class CniConfigWriter {
     private static final ObjectMapper JSON_MAPPER = new ObjectMapper();
 
     /** Container engines keep the networks of their own containers in the same directory. */
-    private static final List<String> CONTAINER_ENGINE_MARKERS = List.of("podman", "nerdctl", "\"crio\"");
+    private static final List<String> CONTAINER_ENGINE_NAMES = List.of("podman", "nerdctl", "\"crio\"");
 
     private final Path directory;
 
@@ -51,8 +51,7 @@ final class CniConfigWriter {
         try (Stream<Path> existing = Files.list(Files.createDirectories(directory))) {
             boolean other = existing.anyMatch(each -> !each.equals(file)
                     && each.toString().matches(".*\\.(conf|conflist|json)")
-                    && CONTAINER_ENGINE_MARKERS.stream()
-                            .noneMatch(HostInfo.readFileOrEmpty(each.toString())::contains));
+                    && CONTAINER_ENGINE_NAMES.stream().noneMatch(HostInfo.readFileOrEmpty(each.toString())::contains));
             if (!other && !HostInfo.readFileOrEmpty(file.toString()).equals(config.toPrettyString())) {
                 Files.move(
                         Files.writeString(directory.resolve(".davit.tmp"), config.toPrettyString()),

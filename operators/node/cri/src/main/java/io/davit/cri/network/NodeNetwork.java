@@ -5,12 +5,12 @@ import io.davit.cri.linux.HostInfo;
 import io.davit.cri.linux.NodeException;
 import io.davit.cri.linux.ResolvConf;
 import io.davit.cri.settings.NodeSettings;
-import io.davit.dns.PodDns;
+import io.davit.dns.NodeDnsServer;
 import io.davit.model.name.Cidr;
 import io.davit.model.name.Ip;
 import io.davit.network.policy.AllowedTraffic;
 import io.davit.network.policy.Direction;
-import io.davit.network.service.NodeRules;
+import io.davit.network.service.NodeProxyRules;
 import io.davit.network.service.PortRules;
 import io.davit.network.service.ServiceEndpoint;
 import io.davit.network.service.UsableEndpoints;
@@ -71,7 +71,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final CriClient cri;
     private final PacketFilter packetFilter = PacketFilter.detect();
     private final ConntrackCleaner conntrackCleaner = new ConntrackCleaner();
-    private final Consumer<InetSocketAddress> onRelayAddress;
+    private final Consumer<InetSocketAddress> relayAddressListener;
     private final NetworkInformers informers;
     private final Cache<NetworkPolicy> policyCache;
 
@@ -80,18 +80,18 @@ public final class NodeNetwork implements AutoCloseable {
 
     private volatile String gatewayIp = "";
     private volatile String notReadyReason = "the node has no podCIDR yet";
-    private @Nullable PodDns dns;
-    private @Nullable ApiRelay apiRelay;
+    private @Nullable NodeDnsServer dns;
+    private @Nullable ApiServerRelay apiRelay;
     private @Nullable Map<String, String> appliedRoutes;
     private Instant lastCheckTime = Instant.EPOCH;
 
     /** Must be called during controller startup. */
     public NodeNetwork(
-            Cluster cluster, NodeSettings settings, CriClient cri, Consumer<InetSocketAddress> onRelayAddress) {
+            Cluster cluster, NodeSettings settings, CriClient cri, Consumer<InetSocketAddress> relayAddressListener) {
         this.cluster = cluster;
         this.settings = settings;
         this.cri = cri;
-        this.onRelayAddress = onRelayAddress;
+        this.relayAddressListener = relayAddressListener;
         this.informers = NetworkInformers.of(cluster, WATCHED_KINDS, new NetworkState());
         this.policyCache = cluster.watch(NetworkPolicy.class, changed -> QUEUE_KEY);
         cluster.watch(Service.class, changed -> QUEUE_KEY);
@@ -167,7 +167,7 @@ public final class NodeNetwork implements AutoCloseable {
                 setUpPodNetwork(range);
             }
             if (cluster.now().isAfter(lastCheckTime.plus(CHECK_INTERVAL))) {
-                invalidateLostState();
+                invalidateCachedRulesAndRoutes();
             }
             syncRoutes(network);
             syncPacketFilter(network, node);
@@ -194,7 +194,7 @@ public final class NodeNetwork implements AutoCloseable {
                     .filter(server -> !server.equals(gatewayIp))
                     .map(server -> new InetSocketAddress(server, DNS_PORT))
                     .toList();
-            dns = PodDns.open(new InetSocketAddress(gatewayIp, DNS_PORT), informers.state(), upstream);
+            dns = NodeDnsServer.open(new InetSocketAddress(gatewayIp, DNS_PORT), informers.state(), upstream);
         } catch (IOException e) {
             throw NodeException.of("cannot serve DNS at " + gatewayIp + ":" + DNS_PORT, e);
         }
@@ -204,7 +204,7 @@ public final class NodeNetwork implements AutoCloseable {
      * Detects lost state so that it is rewritten: a firewall reload removes all tables, and a link that goes down loses
      * its routes.
      */
-    private void invalidateLostState() {
+    private void invalidateCachedRulesAndRoutes() {
         lastCheckTime = cluster.now();
         appliedRoutes = null;
         packetFilter.invalidateIfFlushed();
@@ -229,7 +229,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private void syncPacketFilter(NetworkState network, Node node) {
-        NodeRules rules = new NodeRules(network, Viewpoint.of(node));
+        NodeProxyRules rules = new NodeProxyRules(network, Viewpoint.of(node));
         List<PortRules> ports = new ArrayList<>();
         Set<String> clusterIps = new TreeSet<>();
         for (Service service : network.services()) {
@@ -299,12 +299,12 @@ public final class NodeNetwork implements AutoCloseable {
         }
         try {
             if (apiRelay == null) {
-                apiRelay = new ApiRelay(
+                apiRelay = new ApiServerRelay(
                         gatewayIp,
                         URI.create(cluster.client().getConfiguration().getMasterUrl()));
                 InetSocketAddress address = new InetSocketAddress(gatewayIp, apiRelay.port());
                 // Publishing may call a webhook, which needs this network.
-                Thread.ofVirtual().name("api-relay").start(() -> onRelayAddress.accept(address));
+                Thread.ofVirtual().name("api-relay").start(() -> relayAddressListener.accept(address));
             }
         } catch (IOException e) {
             throw NodeException.of("cannot listen at " + gatewayIp, e);

@@ -1,7 +1,7 @@
 package io.davit.cri.pods;
 
 import io.davit.cri.api.CriClient;
-import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.api.CriClient.PodIdentity;
 import io.davit.cri.api.CriProto.ContainerConfig;
 import io.davit.cri.api.CriProto.LinuxContainerConfig;
 import io.davit.cri.api.CriProto.LinuxContainerResources;
@@ -62,10 +62,10 @@ final class CriConfigFactory {
                 nodeContext.network().dnsAddress(),
                 ResolvConf.read(nodeContext.settings().resolvConf()));
         Map<String, String> labels = new TreeMap<>(meta.getLabels());
-        labels.putAll(Owner.of(pod).labels());
+        labels.putAll(PodIdentity.of(pod).labels());
         var config = PodSandboxConfig.newBuilder()
                 .setHostname(dnsSettings.hostname())
-                .setLogDirectory(PodLogs.podLogDirectory(Owner.of(pod)).toString())
+                .setLogDirectory(PodLogs.podLogDirectory(PodIdentity.of(pod)).toString())
                 .putAllLabels(labels)
                 .putAllAnnotations(meta.getAnnotations())
                 .putAllLabels(nodeContext.sandboxLabels());
@@ -96,7 +96,7 @@ final class CriConfigFactory {
                 container,
                 nodeContext.network().state().services(),
                 nodeContext.allocatable());
-        Map<String, String> labels = new TreeMap<>(Owner.of(pod).labels());
+        Map<String, String> labels = new TreeMap<>(PodIdentity.of(pod).labels());
         labels.put("io.kubernetes.container.name", container.getName());
         var linux = LinuxContainerConfig.newBuilder()
                 .setResources(buildLinuxResources(container))
@@ -154,7 +154,7 @@ final class CriConfigFactory {
                             .setPropagation(propagation));
         }
         try {
-            Files.createDirectories(PodLogs.podLogDirectory(Owner.of(pod)).resolve(container.getName()));
+            Files.createDirectories(PodLogs.podLogDirectory(PodIdentity.of(pod)).resolve(container.getName()));
             Path message = terminationLogPath(podDataDirectory, container.getName(), attempt);
             Files.createDirectories(message.getParent());
             Files.setAttribute(Files.writeString(message, ""), "unix:mode", 0666);

@@ -40,7 +40,9 @@ record CriLogFile(Path path) {
     /** Reads from the oldest line, and follows the log across rotations until the reader stops. */
     void read(LogConsumer lines) throws IOException, InterruptedException {
         try (Reader reader = new Reader(lines::write)) {
-            for (Optional<Instant> until = lines.nextCutoff(); until.isPresent(); until = lines.nextCutoff()) {
+            for (Optional<Instant> until = lines.awaitNextEndTime();
+                    until.isPresent();
+                    until = lines.awaitNextEndTime()) {
                 reader.readToEnd();
             }
         }

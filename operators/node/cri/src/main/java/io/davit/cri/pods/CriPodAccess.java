@@ -71,8 +71,10 @@ final class CriPodAccess implements PodAccess {
     @Override
     public void portForward(Pod pod, int port, InputStream in, OutputStream out) throws IOException {
         try {
-            CriClient.SandboxItem sandbox = cri.listSandboxes(pod.getMetadata().getUid()).stream()
-                    .filter(CriClient.SandboxItem::ready)
+            CriClient.SandboxSummary sandbox = cri
+                    .listSandboxes(pod.getMetadata().getUid())
+                    .stream()
+                    .filter(CriClient.SandboxSummary::ready)
                     .findFirst()
                     .orElseThrow(() -> new ConnectException("the pod has no sandbox"));
             streamingClient.portForward(sandbox.id(), port, in, out);

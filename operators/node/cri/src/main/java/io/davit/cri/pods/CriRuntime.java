@@ -1,7 +1,7 @@
 package io.davit.cri.pods;
 
 import io.davit.cri.api.CriClient;
-import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.api.CriClient.PodIdentity;
 import io.davit.cri.api.CriException;
 import io.davit.cri.linux.Mounts;
 import io.davit.cri.volumes.NodeDirectory;
@@ -40,22 +40,23 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     private final NodeContext nodeContext;
     private final CriClient cri;
     private final String version;
-    private final PulledImages pulledImages;
+    private final ImageGarbageCollector pulledImages;
     private final CriPodAccess podAccess;
     private final PodLifecycleEventGenerator lifecycleEventGenerator;
-    private final Map<Owner, RunningPod> runningPods = new ConcurrentHashMap<>();
+    private final Map<PodIdentity, RunningPod> runningPods = new ConcurrentHashMap<>();
 
     /** The pods that may have containers or files on the node. */
-    private final Set<Owner> trackedPods = ConcurrentHashMap.newKeySet();
+    private final Set<PodIdentity> trackedPods = ConcurrentHashMap.newKeySet();
 
-    private final Set<Owner> cleanedUpPods = ConcurrentHashMap.newKeySet();
+    private final Set<PodIdentity> cleanedUpPods = ConcurrentHashMap.newKeySet();
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
     public CriRuntime(NodeContext nodeContext) {
         this.nodeContext = nodeContext;
         this.cri = nodeContext.cri();
         this.version = cri.version();
-        this.pulledImages = new PulledImages(nodeContext.settings().directory().resolve("pulled"), cri);
+        this.pulledImages =
+                new ImageGarbageCollector(nodeContext.settings().directory().resolve("pulled"), cri);
         this.podAccess = new CriPodAccess(cri, nodeContext.cluster()::now);
         this.lifecycleEventGenerator = new PodLifecycleEventGenerator(
                 cri, this::trackAndEnqueue, () -> trackedPods.forEach(this::trackAndEnqueue));
@@ -162,7 +163,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     private String latestContainerId(Pod pod, Container container) {
         return cri.listContainers(pod.getMetadata().getUid()).stream()
                 .filter(each -> each.name().equals(container.getName()))
-                .map(CriClient.ContainerItem::id)
+                .map(CriClient.ContainerSummary::id)
                 .reduce("missing", (previous, later) -> later);
     }
 
@@ -171,7 +172,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
      * status update.
      */
     public void recordStartEvents(Pod pod) {
-        Optional.ofNullable(runningPods.get(Owner.of(pod))).ifPresent(each -> each.recordStartEvents(pod));
+        Optional.ofNullable(runningPods.get(PodIdentity.of(pod))).ifPresent(each -> each.recordStartEvents(pod));
     }
 
     /**
@@ -179,7 +180,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
      * layers are kept, unless it was evicted.
      */
     public void cleanUpTerminatedPod(Pod pod) throws IOException {
-        Owner owner = Owner.of(pod);
+        PodIdentity owner = PodIdentity.of(pod);
         trackedPods.add(owner);
         if (!cleanedUpPods.contains(owner)) {
             releaseRunningPod(owner);
@@ -198,8 +199,8 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
      *
      * @param currentUid the UID of the current pod with this name; empty if there is none
      */
-    public void removePreviousPods(Key name, String currentUid) throws IOException {
-        for (Owner owner : List.copyOf(trackedPods)) {
+    public void removeStalePodsWithName(Key name, String currentUid) throws IOException {
+        for (PodIdentity owner : List.copyOf(trackedPods)) {
             if (owner.pod().equals(name) && !owner.uid().equals(currentUid)) {
                 releaseRunningPod(owner);
                 removePod(cri, nodeContext.directory(), owner);
@@ -210,11 +211,11 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     /** Removes a pod's containers, sandboxes, mounts and files. */
-    public static void removePod(CriClient cri, NodeDirectory directory, Owner owner) throws IOException {
+    public static void removePod(CriClient cri, NodeDirectory directory, PodIdentity owner) throws IOException {
         cri.listContainers(owner.uid()).stream()
                 .filter(each -> each.phase() == CriClient.Phase.RUNNING)
                 .forEach(each -> cri.stopContainer(each.id(), ORPHAN_GRACE_SECONDS));
-        for (CriClient.SandboxItem sandbox : cri.listSandboxes(owner.uid())) {
+        for (CriClient.SandboxSummary sandbox : cri.listSandboxes(owner.uid())) {
             cri.stopSandbox(sandbox.id());
             cri.removeSandbox(sandbox.id());
         }
@@ -223,13 +224,13 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         Mounts.unmountAndDelete(directory.podDirectory(owner));
     }
 
-    private void releaseRunningPod(Owner owner) {
+    private void releaseRunningPod(PodIdentity owner) {
         Optional.ofNullable(runningPods.remove(owner)).ifPresent(RunningPod::close);
         nodeContext.network().releasePodIp(owner.uid());
     }
 
     private RunningPod getOrCreateRunningPod(Pod pod) {
-        Owner owner = Owner.of(pod);
+        PodIdentity owner = PodIdentity.of(pod);
         boolean isNew = trackedPods.add(owner);
         return runningPods.computeIfAbsent(
                 owner,
@@ -237,13 +238,13 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
                         nodeContext, pulledImages, version.substring(0, version.lastIndexOf('/') + 1), isNew));
     }
 
-    private void trackAndEnqueue(Owner owner) {
+    private void trackAndEnqueue(PodIdentity owner) {
         trackedPods.add(owner);
         nodeContext.cluster().enqueue(owner.pod());
     }
 
     private void rotateLogs() throws IOException {
-        for (CriClient.ContainerItem container : cri.listContainers("")) {
+        for (CriClient.ContainerSummary container : cri.listContainers("")) {
             if (container.phase() == CriClient.Phase.RUNNING) {
                 Path file = Path.of(container.name(), container.attempt() + ".log");
                 // A container that an earlier release started still logs to the pod's directory.

@@ -2,7 +2,7 @@ package io.davit.cri.pods;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.api.CriClient.PodIdentity;
 import io.davit.cri.linux.NodeException;
 import io.davit.cri.linux.ProcessRunner;
 import io.davit.kubelet.access.PodContainers;
@@ -48,7 +48,7 @@ public final class DiskUsage {
 
     public EphemeralStorage measure(Pod pod) {
         Map<String, Long> containers = measureDirectoryBytes(
-                PodLogs.podLogDirectory(Owner.of(pod)),
+                PodLogs.podLogDirectory(PodIdentity.of(pod)),
                 PodContainers.initAndAppContainers(pod).map(Container::getName));
         PodContainers.initAndAppContainers(pod)
                 .flatMap(container -> PodContainers.findStatus(pod, container.getName()).stream())

@@ -34,7 +34,10 @@ record HandlerRunner(CriClient cri, Container container, String containerId, Str
         Duration timeout = Duration.ofSeconds(Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1));
         try {
             if (probe.getExec() != null) {
-                return runExec(ContainerEnvironment.expandStatic(probe.getExec().getCommand(), container), timeout);
+                return runExec(
+                        ContainerEnvironment.expandLiteralEnvVars(
+                                probe.getExec().getCommand(), container),
+                        timeout);
             }
             if (probe.getHttpGet() != null) {
                 return runHttpGet(probe.getHttpGet(), "kube-probe", timeout);

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 record HttpProbe(HTTPGetAction action, String host, int port, String userAgent) {
 
     private static final int MAX_BODY_BYTES = 10 * 1024;
-    private static final int MAX_REQUESTS = 10;
+    private static final int MAX_REDIRECT_CHAIN_LENGTH = 10;
     private static final Set<Integer> REDIRECT_CODES = Set.of(301, 302, 303, 307, 308);
     private static final Pattern ILLEGAL_URI_CHARACTER_PATTERN =
             Pattern.compile("[^-\\w.~:/?#@!$&'()*+,;=%]|%(?!\\p{XDigit}{2})");
@@ -109,7 +109,7 @@ record HttpProbe(HTTPGetAction action, String host, int port, String userAgent) 
     private ProbeResult followRedirects(URI first) throws IOException {
         URI url = first;
         boolean keepHostHeader = true;
-        for (int i = 0; i < MAX_REQUESTS; i++) {
+        for (int i = 0; i < MAX_REDIRECT_CHAIN_LENGTH; i++) {
             Response response = get(url, keepHostHeader);
             URI location = response.location();
             if (location == null
@@ -119,7 +119,7 @@ record HttpProbe(HTTPGetAction action, String host, int port, String userAgent) 
             url = URIUtils.resolve(url, location);
             keepHostHeader &= !location.isAbsolute();
         }
-        throw new IOException("stopped after " + MAX_REQUESTS + " redirects");
+        throw new IOException("stopped after " + MAX_REDIRECT_CHAIN_LENGTH + " redirects");
     }
 
     private static ProbeResult toResult(Response response) {

@@ -4,8 +4,8 @@ import io.davit.cri.api.CriClient;
 import io.davit.cri.api.CriException;
 import io.davit.cri.api.CriProto.AuthConfig;
 import io.davit.cri.linux.NodeException;
-import io.davit.kubelet.ContainerRuntime.Preparing;
 import io.davit.kubelet.ContainerRuntime.StartFailed;
+import io.davit.kubelet.ContainerRuntime.StartPending;
 import io.davit.kubelet.ContainerRuntime.StartResult;
 import io.davit.model.image.DockerKeyring;
 import io.davit.model.image.ImageReference;
@@ -45,10 +45,10 @@ final class ImagePuller {
     private record PullFailed(String message, Duration delay, Instant failedAt) implements PullState {}
 
     private final NodeContext nodeContext;
-    private final PulledImages pulledImages;
+    private final ImageGarbageCollector pulledImages;
     private final Map<String, PullState> pullStatesByImage = new HashMap<>();
 
-    ImagePuller(NodeContext nodeContext, PulledImages pulledImages) {
+    ImagePuller(NodeContext nodeContext, ImageGarbageCollector pulledImages) {
         this.nodeContext = nodeContext;
         this.pulledImages = pulledImages;
     }
@@ -102,7 +102,7 @@ final class ImagePuller {
             pullStatesByImage.put(
                     name, new Pulling(Thread.ofVirtual().name("pull").start(() -> runPull(pod, name, bounded))));
         }
-        return new Preparing(now.plus(INITIAL_BACKOFF));
+        return new StartPending(now.plus(INITIAL_BACKOFF));
     }
 
     private void runPull(Pod pod, String name, Duration delay) {

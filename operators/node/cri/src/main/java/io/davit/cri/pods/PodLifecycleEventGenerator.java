@@ -1,7 +1,7 @@
 package io.davit.cri.pods;
 
 import io.davit.cri.api.CriClient;
-import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.api.CriClient.PodIdentity;
 import io.davit.cri.api.CriException;
 import io.davit.cri.linux.NodeException;
 import java.time.Duration;
@@ -29,16 +29,16 @@ final class PodLifecycleEventGenerator {
     private static final int FAST_RELIST_COUNT = 10;
 
     private final CriClient cri;
-    private final Consumer<Owner> onChange;
+    private final Consumer<PodIdentity> onChange;
     private final Runnable onRecovered;
     private final Semaphore relistSignal = new Semaphore(0);
-    private Map<Owner, Set<Object>> lastStatesByPod = Map.of();
+    private Map<PodIdentity, Set<Object>> lastStatesByPod = Map.of();
     private boolean lastRelistFailed;
 
     /**
      * @param onRecovered called when the runtime becomes available again
      */
-    PodLifecycleEventGenerator(CriClient cri, Consumer<Owner> onChange, Runnable onRecovered) {
+    PodLifecycleEventGenerator(CriClient cri, Consumer<PodIdentity> onChange, Runnable onRecovered) {
         this.cri = cri;
         this.onChange = onChange;
         this.onRecovered = onRecovered;
@@ -63,7 +63,7 @@ final class PodLifecycleEventGenerator {
     }
 
     private void relist() {
-        Map<Owner, Set<Object>> now = new HashMap<>();
+        Map<PodIdentity, Set<Object>> now = new HashMap<>();
         try {
             cri.listSandboxes("")
                     .forEach(each -> now.computeIfAbsent(each.owner(), key -> new HashSet<>())

@@ -1,6 +1,6 @@
 package io.davit.cri.pods;
 
-import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.api.CriClient.PodIdentity;
 import io.davit.cri.linux.Mounts;
 import java.io.File;
 import java.io.IOException;
@@ -24,12 +24,12 @@ final class PodLogs {
 
     private PodLogs() {}
 
-    static Path podLogDirectory(Owner owner) {
+    static Path podLogDirectory(PodIdentity owner) {
         return POD_LOG_DIRECTORY.resolve(owner.directoryName());
     }
 
     /** Links a log from {@code /var/log/containers}. The container runs even if that fails. */
-    static void createContainerLogLink(Owner owner, String container, String id, int attempt) {
+    static void createContainerLogLink(PodIdentity owner, String container, String id, int attempt) {
         String name = "%s_%s_%s-%s".formatted(owner.pod().name(), owner.pod().namespace(), container, id);
         Path link = CONTAINER_LOG_DIRECTORY.resolve(
                 name.substring(0, Math.min(name.length(), MAX_LINK_NAME_LENGTH)) + ".log");
@@ -50,7 +50,7 @@ final class PodLogs {
     }
 
     /** Removes all logs of a pod. */
-    static void removeAll(Owner owner) throws IOException {
+    static void removeAll(PodIdentity owner) throws IOException {
         removeLinksTo(podLogDirectory(owner));
         Mounts.unmountAndDelete(podLogDirectory(owner));
     }

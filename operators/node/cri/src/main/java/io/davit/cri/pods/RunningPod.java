@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.cri.api.CriClient;
 import io.davit.cri.api.CriClient.ContainerDetails;
-import io.davit.cri.api.CriClient.ContainerItem;
+import io.davit.cri.api.CriClient.ContainerSummary;
 import io.davit.cri.api.CriClient.Phase;
-import io.davit.cri.api.CriClient.SandboxItem;
+import io.davit.cri.api.CriClient.SandboxSummary;
 import io.davit.cri.api.CriException;
 import io.davit.cri.linux.NodeException;
 import io.davit.cri.volumes.PodVolumes;
@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 final class RunningPod implements AutoCloseable {
 
     /** Keeps the current container instance, and the previous one for {@code kubectl logs --previous}. */
-    private static final int RETAINED_INSTANCE_COUNT = 2;
+    private static final int MAX_RETAINED_CONTAINERS = 2;
 
     private static final int MAX_MESSAGE_LENGTH = 4096;
     private static final int MAX_POD_MESSAGE_BYTES = 12 * 1024;
@@ -64,11 +64,11 @@ final class RunningPod implements AutoCloseable {
     private final Map<String, RunningContainer> runningContainers = new ConcurrentHashMap<>();
 
     /** The last seen state of the pod, once its volumes are set up. */
-    private volatile @Nullable Pod mountedPod;
+    private volatile @Nullable Pod podWithMountedVolumes;
 
-    private @Nullable SandboxItem currentSandbox;
-    private List<SandboxItem> sandboxes = List.of();
-    private List<ContainerItem> containers = List.of();
+    private @Nullable SandboxSummary currentSandbox;
+    private List<SandboxSummary> sandboxes = List.of();
+    private List<ContainerSummary> containers = List.of();
 
     /** The reasons and messages of Events that are not recorded yet. */
     private final Queue<Map.Entry<String, String>> pendingStartEvents = new ArrayDeque<>();
@@ -76,14 +76,14 @@ final class RunningPod implements AutoCloseable {
     /** The status of just-started containers by ID, which saves a runtime call in the sync that follows immediately. */
     private final Map<String, ContainerDetails> justStartedContainers = new HashMap<>();
 
-    private boolean isNew;
+    private boolean isNewPod;
 
     /**
      * @param containerIdPrefix the prefix of container IDs in a status, such as {@code containerd://}
-     * @param isNew whether the pod is known to have no state on the node
+     * @param isNewPod whether the pod is known to have no state on the node
      */
-    RunningPod(NodeContext nodeContext, PulledImages pulled, String containerIdPrefix, boolean isNew) {
-        this.isNew = isNew;
+    RunningPod(NodeContext nodeContext, ImageGarbageCollector pulled, String containerIdPrefix, boolean isNewPod) {
+        this.isNewPod = isNewPod;
         this.nodeContext = nodeContext;
         this.cri = nodeContext.cri();
         this.containerIdPrefix = containerIdPrefix;
@@ -96,8 +96,8 @@ final class RunningPod implements AutoCloseable {
      * no container runs without it.
      */
     SandboxState ensureSandbox(Pod pod) {
-        if (mountedPod != null) {
-            mountedPod = pod;
+        if (podWithMountedVolumes != null) {
+            podWithMountedVolumes = pod;
             return ensureReadySandbox(pod);
         }
         Instant now = nodeContext.cluster().now();
@@ -114,7 +114,7 @@ final class RunningPod implements AutoCloseable {
         } finally {
             failed = rest.join();
         }
-        mountedPod = failed.isEmpty() ? pod : null;
+        podWithMountedVolumes = failed.isEmpty() ? pod : null;
         return failed.orElse(ready);
     }
 
@@ -129,8 +129,8 @@ final class RunningPod implements AutoCloseable {
 
     private SandboxState ensureReadySandbox(Pod pod) {
         String uid = pod.getMetadata().getUid();
-        sandboxes = isNew && pod.getStatus().getPodIP() == null ? List.of() : cri.listSandboxes(uid);
-        isNew = false;
+        sandboxes = isNewPod && pod.getStatus().getPodIP() == null ? List.of() : cri.listSandboxes(uid);
+        isNewPod = false;
         containers = sandboxes.isEmpty() ? List.of() : cri.listContainers(uid);
         Optional<String> existing = sandboxes.isEmpty() || !sandboxes.getLast().ready()
                 ? Optional.empty()
@@ -143,7 +143,7 @@ final class RunningPod implements AutoCloseable {
             return new SandboxNotReady("NetworkNotReady", "network is not ready: " + problem.get());
         }
         try {
-            SandboxItem created = createSandbox(pod);
+            SandboxSummary created = createSandbox(pod);
             return activateSandbox(
                     pod, created, findPodIp(pod, created).orElseThrow(() -> new NodeException("it has no address")));
         } catch (CriException | NodeException e) {
@@ -151,13 +151,13 @@ final class RunningPod implements AutoCloseable {
         }
     }
 
-    private SandboxState activateSandbox(Pod pod, SandboxItem current, String address) {
+    private SandboxState activateSandbox(Pod pod, SandboxSummary current, String address) {
         currentSandbox = current;
         nodeContext.network().awaitPodNetwork(pod, address);
         return new SandboxReady(address);
     }
 
-    private Optional<String> findPodIp(Pod pod, SandboxItem podSandbox) {
+    private Optional<String> findPodIp(Pod pod, SandboxSummary podSandbox) {
         return Optional.of(
                         IpAddresses.isHostNetwork(pod)
                                 ? nodeContext.settings().address()
@@ -165,7 +165,7 @@ final class RunningPod implements AutoCloseable {
                 .filter(text -> !text.isEmpty());
     }
 
-    private SandboxItem createSandbox(Pod pod) {
+    private SandboxSummary createSandbox(Pod pod) {
         if (!sandboxes.isEmpty()) {
             nodeContext
                     .podEvents(pod)
@@ -175,7 +175,7 @@ final class RunningPod implements AutoCloseable {
         int attempt = sandboxes.isEmpty() ? 0 : sandboxes.getLast().attempt() + 1;
         String id = cri.runSandbox(
                 new CriConfigFactory(pod, nodeContext).buildSandboxConfig(attempt), resolveRuntimeHandler(pod));
-        return new SandboxItem(id, CriClient.Owner.of(pod), attempt, true, Map.of());
+        return new SandboxSummary(id, CriClient.PodIdentity.of(pod), attempt, true, Map.of());
     }
 
     private String resolveRuntimeHandler(Pod pod) {
@@ -194,12 +194,12 @@ final class RunningPod implements AutoCloseable {
         return containers.stream().anyMatch(each -> each.id().equals(id) && isInSandbox(each));
     }
 
-    private boolean isInSandbox(ContainerItem container) {
+    private boolean isInSandbox(ContainerSummary container) {
         return currentSandbox != null && container.sandboxId().equals(currentSandbox.id());
     }
 
     StartResult start(Pod pod, Container container, int attempt, Instant now) {
-        ContainerItem unreported = findInstances(container).stream()
+        ContainerSummary unreported = findInstances(container).stream()
                 .filter(each -> each.attempt() >= attempt)
                 .findFirst()
                 .orElse(null);
@@ -209,7 +209,7 @@ final class RunningPod implements AutoCloseable {
             if (details.phase() == Phase.CREATED && isInSandbox(unreported)) {
                 return startCreatedContainer(pod, container, unreported.id());
             }
-            if (!wasInterrupted(details)) {
+            if (!wasStartInterrupted(details)) {
                 return markStarted(unreported.id(), details);
             }
             cri.removeContainer(unreported.id());
@@ -228,14 +228,14 @@ final class RunningPod implements AutoCloseable {
     /**
      * Returns whether the container never ran because the agent, the runtime or its sandbox stopped during its start.
      */
-    private static boolean wasInterrupted(ContainerDetails details) {
+    private static boolean wasStartInterrupted(ContainerDetails details) {
         return details.startedAt().equals(Instant.EPOCH)
                 && details.phase() != Phase.RUNNING
                 && (!details.reason().equals("StartError") || details.message().contains("context canceled"));
     }
 
     private StartResult createContainer(Pod pod, Container container, int attempt, CriClient.Image image) {
-        SandboxItem current = Objects.requireNonNull(currentSandbox, "the agent asks for the sandbox first");
+        SandboxSummary current = Objects.requireNonNull(currentSandbox, "the agent asks for the sandbox first");
         CriConfigFactory configs = new CriConfigFactory(pod, nodeContext);
         String id;
         try {
@@ -251,7 +251,7 @@ final class RunningPod implements AutoCloseable {
             }
             return new StartFailed("CreateContainerError", String.valueOf(e.getMessage()));
         }
-        PodLogs.createContainerLogLink(CriClient.Owner.of(pod), container.getName(), id, attempt);
+        PodLogs.createContainerLogLink(CriClient.PodIdentity.of(pod), container.getName(), id, attempt);
         pendingStartEvents.add(Map.entry("Created", "Container created"));
         StartResult start = startCreatedContainer(pod, container, id);
         removeOldInstances(pod, container);
@@ -296,8 +296,8 @@ final class RunningPod implements AutoCloseable {
 
     /** Removes old container instances after a new one was created. */
     private void removeOldInstances(Pod pod, Container container) {
-        List<ContainerItem> before = findInstances(container);
-        for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (RETAINED_INSTANCE_COUNT - 1)))) {
+        List<ContainerSummary> before = findInstances(container);
+        for (ContainerSummary old : before.subList(0, Math.max(0, before.size() - (MAX_RETAINED_CONTAINERS - 1)))) {
             Optional<ContainerDetails> details = cri.containerStatus(old.id());
             cri.removeContainer(old.id());
             details.ifPresent(containerDetails -> PodLogs.remove(containerDetails.logPath()));
@@ -313,7 +313,7 @@ final class RunningPod implements AutoCloseable {
                 .forEach(old -> cri.removeSandbox(old.id()));
     }
 
-    private List<ContainerItem> findInstances(Container container) {
+    private List<ContainerSummary> findInstances(Container container) {
         return containers.stream()
                 .filter(each -> each.name().equals(container.getName()))
                 .toList();
@@ -398,7 +398,7 @@ final class RunningPod implements AutoCloseable {
 
     /** Refreshes the pod's volumes. Thread-safe. */
     void refreshVolumes(VolumeSourceCache sources) {
-        Pod pod = mountedPod;
+        Pod pod = podWithMountedVolumes;
         if (pod != null) {
             volumes.refresh(pod, sources, nodeContext.cluster().now())
                     .forEach(failure -> nodeContext.podEvents(pod).warning("FailedMount", failure));

@@ -1,6 +1,6 @@
 package io.davit.cri.volumes;
 
-import io.davit.cri.api.CriClient.Owner;
+import io.davit.cri.api.CriClient.PodIdentity;
 import io.davit.cri.linux.NodeException;
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 public record NodeDirectory(Path root) {
 
     /** Returns the directory for a pod's volumes and hosts file. Its name identifies the pod after a restart. */
-    public Path podDirectory(Owner owner) {
+    public Path podDirectory(PodIdentity owner) {
         return podsDirectory().resolve(owner.directoryName());
     }
 
     public Path podDirectory(Pod pod) {
-        return podDirectory(Owner.of(pod));
+        return podDirectory(PodIdentity.of(pod));
     }
 
     /** Returns the directory for the PersistentVolumes of the {@code local} StorageClass. */
@@ -28,14 +28,14 @@ public record NodeDirectory(Path root) {
     }
 
     /** Returns the pods that have a directory. */
-    public List<Owner> listPodOwners() {
+    public List<PodIdentity> listPodOwners() {
         if (!Files.isDirectory(podsDirectory())) {
             return List.of();
         }
         try (Stream<Path> all = Files.list(podsDirectory())) {
             return all.map(each -> each.getFileName().toString().split("_"))
                     .filter(parts -> parts.length == 3)
-                    .map(parts -> new Owner(new Key(parts[0], parts[1]), parts[2]))
+                    .map(parts -> new PodIdentity(new Key(parts[0], parts[1]), parts[2]))
                     .toList();
         } catch (IOException e) {
             throw NodeException.of("cannot list the pods' directories", e);

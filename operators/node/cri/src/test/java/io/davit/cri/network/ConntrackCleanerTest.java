@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ConntrackCleanerTest {
 
     @Test
-    void findsOnlyServiceFlowsWithoutValidEndpoint() {
+    void findsOnlyStaleServiceFlows() {
         String table = """
                 udp      17 29 src=10.244.0.9 dst=10.0.0.5 sport=4001 dport=53 src=10.244.0.3 dst=10.244.0.9 sport=5353 dport=4001 [ASSURED] use=1
                 udp      17 29 src=10.244.0.9 dst=10.0.0.5 sport=4002 dport=53 [UNREPLIED] src=10.244.0.2 dst=10.244.0.9 sport=5353 dport=4002 use=1

@@ -56,7 +56,7 @@ class IptablesFilterTest {
     }
 
     @Test
-    void allowsIpBlockExceptionThatMatchesLaterRule() {
+    void laterRuleCanAllowAnAddressExcludedByIpBlock() {
         Map<String, List<String>> filter = buildChains(
                         new AllowedTraffic(Set.of("10.0.0.0/8"), Set.of("10.1.0.0/16"), "", 0, 65_535),
                         new AllowedTraffic(Set.of("10.1.0.7"), Set.of(), "TCP", 80, 80))

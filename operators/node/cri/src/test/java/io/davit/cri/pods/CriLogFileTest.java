@@ -39,7 +39,7 @@ class CriLogFileTest {
             }
 
             @Override
-            public Optional<Instant> nextCutoff() throws IOException {
+            public Optional<Instant> awaitNextEndTime() throws IOException {
                 if (!next.hasNext()) {
                     return Optional.empty();
                 }

@@ -29,7 +29,7 @@ public interface LogConsumer {
      * Returns the time up to which lines should be emitted next, or empty when done. Blocks if the reader follows the
      * log.
      */
-    Optional<Instant> nextCutoff() throws IOException, InterruptedException;
+    Optional<Instant> awaitNextEndTime() throws IOException, InterruptedException;
 
     /** Returns the time before which lines are skipped. */
     Instant since();

@@ -19,7 +19,7 @@ public final class PodAdmitter {
     private final Cache<Node> nodeCache;
 
     /** The resources of admitted pods, by node and UID. */
-    private final Map<String, Map<String, PodFootprint>> footprintsByNode = new HashMap<>();
+    private final Map<String, Map<String, PodResourceInfo>> podResourcesByNode = new HashMap<>();
 
     private boolean initialized;
 
@@ -38,15 +38,16 @@ public final class PodAdmitter {
         if (hasStarted(pod) || pod.getMetadata().getDeletionTimestamp() != null || isAdmitted(pod)) {
             return Optional.empty();
         }
-        PodFootprint footprint = PodFootprint.of(pod.getSpec());
+        PodResourceInfo footprint = PodResourceInfo.of(pod.getSpec());
         Optional<Rejection> rejection = nodeCache
                 .get(new Key(null, pod.getSpec().getNodeName()))
-                .flatMap(node -> new NodeFit(
+                .flatMap(node -> new NodeFitChecker(
                                 node,
-                                footprintsOnNode(node.getMetadata().getName()).values())
+                                podResourcesOnNode(node.getMetadata().getName()).values())
                         .findRejection(pod.getSpec(), footprint));
         if (rejection.isEmpty() && isActive(pod)) {
-            footprintsOnNode(pod.getSpec().getNodeName()).put(pod.getMetadata().getUid(), footprint);
+            podResourcesOnNode(pod.getSpec().getNodeName())
+                    .put(pod.getMetadata().getUid(), footprint);
         }
         return rejection;
     }
@@ -55,17 +56,17 @@ public final class PodAdmitter {
     public synchronized Optional<Rejection> admitResize(Pod pod) {
         String uid = pod.getMetadata().getUid();
         String node = pod.getSpec().getNodeName();
-        PodFootprint footprint = PodFootprint.of(pod.getSpec());
-        if (footprint.equals(footprintsOnNode(node).getOrDefault(uid, footprint))) {
+        PodResourceInfo footprint = PodResourceInfo.of(pod.getSpec());
+        if (footprint.equals(podResourcesOnNode(node).getOrDefault(uid, footprint))) {
             return Optional.empty();
         }
-        Map<String, PodFootprint> others = new HashMap<>(footprintsOnNode(node));
+        Map<String, PodResourceInfo> others = new HashMap<>(podResourcesOnNode(node));
         others.remove(uid);
         Optional<Rejection> rejection = nodeCache
                 .get(new Key(null, node))
-                .flatMap(found -> new NodeFit(found, others.values()).checkResize(footprint));
+                .flatMap(found -> new NodeFitChecker(found, others.values()).checkResize(footprint));
         if (rejection.isEmpty()) {
-            footprintsOnNode(node).put(uid, footprint);
+            podResourcesOnNode(node).put(uid, footprint);
         }
         return rejection;
     }
@@ -77,10 +78,10 @@ public final class PodAdmitter {
     public synchronized Map<String, Long> computeShortfall(Pod pod) {
         return nodeCache
                 .get(new Key(null, pod.getSpec().getNodeName()))
-                .map(node -> new NodeFit(
+                .map(node -> new NodeFitChecker(
                                 node,
-                                footprintsOnNode(node.getMetadata().getName()).values())
-                        .computeShortfall(pod.getSpec(), PodFootprint.of(pod.getSpec())))
+                                podResourcesOnNode(node.getMetadata().getName()).values())
+                        .computeShortfall(pod.getSpec(), PodResourceInfo.of(pod.getSpec())))
                 .orElse(Map.of());
     }
 
@@ -98,21 +99,21 @@ public final class PodAdmitter {
         return one.getMetadata().getUid().equals(other.getMetadata().getUid());
     }
 
-    private Map<String, PodFootprint> footprintsOnNode(String node) {
-        return footprintsByNode.computeIfAbsent(node, key -> new HashMap<>());
+    private Map<String, PodResourceInfo> podResourcesOnNode(String node) {
+        return podResourcesByNode.computeIfAbsent(node, key -> new HashMap<>());
     }
 
     private boolean isAdmitted(Pod pod) {
-        return footprintsOnNode(pod.getSpec().getNodeName())
+        return podResourcesOnNode(pod.getSpec().getNodeName())
                 .containsKey(pod.getMetadata().getUid());
     }
 
     private void markAdmitted(Pod pod) {
         if (!isTerminal(pod) && pod.getSpec().getNodeName() != null) {
-            footprintsOnNode(pod.getSpec().getNodeName())
+            podResourcesOnNode(pod.getSpec().getNodeName())
                     .put(
                             pod.getMetadata().getUid(),
-                            PodFootprint.of(AllocatedResources.applyTo(pod).getSpec()));
+                            PodResourceInfo.of(AllocatedResources.applyTo(pod).getSpec()));
         }
     }
 
@@ -137,8 +138,8 @@ public final class PodAdmitter {
     }
 
     private void release(Pod pod) {
-        if (footprintsByNode.containsKey(pod.getSpec().getNodeName())) {
-            footprintsOnNode(pod.getSpec().getNodeName())
+        if (podResourcesByNode.containsKey(pod.getSpec().getNodeName())) {
+            podResourcesOnNode(pod.getSpec().getNodeName())
                     .remove(pod.getMetadata().getUid());
         }
     }

@@ -130,7 +130,7 @@ public final class ContainerEnvironment {
     }
 
     /** Expands references in a probe's command. As in the kubelet, a variable with {@code valueFrom} is empty there. */
-    public static List<String> expandStatic(List<String> command, Container container) {
+    public static List<String> expandLiteralEnvVars(List<String> command, Container container) {
         Map<String, String> values = new HashMap<>();
         container.getEnv().forEach(each -> values.put(each.getName(), Objects.requireNonNullElse(each.getValue(), "")));
         return command.stream().map(word -> expand(word, values, Map.of())).toList();

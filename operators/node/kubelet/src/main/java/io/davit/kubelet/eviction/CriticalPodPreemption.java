@@ -72,7 +72,7 @@ public final class CriticalPodPreemption {
             for (Map<String, Long> left = remainingShortfall(others);
                     !left.isEmpty();
                     left = remainingShortfall(others)) {
-                Pod nearest = selectClosestVictim(candidates, left);
+                Pod nearest = selectBestFitVictim(candidates, left);
                 candidates.remove(nearest);
                 others.add(nearest);
                 victims.add(nearest);
@@ -87,7 +87,7 @@ public final class CriticalPodPreemption {
     }
 
     /** Returns the pod that leaves the smallest shortfall, preferring smaller requests on a tie. */
-    private static Pod selectClosestVictim(List<Pod> candidates, Map<String, Long> left) {
+    private static Pod selectBestFitVictim(List<Pod> candidates, Map<String, Long> left) {
         return candidates.stream()
                 .min(Comparator.comparingDouble((Pod pod) -> shortfallDistance(pod, left))
                         .thenComparing(pod -> requestedAmount(pod, PodRequests.MEMORY_RESOURCE))

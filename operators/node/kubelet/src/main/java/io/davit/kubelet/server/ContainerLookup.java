@@ -70,7 +70,7 @@ final class ContainerLookup {
     }
 
     /** Finds the same instance in the pod's current status; empty if the status no longer lists it. */
-    static Optional<ContainerInstance> findCurrentState(Pod pod, ContainerInstance instance) {
+    static Optional<ContainerInstance> findCurrentInstance(Pod pod, ContainerInstance instance) {
         return PodContainers.findStatus(pod, instance.container().getName()).flatMap(status -> {
             if (status.getState().getRunning() != null && instance.id().equals(status.getContainerID())) {
                 return Optional.of(runningInstance(pod, instance.container(), status));

@@ -146,7 +146,7 @@ public final class KubeletApi {
                         .findLocalPod(
                                 instance.pod().getMetadata().getNamespace(),
                                 instance.pod().getMetadata().getName())
-                        .flatMap(pod -> ContainerLookup.findCurrentState(pod, instance))
+                        .flatMap(pod -> ContainerLookup.findCurrentInstance(pod, instance))
                         .orElseGet(() -> new ContainerInstance(
                                 instance.pod(),
                                 instance.container(),

@@ -41,8 +41,8 @@ final class LogWriter implements LogConsumer {
     private long remainingBytes;
     private int tailBytes;
     private boolean readingBacklog = true;
-    private @Nullable Instant cutoff;
-    private boolean finalRead;
+    private @Nullable Instant readEndTime;
+    private boolean isLastRead;
     private boolean atLineStart = true;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -116,22 +116,22 @@ final class LogWriter implements LogConsumer {
     }
 
     @Override
-    public Optional<Instant> nextCutoff() throws IOException, InterruptedException {
-        if (cutoff != null) {
+    public Optional<Instant> awaitNextEndTime() throws IOException, InterruptedException {
+        if (readEndTime != null) {
             readingBacklog = false;
             while (!tailEntries.isEmpty()) {
                 Entry entry = tailEntries.remove();
                 write(entry.time(), entry.content());
             }
             flush();
-            if (finalRead || !options.follow()) {
+            if (isLastRead || !options.follow()) {
                 return Optional.empty();
             }
             Thread.sleep(POLL_INTERVAL);
         }
         Optional<Instant> end = instanceSupplier.get().finishedAt();
-        finalRead = end.isPresent();
-        cutoff = end.orElseGet(clock::instant);
-        return Optional.of(cutoff);
+        isLastRead = end.isPresent();
+        readEndTime = end.orElseGet(clock::instant);
+        return Optional.of(readEndTime);
     }
 }

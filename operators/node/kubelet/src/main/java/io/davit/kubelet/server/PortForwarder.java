@@ -111,12 +111,12 @@ final class PortForwarder {
                 ExecutorService connections = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < ports.size(); i++) {
                 int port = ports.get(i);
-                OutputStream out = channels.out(2 * i);
-                OutputStream errors = channels.out(2 * i + 1);
+                OutputStream out = channels.channelOutputStream(2 * i);
+                OutputStream errors = channels.channelOutputStream(2 * i + 1);
                 byte[] number = {(byte) port, (byte) (port >> 8)};
                 out.write(number);
                 errors.write(number);
-                InputStream in = channels.in(2 * i);
+                InputStream in = channels.channelInputStream(2 * i);
                 connections.execute(() -> {
                     try {
                         forward(port, in, out, errors);

@@ -52,10 +52,10 @@ final class WebSocketChannels implements ExecChannels {
 
     @Override
     public InputStream inputStream(String name) {
-        return in(CHANNEL_NAMES.indexOf(name));
+        return channelInputStream(CHANNEL_NAMES.indexOf(name));
     }
 
-    InputStream in(int channelId) {
+    InputStream channelInputStream(int channelId) {
         return inboundStream(channelId);
     }
 
@@ -69,10 +69,10 @@ final class WebSocketChannels implements ExecChannels {
 
     @Override
     public OutputStream outputStream(String name) {
-        return out(CHANNEL_NAMES.indexOf(name));
+        return channelOutputStream(CHANNEL_NAMES.indexOf(name));
     }
 
-    OutputStream out(int channelId) {
+    OutputStream channelOutputStream(int channelId) {
         byte[] prefix = {(byte) channelId};
         return new ChunkedOutputStream(
                 chunk -> writer.send(new BinaryWebSocketFrame(Unpooled.wrappedBuffer(prefix, chunk))));

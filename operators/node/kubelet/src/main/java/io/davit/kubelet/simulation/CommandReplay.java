@@ -24,7 +24,7 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
     private final LogConsumer logConsumer;
     private final ByteArrayOutputStream lineBuffer = new ByteArrayOutputStream();
     private Instant virtualTime;
-    private Instant cutoff;
+    private Instant replayEndTime;
 
     /** Aborts the replay once no more output is needed. */
     static final class ReplayStoppedException extends RuntimeException {
@@ -40,15 +40,15 @@ final class CommandReplay extends OutputStream implements ShellEnvironment {
         this.environment = environment;
         this.logConsumer = logConsumer;
         this.virtualTime = start;
-        this.cutoff = start.minusNanos(1);
+        this.replayEndTime = start.minusNanos(1);
     }
 
     /** Waits until the given time, or aborts the replay. */
     void advanceTo(Instant next) throws IOException, InterruptedException {
         virtualTime = next;
-        while (virtualTime.isAfter(cutoff)) {
-            Optional<Instant> more = logConsumer.nextCutoff();
-            cutoff = more.orElseThrow(ReplayStoppedException::new);
+        while (virtualTime.isAfter(replayEndTime)) {
+            Optional<Instant> more = logConsumer.awaitNextEndTime();
+            replayEndTime = more.orElseThrow(ReplayStoppedException::new);
         }
     }
 

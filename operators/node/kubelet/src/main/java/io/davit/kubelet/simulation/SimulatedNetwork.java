@@ -9,7 +9,7 @@ import io.davit.network.Connections;
 import io.davit.network.EndpointSelector;
 import io.davit.network.Step;
 import io.davit.network.dns.ClusterDnsZone;
-import io.davit.network.dns.PodResolver;
+import io.davit.network.dns.PodResolverConfig;
 import io.davit.network.state.IpAddresses;
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -53,7 +53,7 @@ final class SimulatedNetwork implements ShellEnvironment {
     public List<String> resolveHost(String name) {
         return name.equals("localhost")
                 ? List.of(LOOPBACK_ADDRESS)
-                : PodResolver.of(pod)
+                : PodResolverConfig.of(pod)
                         .resolve(name, new ClusterDnsZone(clusterView.networkState()))
                         .addresses();
     }

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 final class SimulatedPodAccess implements PodAccess {
 
     /** The time span of a long log that is held in memory at once. */
-    private static final Duration BATCH_SPAN = Duration.ofHours(1);
+    private static final Duration LOG_BATCH_DURATION = Duration.ofHours(1);
 
     private final ClusterView clusterView;
     private final ObjIntConsumer<ContainerInstance> onExit;
@@ -74,10 +74,12 @@ final class SimulatedPodAccess implements PodAccess {
         SimulatedLog simulatedLog = SimulatedLog.of(instance);
         Instant before = instance.startedAt().minusNanos(1);
         Instant writtenUntil = lines.since().isAfter(before) ? lines.since().minusNanos(1) : before;
-        for (Optional<Instant> until = lines.nextCutoff(); until.isPresent(); until = lines.nextCutoff()) {
+        for (Optional<Instant> until = lines.awaitNextEndTime(); until.isPresent(); until = lines.awaitNextEndTime()) {
             while (writtenUntil.isBefore(until.get())) {
                 Instant from = writtenUntil;
-                Instant to = from.plus(BATCH_SPAN).isBefore(until.get()) ? from.plus(BATCH_SPAN) : until.get();
+                Instant to = from.plus(LOG_BATCH_DURATION).isBefore(until.get())
+                        ? from.plus(LOG_BATCH_DURATION)
+                        : until.get();
                 List<SimulatedLog.Line> next = Stream.concat(
                                 simulatedLog.linesBetween(from, to).stream(),
                                 servers.accessLogBetween(instance.id(), from, to).stream())

@@ -30,7 +30,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
             Pattern.compile("(?:[\\w.-]+(?::\\d+)?/)?[a-z0-9]+(?:[._/-]+[a-z0-9]+)*"
                     + "(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][\\w+.-]*:[0-9a-fA-F]{32,})?");
 
-    private static final int MAX_SHELL_EXITS = 1_000;
+    private static final int MAX_CACHED_SHELL_EXITS = 1_000;
 
     /**
      * The exit states of containers whose main process was an interactive shell, until their pods' statuses report
@@ -39,7 +39,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
     private final Map<String, Exited> shellExitsByContainerId = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Exited> eldest) {
-            return size() > MAX_SHELL_EXITS;
+            return size() > MAX_CACHED_SHELL_EXITS;
         }
     };
 
@@ -77,7 +77,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
                     .orElse(now)
                     .plus(ContainerBehavior.of(pod, container).startAfter());
             return start.isAfter(now)
-                    ? new Preparing(start)
+                    ? new StartPending(start)
                     : new Started(Simulation.SCHEME + UUID.randomUUID(), container.getImage(), now);
         } catch (ContainerBehavior.InvalidAnnotationException e) {
             return new StartFailed("CreateContainerConfigError", String.valueOf(e.getMessage()));

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedServers {
 
-    private static final String PAGE_ANNOTATION = "page";
-    private static final int MAX_ENTRIES = 1_000;
+    private static final String RESPONSE_BODY_ANNOTATION = "page";
+    private static final int MAX_ACCESS_LOG_ENTRIES = 1_000;
 
     private final ClusterView clusterView;
 
@@ -39,7 +39,7 @@ final class SimulatedServers {
     private final Map<String, Deque<SimulatedLog.Line>> accessLogsByContainerId = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Deque<SimulatedLog.Line>> eldest) {
-            return size() > MAX_ENTRIES;
+            return size() > MAX_ACCESS_LOG_ENTRIES;
         }
     };
 
@@ -61,7 +61,7 @@ final class SimulatedServers {
         if (isUnhealthy(pod, container)) {
             return new HttpResult(503, "Service Unavailable\n");
         }
-        String page = ContainerBehavior.findAnnotation(pod, container, PAGE_ANNOTATION)
+        String page = ContainerBehavior.findAnnotation(pod, container, RESPONSE_BODY_ANNOTATION)
                 .map(text -> text.endsWith("\n") ? text : text + "\n")
                 .orElseGet(() -> "%s in pod %s answers %s%n"
                         .formatted(container.getImage(), pod.getMetadata().getName(), path));
@@ -116,7 +116,7 @@ final class SimulatedServers {
     private synchronized void appendAccessLog(String container, String line) {
         Deque<SimulatedLog.Line> lines = accessLogsByContainerId.computeIfAbsent(container, any -> new ArrayDeque<>());
         lines.add(new SimulatedLog.Line(clusterView.now(), line));
-        if (lines.size() > MAX_ENTRIES) {
+        if (lines.size() > MAX_ACCESS_LOG_ENTRIES) {
             lines.remove();
         }
     }

@@ -25,10 +25,10 @@ final class SimulatedUsage implements ResourceUsage {
     private static final long IDLE_CPU_NANOCORES = 1_000_000;
     private static final long IDLE_MEMORY_BYTES = 1 << 20;
 
-    private final Map<String, WorkloadGroup> groupsByControllerUid = new HashMap<>();
+    private final Map<String, WorkloadUsage> usageByControllerUid = new HashMap<>();
 
     /** The running pods of a workload. */
-    private static final class WorkloadGroup {
+    private static final class WorkloadUsage {
         private long sharedCpuNanoCores;
         private int podCount;
     }
@@ -42,7 +42,7 @@ final class SimulatedUsage implements ResourceUsage {
             if (workload != null
                     && pod.getStatus() != null
                     && "Running".equals(pod.getStatus().getPhase())) {
-                WorkloadGroup group = groupsByControllerUid.computeIfAbsent(workload, any -> new WorkloadGroup());
+                WorkloadUsage group = usageByControllerUid.computeIfAbsent(workload, any -> new WorkloadUsage());
                 group.podCount++;
                 for (Container container : pod.getSpec().getContainers()) {
                     // Pods that were added later may lack the annotation.
@@ -66,7 +66,7 @@ final class SimulatedUsage implements ResourceUsage {
 
     @Override
     public Usage containerUsage(Pod pod, Container container) {
-        WorkloadGroup group = groupsByControllerUid.get(Objects.requireNonNullElse(controllerUid(pod), ""));
+        WorkloadUsage group = usageByControllerUid.get(Objects.requireNonNullElse(controllerUid(pod), ""));
         long cpu = group != null
                         && group.sharedCpuNanoCores > 0
                         && !pod.getSpec().getInitContainers().contains(container)

@@ -33,7 +33,7 @@ public final class LocalVolumeProvisioner implements Controller {
     public static final String DIRECTORY_ANNOTATION = "davit.io/volume-directory";
 
     /** The provisioner of volumes that are directories on real nodes. */
-    public static final String NODE_PROVISIONER = "davit.io/local-path";
+    public static final String LOCAL_PATH_PROVISIONER = "davit.io/local-path";
 
     private static final String STORAGE_CLASS_NAME = "local";
     private static final String PROVISIONER_ANNOTATION = "volume.kubernetes.io/storage-provisioner";
@@ -56,7 +56,7 @@ public final class LocalVolumeProvisioner implements Controller {
 
     /** Returns the provisioner for real nodes, where a volume is a directory on the node of its first pod. */
     public static LocalVolumeProvisioner forRealNodes() {
-        return new LocalVolumeProvisioner(NODE_PROVISIONER);
+        return new LocalVolumeProvisioner(LOCAL_PATH_PROVISIONER);
     }
 
     @Override
@@ -126,7 +126,7 @@ public final class LocalVolumeProvisioner implements Controller {
         }
         Optional.ofNullable(pvc.getSpec().getVolumeName())
                 .flatMap(name -> volumes.get(new Key(null, name)))
-                .filter(this::isProvisionedByThisProvisioner)
+                .filter(this::isOwnVolume)
                 .ifPresent(volume -> {
                     patchCapacity(cluster, volume, "", "spec", size);
                     patchCapacity(cluster, pvc, "/status", "status", size);
@@ -151,14 +151,14 @@ public final class LocalVolumeProvisioner implements Controller {
                                 Map.of("capacity", Map.of(STORAGE_RESOURCE, size))));
     }
 
-    private boolean isProvisionedByThisProvisioner(PersistentVolume volume) {
+    private boolean isOwnVolume(PersistentVolume volume) {
         return volume.getMetadata().getAnnotations() != null
                 && provisionerName.equals(volume.getMetadata().getAnnotations().get(PROVISIONED_BY_ANNOTATION));
     }
 
     /** Returns whether the volume was provisioned here and its PVC is deleted. */
     private boolean shouldDelete(PersistentVolume volume) {
-        return isProvisionedByThisProvisioner(volume)
+        return isOwnVolume(volume)
                 && volume.getStatus() != null
                 && "Released".equals(volume.getStatus().getPhase())
                 && "Delete".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
@@ -173,7 +173,8 @@ public final class LocalVolumeProvisioner implements Controller {
                 .endMetadata()
                 .withProvisioner(provisionerName)
                 .withReclaimPolicy("Delete")
-                .withVolumeBindingMode(provisionerName.equals(NODE_PROVISIONER) ? "WaitForFirstConsumer" : "Immediate")
+                .withVolumeBindingMode(
+                        provisionerName.equals(LOCAL_PATH_PROVISIONER) ? "WaitForFirstConsumer" : "Immediate")
                 .build();
     }
 
@@ -200,7 +201,7 @@ public final class LocalVolumeProvisioner implements Controller {
                 .endClaimRef()
                 .endSpec()
                 .build();
-        if (provisionerName.equals(NODE_PROVISIONER) && !pinToNode(cluster, pvc, volume)) {
+        if (provisionerName.equals(LOCAL_PATH_PROVISIONER) && !bindToSelectedNode(cluster, pvc, volume)) {
             return;
         }
         if (createIfAbsent(cluster, volume)) {
@@ -210,7 +211,7 @@ public final class LocalVolumeProvisioner implements Controller {
     }
 
     /** Pins the volume to the selected node. Returns false if no node is selected yet. */
-    private static boolean pinToNode(Cluster cluster, PersistentVolumeClaim pvc, PersistentVolume volume) {
+    private static boolean bindToSelectedNode(Cluster cluster, PersistentVolumeClaim pvc, PersistentVolume volume) {
         String name = pvc.getMetadata().getAnnotations().get(SELECTED_NODE_ANNOTATION);
         if (name == null) {
             return false;

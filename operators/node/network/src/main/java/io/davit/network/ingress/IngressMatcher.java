@@ -33,7 +33,7 @@ public final class IngressMatcher {
     private static final String DEFAULT_CLASS_ANNOTATION = "ingressclass.kubernetes.io/is-default-class";
 
     private final NetworkState networkState;
-    private final boolean onlyBuiltIn;
+    private final boolean builtInControllerOnly;
     private final Map<String, String> controllersByClass = new HashMap<>();
     private final boolean builtInIsDefault;
 
@@ -42,9 +42,9 @@ public final class IngressMatcher {
         this(networkState, false);
     }
 
-    private IngressMatcher(NetworkState networkState, boolean onlyBuiltIn) {
+    private IngressMatcher(NetworkState networkState, boolean builtInControllerOnly) {
         this.networkState = networkState;
-        this.onlyBuiltIn = onlyBuiltIn;
+        this.builtInControllerOnly = builtInControllerOnly;
         boolean otherIsDefault = false;
         for (IngressClass each : networkState.ingressClasses()) {
             String controller = each.getSpec() == null ? "" : each.getSpec().getController();
@@ -53,7 +53,7 @@ public final class IngressMatcher {
                     && "true".equals(each.getMetadata().getAnnotations().get(DEFAULT_CLASS_ANNOTATION));
         }
         this.builtInIsDefault =
-                !otherIsDefault && (onlyBuiltIn || controllersByClass.containsValue(BUILT_IN_CONTROLLER));
+                !otherIsDefault && (builtInControllerOnly || controllersByClass.containsValue(BUILT_IN_CONTROLLER));
     }
 
     /** Returns a matcher for the Ingresses of Davit's controller. */
@@ -62,7 +62,7 @@ public final class IngressMatcher {
     }
 
     /** A host and path, with the Ingress that defines them. */
-    private record HostPath(Ingress ingress, String host, PathRule path, IngressBackend backend) {
+    private record HostPathRule(Ingress ingress, String host, PathRule path, IngressBackend backend) {
 
         String displayName() {
             return "rule " + (host.isEmpty() ? "*" : host) + path.path() + " (" + path.pathType() + ")";
@@ -91,12 +91,12 @@ public final class IngressMatcher {
 
     private IngressRoute match(Request request) {
         List<Ingress> served = servedIngresses();
-        List<HostPath> hostPaths = collectHostPaths(served);
+        List<HostPathRule> hostPaths = collectHostPathRules(served);
         for (String host : matchingHosts(request.host())) {
-            List<HostPath> ofHost =
+            List<HostPathRule> ofHost =
                     hostPaths.stream().filter(each -> each.host().equals(host)).toList();
             Optional<IngressRoute> blocked = ofHost.stream()
-                    .map(HostPath::ingress)
+                    .map(HostPathRule::ingress)
                     .filter(IngressAnnotations::hasHostWideAccessControl)
                     .flatMap(each -> findBlockedRoute(each).stream())
                     .findFirst();
@@ -104,11 +104,11 @@ public final class IngressMatcher {
                 return blocked.get();
             }
             boolean useRegex = ofHost.stream().anyMatch(each -> PathRewrite.usesRegex(each.ingress()));
-            Optional<HostPath> found = ofHost.stream()
+            Optional<HostPathRule> found = ofHost.stream()
                     .filter(each -> each.path().matches(request.path(), useRegex))
-                    .min(Comparator.comparing(HostPath::path, PathRule.byPrecedence(useRegex)));
+                    .min(Comparator.comparing(HostPathRule::path, PathRule.byPrecedence(useRegex)));
             if (found.isPresent()) {
-                HostPath hostPath = found.get();
+                HostPathRule hostPath = found.get();
                 return routeTo(
                         hostPath.ingress(),
                         hostPath.displayName(),
@@ -149,14 +149,14 @@ public final class IngressMatcher {
         return dot < 0 ? List.of(host, "") : List.of(host, "*" + host.substring(dot), "");
     }
 
-    private static List<HostPath> collectHostPaths(List<Ingress> served) {
-        List<HostPath> hostPaths = new ArrayList<>();
+    private static List<HostPathRule> collectHostPathRules(List<Ingress> served) {
+        List<HostPathRule> hostPaths = new ArrayList<>();
         for (Ingress ingress : served) {
             for (IngressRule rule : ingress.getSpec().getRules()) {
                 if (rule.getHttp() != null) {
                     String host = Objects.requireNonNullElse(rule.getHost(), "");
                     for (HTTPIngressPath path : rule.getHttp().getPaths()) {
-                        hostPaths.add(new HostPath(ingress, host, PathRule.of(path), path.getBackend()));
+                        hostPaths.add(new HostPathRule(ingress, host, PathRule.of(path), path.getBackend()));
                     }
                 }
             }
@@ -175,7 +175,7 @@ public final class IngressMatcher {
 
     /** Returns whether the Ingress belongs to one of the matcher's controllers. */
     public boolean serves(Ingress ingress) {
-        return onlyBuiltIn ? isBuiltIn(ingress) : !hasUnknownClass(ingress);
+        return builtInControllerOnly ? isBuiltIn(ingress) : !hasUnknownClass(ingress);
     }
 
     /** Returns whether the Ingress specifies a class that does not exist. */
@@ -197,7 +197,7 @@ public final class IngressMatcher {
                 : ingress.getMetadata().getAnnotations().get(CLASS_ANNOTATION);
     }
 
-    private String noMatchMessage(Request request, List<HostPath> hostPaths) {
+    private String noMatchMessage(Request request, List<HostPathRule> hostPaths) {
         String unserved = networkState.ingresses().stream()
                 .filter(this::hasUnknownClass)
                 .filter(each -> each.getSpec().getRules().stream()

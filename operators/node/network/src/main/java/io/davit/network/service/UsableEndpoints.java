@@ -27,12 +27,12 @@ public record UsableEndpoints(
                 each -> !viewpoint.node().isEmpty() && each.node().equals(viewpoint.node());
         List<ServiceEndpoint> cluster = readyOrTerminating(all, endpoint -> true);
         String hintedLocation = "";
-        if (hintsApply(ready, ServiceEndpoint::forNodes, viewpoint.node())) {
+        if (canUseTopologyHints(ready, ServiceEndpoint::forNodes, viewpoint.node())) {
             hintedLocation = "the node " + viewpoint.node();
             cluster = ready.stream()
                     .filter(each -> each.forNodes().contains(viewpoint.node()))
                     .toList();
-        } else if (hintsApply(ready, ServiceEndpoint::forZones, viewpoint.zone())) {
+        } else if (canUseTopologyHints(ready, ServiceEndpoint::forZones, viewpoint.zone())) {
             hintedLocation = "the zone " + viewpoint.zone();
             cluster = ready.stream()
                     .filter(each -> each.forZones().contains(viewpoint.zone()))
@@ -59,7 +59,7 @@ public record UsableEndpoints(
     }
 
     /** Returns whether hints apply: every endpoint must have one, and at least one must match this location. */
-    private static boolean hintsApply(
+    private static boolean canUseTopologyHints(
             List<ServiceEndpoint> ready, Function<ServiceEndpoint, Set<String>> hints, String location) {
         return !location.isEmpty()
                 && ready.stream().noneMatch(each -> hints.apply(each).isEmpty())

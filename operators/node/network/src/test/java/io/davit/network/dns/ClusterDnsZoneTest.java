@@ -65,7 +65,7 @@ class ClusterDnsZoneTest {
         "example.com, OUT_OF_ZONE",
         "notcluster.local, OUT_OF_ZONE"
     })
-    void distinguishesExistingFromUnknownNames(String name, Outcome outcome) {
+    void returnsNxdomainOnlyForUnknownNames(String name, Outcome outcome) {
         assertThat(dnsZone.resolve(name, RecordType.A).outcome()).isEqualTo(outcome);
     }
 
@@ -130,11 +130,12 @@ class ClusterDnsZoneTest {
                 .withNewSpec()
                 .endSpec();
 
-        assertThat(PodResolver.of(pod.build()).candidateNames("web"))
+        assertThat(PodResolverConfig.of(pod.build()).candidateNames("web"))
                 .containsExactly("web.shop.svc.cluster.local.", "web.svc.cluster.local.", "web.cluster.local.", "web.");
-        assertThat(PodResolver.of(pod.build()).candidateNames("a.b.c.d.e.f")).startsWith("a.b.c.d.e.f.");
-        assertThat(PodResolver.of(pod.build()).candidateNames("web.")).containsExactly("web.");
-        assertThat(PodResolver.of(pod.editSpec()
+        assertThat(PodResolverConfig.of(pod.build()).candidateNames("a.b.c.d.e.f"))
+                .startsWith("a.b.c.d.e.f.");
+        assertThat(PodResolverConfig.of(pod.build()).candidateNames("web.")).containsExactly("web.");
+        assertThat(PodResolverConfig.of(pod.editSpec()
                                 .withNewDnsConfig()
                                 .withSearches("example.com")
                                 .addNewOption("ndots", "1")

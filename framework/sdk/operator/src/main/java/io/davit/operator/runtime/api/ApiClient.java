@@ -51,8 +51,8 @@ public final class ApiClient {
     private final RequestSender requestSender;
     private final KubernetesJson kubernetesJson;
     private final AppliedFields appliedFields;
-    private final Reachability reachability;
-    private final Map<CacheId, EchoDecoder<?>> echoDecoders;
+    private final Reachability reachabilityProbe;
+    private final Map<CacheId, EchoDecoder<?>> writeResponseDecoders;
     private final @Nullable String cacheFieldManager;
 
     private record CacheId(Class<?> type, String manager) {}
@@ -72,21 +72,25 @@ public final class ApiClient {
     private ApiClient(
             RequestSender requestSender,
             KubernetesJson kubernetesJson,
-            Reachability reachability,
-            Map<CacheId, EchoDecoder<?>> echoDecoders,
+            Reachability reachabilityProbe,
+            Map<CacheId, EchoDecoder<?>> writeResponseDecoders,
             @Nullable String cacheFieldManager) {
         this.requestSender = requestSender;
         this.kubernetesJson = kubernetesJson;
         this.appliedFields = new AppliedFields(kubernetesJson.mapper());
-        this.reachability = reachability;
-        this.echoDecoders = echoDecoders;
+        this.reachabilityProbe = reachabilityProbe;
+        this.writeResponseDecoders = writeResponseDecoders;
         this.cacheFieldManager = cacheFieldManager;
     }
 
     /** Returns a copy that sends its requests with another client. */
     public ApiClient through(KubernetesClient other) {
         return new ApiClient(
-                requestSender.withClient(other), kubernetesJson, reachability, echoDecoders, cacheFieldManager);
+                requestSender.withClient(other),
+                kubernetesJson,
+                reachabilityProbe,
+                writeResponseDecoders,
+                cacheFieldManager);
     }
 
     /** Returns the namespace of the pod or of the kubeconfig's context. */
@@ -97,7 +101,11 @@ public final class ApiClient {
     /** Returns a copy that sends only its reads to the API server. */
     public ApiClient withWriteHandler(WriteHandler handler) {
         return new ApiClient(
-                requestSender.withWriteHandler(handler), kubernetesJson, reachability, echoDecoders, cacheFieldManager);
+                requestSender.withWriteHandler(handler),
+                kubernetesJson,
+                reachabilityProbe,
+                writeResponseDecoders,
+                cacheFieldManager);
     }
 
     /**
@@ -105,7 +113,7 @@ public final class ApiClient {
      * response to a patch and its watch event {@linkplain EchoDecoder may be one instance}, which must not be modified.
      */
     public ApiClient withCacheFieldManager(String manager) {
-        return new ApiClient(requestSender, kubernetesJson, reachability, echoDecoders, manager);
+        return new ApiClient(requestSender, kubernetesJson, reachabilityProbe, writeResponseDecoders, manager);
     }
 
     /** The mode of a server-side apply. */
@@ -158,7 +166,7 @@ public final class ApiClient {
     }
 
     private <T extends HasMetadata> T patch(String path, String contentType, ObjectNode body, Kind<T> kind) {
-        EchoDecoder<T> echoDecoder = echoDecoder(kind.type());
+        EchoDecoder<T> echoDecoder = writeResponseDecoder(kind.type());
         RequestSender.BodyParser<T> bodyParser =
                 echoDecoder == null ? bodyDecoder(kind) : response -> echoDecoder.decode(response, 0, response.length);
         Supplier<T> request = () -> requestSender.parseResponse(
@@ -167,11 +175,11 @@ public final class ApiClient {
     }
 
     @SuppressWarnings("unchecked")
-    private <T extends HasMetadata> @Nullable EchoDecoder<T> echoDecoder(Class<T> type) {
+    private <T extends HasMetadata> @Nullable EchoDecoder<T> writeResponseDecoder(Class<T> type) {
         if (cacheFieldManager == null) {
             return null;
         }
-        return (EchoDecoder<T>) echoDecoders.computeIfAbsent(
+        return (EchoDecoder<T>) writeResponseDecoders.computeIfAbsent(
                 new CacheId(type, cacheFieldManager),
                 id -> new EchoDecoder<T>((source, offset, length) ->
                         observed(decoder(type).decodeForCache(source, offset, length), id.manager())));
@@ -366,7 +374,7 @@ public final class ApiClient {
                 requestSender.openStream(withQuery(path, query), acceptHeader(type, ""), timeout),
                 kubernetesJson.mapper(),
                 type,
-                echoDecoder(type));
+                writeResponseDecoder(type));
     }
 
     private static String acceptHeader(Class<?> type, String suffix) {
@@ -381,7 +389,7 @@ public final class ApiClient {
 
     /** Blocks until the API server has responded to any request since the given {@link System#nanoTime()}. */
     public void awaitAnswer(long sinceNanos) throws InterruptedException {
-        reachability.awaitResponse(sinceNanos, () -> readBytes("/version", JSON_MEDIA_TYPE));
+        reachabilityProbe.awaitResponse(sinceNanos, () -> readBytes("/version", JSON_MEDIA_TYPE));
     }
 
     /** Replaces the object's managed fields with a digest of the fields that the manager applied. */

@@ -26,7 +26,7 @@ public final class Causes {
         List<String> messages = new ArrayList<>();
         boolean connecting = causeChain(failure).anyMatch(ConnectException.class::isInstance);
         causeChain(failure)
-                .filter(each -> !isPlainWrapper(each))
+                .filter(each -> !isWrapperWithoutOwnMessage(each))
                 .map(each -> messageOf(each, connecting))
                 .forEach(text -> {
                     if (messages.stream().noneMatch(previous -> previous.contains(text))) {
@@ -39,7 +39,7 @@ public final class Causes {
     /** Like {@link #describe}, after the class name of the first exception that is more than a wrapper. */
     public static String describeWithType(Throwable failure) {
         String type = causeChain(failure)
-                .filter(each -> !isPlainWrapper(each) || each instanceof ConnectException)
+                .filter(each -> !isWrapperWithoutOwnMessage(each) || each instanceof ConnectException)
                 .findFirst()
                 .orElse(failure)
                 .getClass()
@@ -48,7 +48,7 @@ public final class Causes {
         return description.equals(type) ? type : type + ": " + description;
     }
 
-    private static boolean isPlainWrapper(Throwable failure) {
+    private static boolean isWrapperWithoutOwnMessage(Throwable failure) {
         String message = failure.getMessage();
         Throwable cause = failure.getCause();
         return cause != null && (message == null || message.equals(cause.toString()));

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 final class EchoDecoder<T> {
 
     /** Bounds the objects that never arrive again, such as the response to a write that changed nothing. */
-    static final int MAX_UNMATCHED_BYTES = 128 << 10;
+    static final int MAX_CACHED_BYTES = 128 << 10;
 
     /** Decodes one object. */
     interface Decoder<T> {
@@ -29,8 +29,8 @@ final class EchoDecoder<T> {
     private final Decoder<T> decoder;
     private final AtomicInteger inFlightWriteCount = new AtomicInteger();
     private final Lock lock = new ReentrantLock();
-    private final Deque<Decoded<T>> unmatchedObjects = new ArrayDeque<>();
-    private final AtomicInteger unmatchedBytes = new AtomicInteger();
+    private final Deque<Decoded<T>> recentlyDecoded = new ArrayDeque<>();
+    private final AtomicInteger cachedBytes = new AtomicInteger();
 
     EchoDecoder(Decoder<T> decoder) {
         this.decoder = decoder;
@@ -47,33 +47,33 @@ final class EchoDecoder<T> {
     }
 
     /** Returns whether a watch event may be that of a write. */
-    boolean expectsWriteEcho() {
-        return inFlightWriteCount.get() > 0 || unmatchedBytes.get() > 0;
+    boolean expectsOwnWriteEvent() {
+        return inFlightWriteCount.get() > 0 || cachedBytes.get() > 0;
     }
 
     /** Keeps a reference to the array. The lock covers decoding, because both copies usually arrive together. */
     T decode(byte[] source, int offset, int length) throws IOException {
         int size = length > 0 && source[offset + length - 1] == '\n' ? length - 1 : length;
-        if (size > MAX_UNMATCHED_BYTES) {
+        if (size > MAX_CACHED_BYTES) {
             return decoder.decode(source, offset, size);
         }
         ByteBuffer json = ByteBuffer.wrap(source, offset, size);
         lock.lock();
         try {
-            for (Iterator<Decoded<T>> each = unmatchedObjects.descendingIterator(); each.hasNext(); ) {
+            for (Iterator<Decoded<T>> each = recentlyDecoded.descendingIterator(); each.hasNext(); ) {
                 Decoded<T> candidate = each.next();
                 if (candidate.json().equals(json)) {
                     each.remove();
-                    unmatchedBytes.addAndGet(-size);
+                    cachedBytes.addAndGet(-size);
                     return candidate.object();
                 }
             }
             T object = decoder.decode(source, offset, size);
             if (inFlightWriteCount.get() > 0) {
-                unmatchedObjects.add(new Decoded<>(json, object));
-                unmatchedBytes.addAndGet(size);
-                while (unmatchedBytes.get() > MAX_UNMATCHED_BYTES) {
-                    unmatchedBytes.addAndGet(-unmatchedObjects.remove().json().remaining());
+                recentlyDecoded.add(new Decoded<>(json, object));
+                cachedBytes.addAndGet(size);
+                while (cachedBytes.get() > MAX_CACHED_BYTES) {
+                    cachedBytes.addAndGet(-recentlyDecoded.remove().json().remaining());
                 }
             }
             return object;

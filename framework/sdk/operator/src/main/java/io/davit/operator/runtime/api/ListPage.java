@@ -50,7 +50,7 @@ record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> itemSource
         ListMeta metadata = forEachItem(parser, mapper, () -> {
             JsonLocation start = parser.currentTokenLocation();
             items.add(item.read());
-            sources.add(ObjectDecoder.sliceConsumedSince(start, parser, body));
+            sources.add(ObjectDecoder.sliceParsedBytes(start, parser, body));
         });
         return new ListPage<>(metadata, items, sources);
     }

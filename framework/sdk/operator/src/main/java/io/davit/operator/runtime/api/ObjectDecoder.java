@@ -42,7 +42,7 @@ final class ObjectDecoder<T extends HasMetadata> {
     private static final int MAX_PLACEHOLDER_DEPTH = 100;
 
     /** The number of invalid values that are dropped one at a time before the entire spec or status is dropped. */
-    private static final int MAX_DROPPED_VALUES = 8;
+    private static final int MAX_INVALID_VALUES_TO_DROP = 8;
 
     private static final List<String> SPEC_AND_STATUS_FIELDS = List.of("spec", "status");
 
@@ -74,7 +74,7 @@ final class ObjectDecoder<T extends HasMetadata> {
     }
 
     /** Returns a view of what the parser has consumed since the location. */
-    static ByteBuffer sliceConsumedSince(JsonLocation start, JsonParser parser, byte[] source) {
+    static ByteBuffer sliceParsedBytes(JsonLocation start, JsonParser parser, byte[] source) {
         int offset = (int) start.getByteOffset();
         return ByteBuffer.wrap(source, offset, (int) parser.currentLocation().getByteOffset() - offset);
     }
@@ -88,7 +88,7 @@ final class ObjectDecoder<T extends HasMetadata> {
                 parser.nextToken();
                 if (readTree(parser, 0) instanceof ObjectNode tree
                         && tree.path("metadata").isObject()) {
-                    return toPlaceholder(tree, e);
+                    return toUnreadablePlaceholder(tree, e);
                 }
             }
             throw new IOException("not a Kubernetes object", e);
@@ -105,7 +105,7 @@ final class ObjectDecoder<T extends HasMetadata> {
         }
     }
 
-    private T toPlaceholder(ObjectNode tree, Throwable failure) throws IOException {
+    private T toUnreadablePlaceholder(ObjectNode tree, Throwable failure) throws IOException {
         JsonNode metadata = tree.path("metadata");
         String namespace =
                 metadata.has("namespace") ? metadata.path("namespace").asText() + "/" : "";
@@ -123,7 +123,7 @@ final class ObjectDecoder<T extends HasMetadata> {
     }
 
     private T decodeReadableFields(ObjectNode tree) throws IOException {
-        for (int attempt = 0; attempt < MAX_DROPPED_VALUES + SPEC_AND_STATUS_FIELDS.size() + 1; attempt++) {
+        for (int attempt = 0; attempt < MAX_INVALID_VALUES_TO_DROP + SPEC_AND_STATUS_FIELDS.size() + 1; attempt++) {
             try {
                 return mapper.treeToValue(tree, type);
             } catch (JsonProcessingException | RuntimeException e) {
@@ -131,7 +131,7 @@ final class ObjectDecoder<T extends HasMetadata> {
                 if (path.isEmpty()) {
                     break;
                 }
-                boolean dropTopLevelField = path.size() == 1 || attempt >= MAX_DROPPED_VALUES;
+                boolean dropTopLevelField = path.size() == 1 || attempt >= MAX_INVALID_VALUES_TO_DROP;
                 boolean smaller =
                         (dropTopLevelField && clearField(tree, path.getFirst().getFieldName()))
                                 || removeField(tree, path);

@@ -23,7 +23,7 @@ import java.util.Optional;
  * @param message names the object and the field, such as {@code Link default/a cannot be read: spec.url is not a valid URI}
  * @param status the status as the server has it; a missing node if there is none
  */
-@JsonSerialize(using = Unreadable.WriteGuard.class)
+@JsonSerialize(using = Unreadable.WriteRejectingSerializer.class)
 public record Unreadable(String message, JsonNode status) {
 
     /** The reason in conditions and Events. */
@@ -63,7 +63,7 @@ public record Unreadable(String message, JsonNode status) {
     }
 
     /** Lets a placeholder be converted in memory, but not be written as a request body. */
-    static final class WriteGuard extends JsonSerializer<Unreadable> {
+    static final class WriteRejectingSerializer extends JsonSerializer<Unreadable> {
         @Override
         public void serialize(Unreadable mark, JsonGenerator generator, SerializerProvider provider)
                 throws IOException {

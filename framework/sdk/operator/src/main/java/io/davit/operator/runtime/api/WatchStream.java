@@ -79,15 +79,15 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     private final LineReader lineReader;
     private final ObjectMapper json;
     private final Supplier<ObjectReader> objectReader;
-    private final @Nullable EchoDecoder<T> echoDecoder;
+    private final @Nullable EchoDecoder<T> writeResponseDecoder;
     private final ObjectDecoder<T> decoder;
     private boolean truncated;
 
-    WatchStream(InputStream source, ObjectMapper json, Class<T> kind, @Nullable EchoDecoder<T> echoDecoder) {
+    WatchStream(InputStream source, ObjectMapper json, Class<T> kind, @Nullable EchoDecoder<T> writeResponseDecoder) {
         this.source = source;
         this.lineReader = new LineReader(source);
         this.json = json;
-        this.echoDecoder = echoDecoder;
+        this.writeResponseDecoder = writeResponseDecoder;
         // Creating a reader introspects the class, which an idle watch never needs.
         this.objectReader =
                 SingletonSupplier.of(() -> UpdateEntrySkippingDeserializer.enableSkipping(json.readerFor(kind)));
@@ -124,8 +124,9 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
 
     private @Nullable Event<T> decode(byte[] line) {
         try (JsonParser parser = json.createParser(line)) {
-            Event<T> echo =
-                    echoDecoder != null && echoDecoder.expectsWriteEcho() ? decodeEcho(line, echoDecoder) : null;
+            Event<T> echo = writeResponseDecoder != null && writeResponseDecoder.expectsOwnWriteEvent()
+                    ? tryDecodeOwnWriteEvent(line, writeResponseDecoder)
+                    : null;
             return echo != null
                     ? echo
                     : readEvent(parser, line, () -> objectReader.get().readValue(parser));
@@ -139,7 +140,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     }
 
     /** Finds the object without parsing the line. Returns null for any other type of event or format. */
-    private @Nullable Event<T> decodeEcho(byte[] line, EchoDecoder<T> shared) throws IOException {
+    private @Nullable Event<T> tryDecodeOwnWriteEvent(byte[] line, EchoDecoder<T> shared) throws IOException {
         int end = line.length - EVENT_SUFFIX.length;
         for (byte[] prefix : EVENT_PREFIXES) {
             int start = prefix.length;
@@ -170,7 +171,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
                         case "ADDED", "MODIFIED" -> {
                             JsonLocation start = parser.currentTokenLocation();
                             yield new Upserted<>(
-                                    objectParser.read(), ObjectDecoder.sliceConsumedSince(start, parser, line));
+                                    objectParser.read(), ObjectDecoder.sliceParsedBytes(start, parser, line));
                         }
                         case "DELETED" -> new Deleted<>(objectParser.read());
                         case "ERROR" -> throw toException(json.readValue(parser, Status.class));

@@ -67,7 +67,7 @@ public final class Applier {
             try {
                 created = create(kind, manifest, resource, settings, informerCache);
             } catch (StaleObjectException e) {
-                if (e.isAdoption()
+                if (e.isCausedByAdoption()
                         && previousResult == null
                         && informerCache.get(key).isPresent()) {
                     return apply(desired, key, resource, settings, null, methodName, informerCache);
@@ -83,7 +83,7 @@ public final class Applier {
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         ApplyHistory previousHistory = historyByObject.get(cacheKey);
-        if (previousHistory == null && isUnchangedByDryRun(kind, manifest, live)) {
+        if (previousHistory == null && dryRunShowsNoChange(kind, manifest, live)) {
             recordApply(cacheKey, manifest.digest(), appliedDigestOf(live), false);
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
@@ -98,9 +98,10 @@ public final class Applier {
         try {
             response = update(kind, body, live, informerCache);
         } catch (KubernetesClientException e) {
-            Optional<String> strategy = StrategyChange.findStrategyField(e, manifest);
+            Optional<String> strategy = UpdateStrategyPatcher.findStrategyField(e, manifest);
             if (strategy.isPresent()) {
-                StrategyChange.patchStrategy(api, live, strategy.get(), manifest, ownershipMetadata.operatorName());
+                UpdateStrategyPatcher.patchStrategy(
+                        api, live, strategy.get(), manifest, ownershipMetadata.operatorName());
                 response = update(kind, manifest.withUidPrecondition(live), live, informerCache);
             } else if (settings.recreate() && Recreation.isImmutableFieldError(e)) {
                 Manifest replacement = manifestWriter.buildManifest(desired, key, resource, settings, null, methodName);
@@ -150,7 +151,7 @@ public final class Applier {
         return history != null && history.desiredDigest() == manifest.digest() && history.appliedDigest() == applied;
     }
 
-    private <T extends HasMetadata> boolean isUnchangedByDryRun(Kind<T> kind, Manifest manifest, T live) {
+    private <T extends HasMetadata> boolean dryRunShowsNoChange(Kind<T> kind, Manifest manifest, T live) {
         try {
             T response = api.apply(kind, manifest.tree(), ownershipMetadata.operatorName(), Mode.DRY_RUN);
             return appliedDigestOf(response) == appliedDigestOf(live)
@@ -218,7 +219,7 @@ public final class Applier {
             ComponentSettings settings,
             InformerCache<T> informerCache) {
         Recreation.dryRunCreate(api, kind, replacement);
-        ownership.requireCurrentOwner(resource);
+        ownership.requireOwnerUnchanged(resource);
         ownership.delete(
                 live, Recreation.deletionPropagation(settings, replacement.tree(), api.tree(live)), informerCache);
         try {
@@ -249,7 +250,7 @@ public final class Applier {
         }
         if (ownershipMetadata.isOwnedByDeletedResource(live, resource)) {
             if (OwnershipMetadata.ownerReferences(live).size() == 1 && !ownershipMetadata.isRetained(live, settings)) {
-                ownership.requireCurrentOwner(resource);
+                ownership.requireOwnerUnchanged(resource);
                 delete(live, informerCache);
             }
             throw new Waiting(
@@ -267,7 +268,7 @@ public final class Applier {
                 cacheKey,
                 (any, previousHistory) -> previousHistory == null
                         ? new ApplyHistory(desired, applied, written ? 1 : 0, now)
-                        : previousHistory.withApply(desired, applied, written, now));
+                        : previousHistory.afterApply(desired, applied, written, now));
     }
 
     private <T extends HasMetadata> String describeWriteLoop(

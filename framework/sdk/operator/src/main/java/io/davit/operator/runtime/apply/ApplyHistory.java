@@ -10,17 +10,17 @@ package io.davit.operator.runtime.apply;
  */
 record ApplyHistory(long desiredDigest, long appliedDigest, int writeCount, long windowStartNanos) {
 
-    private static final long WINDOW_NANOS = 60_000_000_000L;
+    private static final long WRITE_RATE_WINDOW_NANOS = 60_000_000_000L;
 
     /** Returns the state after another apply, which may have skipped the write. */
-    ApplyHistory withApply(long newDesired, long newApplied, boolean written, long now) {
-        boolean expired = now - windowStartNanos > WINDOW_NANOS;
+    ApplyHistory afterApply(long newDesired, long newApplied, boolean written, long now) {
+        boolean expired = now - windowStartNanos > WRITE_RATE_WINDOW_NANOS;
         int before = expired ? 0 : writeCount;
         return new ApplyHistory(newDesired, newApplied, before + (written ? 1 : 0), expired ? now : windowStartNanos);
     }
 
     /** Returns whether another write would exceed the limit per minute. */
     boolean exceedsWriteLimit(int limit, long now) {
-        return writeCount >= limit && now - windowStartNanos <= WINDOW_NANOS;
+        return writeCount >= limit && now - windowStartNanos <= WRITE_RATE_WINDOW_NANOS;
     }
 }

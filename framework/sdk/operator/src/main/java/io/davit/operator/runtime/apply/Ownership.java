@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.LiveMetadata;
+import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -38,20 +38,20 @@ public final class Ownership {
      *
      * @throws StaleObjectException if it is not
      */
-    public void requireCurrentOwner(HasMetadata resource) {
+    public void requireOwnerUnchanged(HasMetadata resource) {
         ObjectMeta ownerMetadata = resource.getMetadata();
-        boolean current = LiveMetadata.fetch(
+        boolean current = UncachedMetadataReader.fetch(
                         api, ownershipMetadata.resourceKind(), ownerMetadata.getNamespace(), ownerMetadata.getName())
                 .filter(live -> live.getUid().equals(ownerMetadata.getUid()) && live.getDeletionTimestamp() == null)
                 .filter(live -> live.getResourceVersion().equals(ownerMetadata.getResourceVersion())
-                        || differInStatusOnly(live, ownerMetadata))
+                        || differsOnlyInStatus(live, ownerMetadata))
                 .isPresent();
         if (!current) {
             throw new StaleObjectException(Kind.describe(resource));
         }
     }
 
-    private static boolean differInStatusOnly(ObjectMeta live, ObjectMeta ownerMetadata) {
+    private static boolean differsOnlyInStatus(ObjectMeta live, ObjectMeta ownerMetadata) {
         return live.getGeneration() != null
                 && live.getGeneration().equals(ownerMetadata.getGeneration())
                 && Objects.equals(live.getLabels(), ownerMetadata.getLabels())
@@ -76,10 +76,10 @@ public final class Ownership {
         if (settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
             // If the resource is being deleted with --cascade=orphan, garbage collection would delete what it adopts
             // now.
-            requireCurrentOwner(resource);
+            requireOwnerUnchanged(resource);
         }
         String version = object.getMetadata().getResourceVersion();
-        if (ownershipMetadata.isUnclaimed(object)) {
+        if (ownershipMetadata.isUnmanaged(object)) {
             transferManagedFields(object, resource).ifPresent(entries -> metadata.set("managedFields", entries));
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
@@ -100,8 +100,8 @@ public final class Ownership {
         return api.find(Kind.of(object), objectMetadata.getNamespace(), objectMetadata.getName())
                 .map(HasMetadata::getMetadata)
                 .filter(live -> live.getManagedFields() != null)
-                .flatMap(live -> new FieldTransfer(api, ownershipMetadata.operatorName(), "")
-                        .transferFields(
+                .flatMap(live -> new ManagedFieldsMigrator(api, ownershipMetadata.operatorName(), "")
+                        .transferFieldOwnership(
                                 live.getManagedFields(),
                                 FormerController.managedFieldsFilter(live, resource, formerFieldManagers)));
     }
@@ -116,10 +116,11 @@ public final class Ownership {
             return;
         }
         ObjectMeta ownerMetadata = resource.getMetadata();
-        LiveMetadata.fetch(api, ownershipMetadata.resourceKind(), ownerMetadata.getNamespace(), ownerMetadata.getName())
+        UncachedMetadataReader.fetch(
+                        api, ownershipMetadata.resourceKind(), ownerMetadata.getNamespace(), ownerMetadata.getName())
                 .filter(live -> live.getUid().equals(ownerMetadata.getUid()) && live.getManagedFields() != null)
-                .ifPresent(live -> new FieldTransfer(api, ownershipMetadata.operatorName(), "status")
-                        .transferFields(
+                .ifPresent(live -> new ManagedFieldsMigrator(api, ownershipMetadata.operatorName(), "status")
+                        .transferFieldOwnership(
                                 live.getManagedFields(), entry -> formerFieldManagers.contains(entry.getManager()))
                         .ifPresent(entries -> replaceManagedFields(resource, live, entries)));
     }
@@ -151,7 +152,7 @@ public final class Ownership {
                     }
                 });
         boolean isCollectable = ownershipMetadata.isOwnedBy(object, resource)
-                || (ownershipMetadata.isUnclaimed(object) && FormerController.wasCreatedFor(object, resource));
+                || (ownershipMetadata.isUnmanaged(object) && FormerController.wasCreatedFor(object, resource));
         if (settings.keep() ? isCollectable : settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
             List<OwnerReference> owners = new ArrayList<>(OwnershipMetadata.ownerReferences(object));
             owners.removeIf(

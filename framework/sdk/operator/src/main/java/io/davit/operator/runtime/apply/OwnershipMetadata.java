@@ -28,7 +28,7 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
     }
 
     /** The annotation {@code <operator>/resource}: {@code <namespace>/<name>}. */
-    public String resourceAnnotationKey() {
+    public String primaryAnnotationKey() {
         return operatorName + "/resource";
     }
 
@@ -57,7 +57,7 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
     /** The resource for which an object was created. */
     public Optional<Key> findPrimaryKey(HasMetadata object) {
         String origin = annotationValue(object, originAnnotationKey());
-        String ownerName = annotationValue(object, resourceAnnotationKey());
+        String ownerName = annotationValue(object, primaryAnnotationKey());
         if (origin != null
                 && !origin.equals(formatOrigin(parseResourceName(origin), Key.of(object), ownerName == null))) {
             return Optional.empty();
@@ -81,7 +81,7 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         if (ownerKey.isPresent()) {
             return ownerKey.get().equals(Key.of(primary));
         }
-        if (isUnclaimed(object) && FormerController.wasCreatedFor(object, primary)) {
+        if (isUnmanaged(object) && FormerController.wasCreatedFor(object, primary)) {
             return true;
         }
         String origin = annotationValue(object, originAnnotationKey());
@@ -91,7 +91,7 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
     }
 
     /** Returns whether this operator has neither created nor adopted the object. A user may have set the label. */
-    boolean isUnclaimed(HasMetadata object) {
+    boolean isUnmanaged(HasMetadata object) {
         return annotationValue(object, originAnnotationKey()) == null
                 && !isTrackedByAnnotation(object)
                 && (componentLabelValue(object) == null
@@ -107,7 +107,7 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
 
     /** Whether the object was created without an owner reference, so that garbage collection does not delete it. */
     public boolean isTrackedByAnnotation(HasMetadata object) {
-        return annotationValue(object, resourceAnnotationKey()) != null;
+        return annotationValue(object, primaryAnnotationKey()) != null;
     }
 
     /**
@@ -145,7 +145,7 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
                 && annotationValue(existing, originAnnotationKey()) == null;
         Map<String, @Nullable String> annotations = new LinkedHashMap<>();
         annotations.put(
-                resourceAnnotationKey(),
+                primaryAnnotationKey(),
                 settings.isOwned() ? null : Key.of(primary).toString());
         annotations.put(keepAnnotationKey(), settings.keep() ? "true" : null);
         annotations.put(

@@ -8,15 +8,15 @@ public final class StaleObjectException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private final boolean adoption;
+    private final boolean causedByAdoption;
 
     public StaleObjectException(String object) {
         this(object + " was modified concurrently", false);
     }
 
-    private StaleObjectException(String message, boolean adoption) {
+    private StaleObjectException(String message, boolean causedByAdoption) {
         super(message);
-        this.adoption = adoption;
+        this.causedByAdoption = causedByAdoption;
     }
 
     /** The object was adopted after its method had run without seeing it. */
@@ -25,7 +25,7 @@ public final class StaleObjectException extends RuntimeException {
     }
 
     /** Returns whether the reconciliation made progress, so that this does not count as a conflict. */
-    public boolean isAdoption() {
-        return adoption;
+    public boolean isCausedByAdoption() {
+        return causedByAdoption;
     }
 }

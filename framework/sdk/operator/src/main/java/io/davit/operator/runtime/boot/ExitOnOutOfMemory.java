@@ -22,7 +22,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
             "Terminating due to java.lang.OutOfMemoryError\n".getBytes(StandardCharsets.US_ASCII);
 
     /** The packages of test frameworks and containers, which start an application in a JVM that it does not own. */
-    private static final List<String> EMBEDDING_PACKAGES = List.of(
+    private static final List<String> TEST_AND_CONTAINER_PACKAGES = List.of(
             "org.junit.",
             "org.testng.",
             "org.spockframework.",
@@ -50,7 +50,7 @@ final class ExitOnOutOfMemory implements SmartLifecycle, UncaughtExceptionHandle
         return stack.stream().anyMatch(frame -> frame.getMethodName().equals("main"))
                 && stack.stream()
                         .map(StackTraceElement::getClassName)
-                        .noneMatch(name -> EMBEDDING_PACKAGES.stream().anyMatch(name::startsWith));
+                        .noneMatch(name -> TEST_AND_CONTAINER_PACKAGES.stream().anyMatch(name::startsWith));
     }
 
     @Override

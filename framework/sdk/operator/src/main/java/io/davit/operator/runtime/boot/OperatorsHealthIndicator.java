@@ -33,7 +33,7 @@ final class OperatorsHealthIndicator extends AbstractHealthIndicator {
         return cluster.sharding()
                 .map(sharding -> ", %d of %d shards%s"
                         .formatted(
-                                sharding.shards().openShardCount(),
+                                sharding.shards().activeShardCount(),
                                 Shards.SHARD_COUNT,
                                 cluster.isLeading() ? ", leader" : ""))
                 .orElse(cluster.isLeading() ? ", leader" : ", standby");

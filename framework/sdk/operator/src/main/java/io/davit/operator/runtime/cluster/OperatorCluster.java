@@ -108,7 +108,8 @@ public final class OperatorCluster implements AutoCloseable {
                 () -> new Backoff<>(retry.initialInterval(), retry.maxInterval(), retry.multiplier()));
         this.operatorRuntime = sharding == null
                 ? shared
-                : shared.withGuard(sharding::hasLease, client, new WorkerPool(settings.maxConcurrentReconciles()));
+                : shared.withLeadershipCheck(
+                        sharding::hasLease, client, new WorkerPool(settings.maxConcurrentReconciles()));
         operators = beans.operators().entrySet().stream()
                 .<RunningOperator<?>>map(each ->
                         operatorRuntime.newOperator(each.getKey(), each.getValue(), beans.externalCallInterceptor()))
@@ -222,7 +223,7 @@ public final class OperatorCluster implements AutoCloseable {
      */
     public boolean isIdle() {
         return started
-                && (sharding == null || sharding.isSettled())
+                && (sharding == null || sharding.isInSyncWithAssignment())
                 && activeWorkerCount() == 0
                 && queueDepth() == 0
                 && operators.stream().allMatch(RunningOperator::isIdle)

@@ -17,7 +17,7 @@ final class ShardMetrics {
                 "name",
                 lease,
                 sharding,
-                each -> each.shards().openShardCount());
+                each -> each.shards().activeShardCount());
         gauges.register(
                 "davit.sharding.replicas",
                 "The number of sharded replicas in the Lease, or 0 if this replica is not among them",

@@ -42,17 +42,17 @@ record ShardedOperators(Supplier<List<RunningOperator<?>>> operators, Supplier<S
 
     @Override
     public void enqueue(Predicate<Key> resources) {
-        operators.get().forEach(operator -> operator.enqueueAcquiredResources(resources));
+        operators.get().forEach(operator -> operator.enqueueAcquiredShardResources(resources));
     }
 
     @Override
     public Stream<Key> resourcesWithBackgroundTasks() {
-        return operators.get().stream().flatMap(RunningOperator::busyResources);
+        return operators.get().stream().flatMap(RunningOperator::resourcesWithBackgroundTasks);
     }
 
     @Override
-    public Stream<Key> pinnedResources() {
-        return operators.get().stream().flatMap(RunningOperator::pinnedResources);
+    public Stream<Key> resourcesBlockingHandoff() {
+        return operators.get().stream().flatMap(RunningOperator::resourcesBlockingHandoff);
     }
 
     @Override

@@ -72,7 +72,7 @@ final class RetryAfter implements Interceptor {
         }
         Duration time = requestedDelay.get().compareTo(MAX_DELAY) < 0 ? requestedDelay.get() : MAX_DELAY;
         Delay delay = new Delay(response.code(), System.nanoTime() + time.toNanos());
-        if (fitsTimeout(response.request(), time)) {
+        if (isWithinRequestTimeout(response.request(), time)) {
             return new CompletableFuture<Boolean>().completeOnTimeout(false, time.toNanos(), TimeUnit.NANOSECONDS);
         }
         delaysByTarget.put(Target.of(response.request()), delay);
@@ -93,7 +93,7 @@ final class RetryAfter implements Interceptor {
                 && !response.request().uri().getRawPath().endsWith("/eviction");
     }
 
-    private static boolean fitsTimeout(HttpRequest request, Duration delay) {
+    private static boolean isWithinRequestTimeout(HttpRequest request, Duration delay) {
         Duration timeout = request instanceof StandardHttpRequest standard ? standard.getTimeout() : null;
         return timeout == null || timeout.isZero() || delay.compareTo(timeout) < 0;
     }

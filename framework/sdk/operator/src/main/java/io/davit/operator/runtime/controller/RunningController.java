@@ -68,7 +68,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         this.sharedClient = sharedClient;
         this.sharedRuntime = sharedRuntime.withClient(client);
         this.clusterClient = new ClusterClient(this.sharedRuntime.api());
-        this.loop = sharedRuntime.newLoop(name, new Handler());
+        this.loop = sharedRuntime.newControllerLoop(name, new Handler());
         this.reconciler = controller.start(this);
         this.registrationClosed = true;
     }

@@ -16,7 +16,7 @@ final class GcPacer {
     private static final double IDLE_CPU_THRESHOLD = 0.05;
 
     /** A burst is growth within this multiple of the last GC's CPU time. Collecting slower growth costs at most 2% of a core. */
-    private static final int BURST_FACTOR = 50;
+    private static final int BURST_WINDOW_GC_TIME_MULTIPLIER = 50;
 
     private long baselineHeapBytes;
     private Duration remainingBurstWindow = Duration.ofSeconds(10);
@@ -43,6 +43,6 @@ final class GcPacer {
     /** Records the heap size after a full GC, and its CPU time. */
     void recordCollection(long committedBytes, Duration cost) {
         baselineHeapBytes = committedBytes;
-        remainingBurstWindow = cost.multipliedBy(BURST_FACTOR);
+        remainingBurstWindow = cost.multipliedBy(BURST_WINDOW_GC_TIME_MULTIPLIER);
     }
 }

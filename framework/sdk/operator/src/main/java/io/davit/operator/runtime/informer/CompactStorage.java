@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     /** The size below which a cache is not compressed. */
-    static final int COMPRESSION_THRESHOLD = 100;
+    static final int MIN_OBJECTS_FOR_COMPRESSION = 100;
 
     private final ApiClient api;
     private final Class<T> type;
@@ -47,7 +47,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
     }
 
     @Override
-    public Optional<Supplier<T>> storeDeferred(T object, ByteBuffer json, int cachedCount) {
+    public Optional<Supplier<T>> storeWithLazyTransform(T object, ByteBuffer json, int cachedCount) {
         if (fieldManager.isEmpty() || shouldStoreUncompressed(object, cachedCount)) {
             return Optional.empty();
         }
@@ -58,7 +58,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     private boolean shouldStoreUncompressed(T object, int cachedCount) {
         return compressionDisabled
-                || cachedCount < COMPRESSION_THRESHOLD
+                || cachedCount < MIN_OBJECTS_FOR_COMPRESSION
                 || Unreadable.findMarker(object).isPresent();
     }
 
@@ -80,7 +80,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
             delegate = () -> {
                 byte[] json = compressor.decompress(compressed);
                 T object = CachedJson.decodeAndDigest(api, json, type, fieldManager);
-                delegate = store(object, ByteBuffer.wrap(json), COMPRESSION_THRESHOLD);
+                delegate = store(object, ByteBuffer.wrap(json), MIN_OBJECTS_FOR_COMPRESSION);
                 return object;
             };
         }

@@ -44,7 +44,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     private final Map<String, Index<T>> indexes = new ConcurrentHashMap<>();
     private final RecentWrites<T> recentWrites;
     private final List<Consumer<ObjectChange<T>>> listeners = new CopyOnWriteArrayList<>();
-    private volatile boolean strictReads;
+    private volatile boolean strictReadsEnabled;
     private volatile boolean started;
 
     /** @param id identifies the index in the shared informer, where names of different controllers could collide */
@@ -54,7 +54,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         this.sharedInformer = sharedInformer;
         this.recentWrites = new RecentWrites<>(sharedInformer::lastSyncResourceVersion);
         sharedInformer.onChange(this::handleChange);
-        sharedInformer.onList(this::reportMissedDeletions);
+        sharedInformer.onListCompleted(this::reportMissedDeletions);
         sharedInformer.onEviction(object -> recentWrites.forget(Key.of(object)));
     }
 
@@ -114,7 +114,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     /** Makes {@link #get} throw as {@link Cache} specifies. Annotated operators check for those cases themselves. */
     public void enableStrictReads() {
-        strictReads = true;
+        strictReadsEnabled = true;
     }
 
     /** Never compresses the objects, for callers that scan the cache. Must be called before the informer starts. */
@@ -124,7 +124,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public Optional<T> get(Key key) {
-        return strictReads ? getOrPlaceholder(key).map(Unreadable::requireReadable) : getLatest(key);
+        return strictReadsEnabled ? getOrPlaceholder(key).map(Unreadable::requireReadable) : getLatest(key);
     }
 
     /** @deprecated use {@link #get(Key)} */
@@ -155,7 +155,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
     public List<T> find(String index, String indexKey) {
         Map<Key, T> found = new HashMap<>();
         sharedInformer.forEachByIndex(requireIndex(index).id(), indexKey, object -> found.put(Key.of(object), object));
-        recentWrites.pendingWrites(index, indexKey).forEach(object -> found.put(Key.of(object), object));
+        recentWrites.unobservedWrites(index, indexKey).forEach(object -> found.put(Key.of(object), object));
         if (found.isEmpty()) {
             return List.of();
         }
@@ -184,7 +184,8 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public List<T> all() {
-        return Stream.concat(sharedInformer.keys(), recentWrites.pendingWrites().map(Key::of))
+        return Stream.concat(
+                        sharedInformer.keys(), recentWrites.unobservedWrites().map(Key::of))
                 .distinct()
                 .flatMap(key -> getLatest(key).stream())
                 .sorted(BY_NAME)
@@ -226,7 +227,7 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     @Override
     public void wrote(T object) {
-        if (strictReads) {
+        if (strictReadsEnabled) {
             object.getMetadata().setManagedFields(null);
         }
         recentWrites.recordWrite(object);
@@ -238,14 +239,14 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         try {
             request.run();
         } catch (RuntimeException e) {
-            recentWrites.cancelDelete(object);
+            recentWrites.undoRecordedDelete(object);
             throw e;
         }
     }
 
     /** Returns whether the watch has reported all of this controller's writes. */
     public boolean isCaughtUp() {
-        return recentWrites.pendingWrites().findAny().isEmpty();
+        return recentWrites.unobservedWrites().findAny().isEmpty();
     }
 
     @Override
@@ -293,14 +294,14 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
      */
     private void reportMissedDeletions(Predicate<T> missing) {
         recentWrites
-                .pendingWrites()
+                .unobservedWrites()
                 .filter(missing)
                 .toList()
                 .forEach(object -> handleChange(new ObjectChange<>(object, null)));
     }
 
     private void handleChange(ObjectChange<T> change) {
-        if (!recentWrites.deferIfInFlight(change)) {
+        if (!recentWrites.deferIfWriteInFlight(change)) {
             notifyListeners(change);
         }
     }

@@ -203,7 +203,7 @@ public final class InformerFactory implements AutoCloseable {
 
     /** Whether no watch event is in flight. Lists every scope, so it is meant for tests. */
     public boolean cachesMatchServer() {
-        return informers.values().stream().allMatch(SharedInformer::matchesServer);
+        return informers.values().stream().allMatch(SharedInformer::cacheMatchesServer);
     }
 
     @Override

@@ -18,22 +18,22 @@ final class JsonCompressor implements AutoCloseable {
     /** The index of the dictionary, and the uncompressed length. */
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
-    private static final int MAX_SAMPLE_SIZE = 4096;
+    private static final int MAX_DICTIONARY_SAMPLE_BYTES = 4096;
 
     private final List<byte[]> dictionaries = new CopyOnWriteArrayList<>();
     private @Nullable Deflater deflater;
-    private byte[] lastSample = new byte[0];
-    private long compressedCount;
+    private byte[] previousDictionarySample = new byte[0];
+    private long compressedObjectCount;
 
     synchronized byte[] compress(byte[] json) {
         // The first objects have no status yet, so later ones are sampled too, at intervals that double.
-        if (Long.bitCount(++compressedCount) == 1) {
-            byte[] sample = Arrays.copyOf(json, Math.min(json.length, MAX_SAMPLE_SIZE));
-            dictionaries.add(ByteBuffer.allocate(lastSample.length + sample.length)
-                    .put(lastSample)
+        if (Long.bitCount(++compressedObjectCount) == 1) {
+            byte[] sample = Arrays.copyOf(json, Math.min(json.length, MAX_DICTIONARY_SAMPLE_BYTES));
+            dictionaries.add(ByteBuffer.allocate(previousDictionarySample.length + sample.length)
+                    .put(previousDictionarySample)
                     .put(sample)
                     .array());
-            lastSample = sample;
+            previousDictionarySample = sample;
         }
         if (deflater == null) {
             deflater = new Deflater(Deflater.BEST_SPEED, true);

@@ -37,7 +37,7 @@ final class RecentWrites<T extends HasMetadata> {
         this.observedResourceVersion = observedResourceVersion;
     }
 
-    /** Adds an index for {@link #pendingWrites(String, String)}, before anything is written. */
+    /** Adds an index for {@link #unobservedWrites(String, String)}, before anything is written. */
     void addIndex(String name, Function<T, List<String>> keys) {
         writtenObjects.addIndex(name, keys);
     }
@@ -54,7 +54,7 @@ final class RecentWrites<T extends HasMetadata> {
     }
 
     /** Holds the event if a write to its object is in flight. */
-    boolean deferIfInFlight(ObjectChange<T> change) {
+    boolean deferIfWriteInFlight(ObjectChange<T> change) {
         boolean[] deferred = {false};
         deferredChanges.computeIfPresent(Key.of(change.object()), (key, changes) -> {
             deferred[0] = changes.add(change);
@@ -95,7 +95,7 @@ final class RecentWrites<T extends HasMetadata> {
     }
 
     /** Cancels the record of a deletion that did not happen. */
-    void cancelDelete(HasMetadata object) {
+    void undoRecordedDelete(HasMetadata object) {
         deletedUids.remove(Key.of(object));
     }
 
@@ -121,7 +121,7 @@ final class RecentWrites<T extends HasMetadata> {
 
     /** Returns the newer of the pending write and the cached object. */
     Optional<T> getLatest(Key key, @Nullable T observed) {
-        T ownWrite = pendingWrite(key);
+        T ownWrite = unobservedWrite(key);
         if (ownWrite != null && (observed == null || parseResourceVersion(ownWrite) > parseResourceVersion(observed))) {
             return Optional.of(ownWrite);
         }
@@ -132,16 +132,16 @@ final class RecentWrites<T extends HasMetadata> {
     }
 
     /** Returns the written objects that the watch has not reported yet. */
-    Stream<T> pendingWrites() {
-        return writtenObjects.keys().stream().flatMap(key -> Stream.ofNullable(pendingWrite(key)));
+    Stream<T> unobservedWrites() {
+        return writtenObjects.keys().stream().flatMap(key -> Stream.ofNullable(unobservedWrite(key)));
     }
 
     /** Returns the pending objects with the given index key. */
-    Stream<T> pendingWrites(String index, String indexKey) {
-        return writtenObjects.keys(index, indexKey).stream().flatMap(key -> Stream.ofNullable(pendingWrite(key)));
+    Stream<T> unobservedWrites(String index, String indexKey) {
+        return writtenObjects.keys(index, indexKey).stream().flatMap(key -> Stream.ofNullable(unobservedWrite(key)));
     }
 
-    private @Nullable T pendingWrite(Key key) {
+    private @Nullable T unobservedWrite(Key key) {
         T ownWrite = writtenObjects.get(key);
         if (ownWrite != null && observedResourceVersion.applyAsLong(key) >= parseResourceVersion(ownWrite)) {
             writtenObjects.removeIf(key, existing -> parseResourceVersion(existing) == parseResourceVersion(ownWrite));

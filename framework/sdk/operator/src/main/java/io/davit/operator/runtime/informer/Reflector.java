@@ -69,12 +69,12 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private final Consumer<ObjectChange<T>> listener;
     private final Indexer<T> indexer = new Indexer<>();
     private final CompletableFuture<Void> initialSync = new CompletableFuture<>();
-    private volatile Consumer<Predicate<T>> listListener = missing -> {};
+    private volatile Consumer<Predicate<T>> listCompletedListener = missing -> {};
     private volatile @Nullable Thread watchThread;
     private volatile String lastSyncResourceVersion = "";
     private volatile @Nullable String staleReason = "the cache has not synced yet";
     private volatile boolean closed;
-    private volatile boolean streamsLists;
+    private volatile boolean streamingListEnabled;
     private volatile boolean forbidden;
     private volatile @Nullable Runnable accessRestoredListener;
 
@@ -92,7 +92,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         this(api, path, type, any -> true, transform, Storage.uncompressed(), listener);
     }
 
-    /** @param filter selects the objects to cache. After its result changes, call {@link #evict} or {@link #relist}. */
+    /** @param filter selects the objects to cache. After its result changes, call {@link #evictFilteredOut} or {@link #relist}. */
     Reflector(
             ApiClient api,
             String path,
@@ -112,7 +112,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     /** Reads lists one object at a time instead of one page at a time, and returns this reflector. */
     public Reflector<T> withStreamingLists() {
-        streamsLists = true;
+        streamingListEnabled = true;
         return this;
     }
 
@@ -138,7 +138,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     }
 
     /** Removes the objects that the filter no longer selects, and passes them to the action instead of the listener. */
-    void evict(Consumer<T> action) {
+    void evictFilteredOut(Consumer<T> action) {
         for (Key key : indexer.keys()) {
             T object = indexer.get(key);
             if (object != null && !filter.test(object) && indexer.removeIf(key, filter.negate())) {
@@ -204,7 +204,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
      * Lists the objects, and returns whether the cache has the same versions. Returns true if the reflector has not
      * started.
      */
-    boolean matchesServer() {
+    boolean cacheMatchesServer() {
         if (!initialSync.isDone() || forbidden) {
             return true;
         }
@@ -252,8 +252,8 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
      * Sets the listener that is called after each list, before {@link #lastSyncResourceVersion} advances. Its argument tests whether an
      * object is old enough to be in that list, but is not.
      */
-    void onList(Consumer<Predicate<T>> listener) {
-        listListener = listener;
+    void onListCompleted(Consumer<Predicate<T>> listener) {
+        listCompletedListener = listener;
     }
 
     /**
@@ -361,11 +361,11 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             absent.remove(Key.of(object));
             put(object, json, true);
         };
-        String listed = streamsLists
+        String listed = streamingListEnabled
                 ? api.stream(path, type, action)
                 : api.forEach(path, type, storage.firstPageSize(), action);
         absent.forEach(this::remove);
-        listListener.accept(
+        listCompletedListener.accept(
                 object -> RecentWrites.parseResourceVersion(object) <= RecentWrites.parseResourceVersion(listed)
                         && filter.test(object)
                         && indexer.get(Key.of(object)) == null);
@@ -428,7 +428,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             return;
         }
         Optional<Supplier<T>> deferred =
-                listed ? storage.storeDeferred(object, json, indexer.size()) : Optional.empty();
+                listed ? storage.storeWithLazyTransform(object, json, indexer.size()) : Optional.empty();
         if (deferred.isPresent()) {
             object.getMetadata().setManagedFields(null); // indexes and listeners need no digest
         }

@@ -31,9 +31,9 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     private final List<Consumer<T>> evictionListeners = new CopyOnWriteArrayList<>();
 
-    private final List<Consumer<Predicate<T>>> listListeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Predicate<T>>> listCompletedListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> accessRestoredListeners = new CopyOnWriteArrayList<>();
-    private final Map<Function<? super T, List<String>>, String> indexIds = new HashMap<>();
+    private final Map<Function<? super T, List<String>>, String> indexNamesByFunction = new HashMap<>();
 
     /** @param filter selects the objects to cache */
     SharedInformer(WatchScope<T> scope, ApiClient api, Predicate<T> filter, Storage<T> storage) {
@@ -54,7 +54,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
             if (reflectorsByNamespace.size() > 1) {
                 reflector.tolerateForbidden(() -> accessRestoredListeners.forEach(Runnable::run));
             }
-            reflector.onList(missing -> listListeners.forEach(listener ->
+            reflector.onListCompleted(missing -> listCompletedListeners.forEach(listener ->
                     listener.accept(object -> reflector.equals(reflectorFor(Key.of(object))) && missing.test(object))));
         }
     }
@@ -71,15 +71,15 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
         evictionListeners.add(listener);
     }
 
-    /** Registers a listener for {@linkplain Reflector#onList each list}. */
-    void onList(Consumer<Predicate<T>> listener) {
-        listListeners.add(listener);
+    /** Registers a listener for {@linkplain Reflector#onListCompleted each list}. */
+    void onListCompleted(Consumer<Predicate<T>> listener) {
+        listCompletedListeners.add(listener);
     }
 
     /** Removes the objects that the filter no longer selects. */
     void evictFilteredOut() {
         for (Reflector<T> reflector : reflectorsByNamespace.values()) {
-            reflector.evict(object -> evictionListeners.forEach(listener -> listener.accept(object)));
+            reflector.evictFilteredOut(object -> evictionListeners.forEach(listener -> listener.accept(object)));
         }
     }
 
@@ -91,7 +91,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     /** Adds an index unless the function has one, and returns its ID. Must be called before the informer starts. */
     synchronized String addIndex(Function<? super T, List<String>> keys) {
-        String id = indexIds.computeIfAbsent(keys, any -> String.valueOf(indexIds.size()));
+        String id = indexNamesByFunction.computeIfAbsent(keys, any -> String.valueOf(indexNamesByFunction.size()));
         reflectorsByNamespace.values().forEach(reflector -> reflector.addIndex(id, keys::apply));
         return id;
     }
@@ -151,8 +151,8 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
                 .mapToLong(RecentWrites::parseResourceVersion);
     }
 
-    boolean matchesServer() {
-        return reflectorsByNamespace.values().stream().allMatch(Reflector::matchesServer);
+    boolean cacheMatchesServer() {
+        return reflectorsByNamespace.values().stream().allMatch(Reflector::cacheMatchesServer);
     }
 
     /** Returns the reason why the cache may be stale, if any. A forbidden namespace counts only if all are. */

@@ -24,7 +24,7 @@ interface Storage<T> {
      *
      * @return empty if the caller must transform and store the object
      */
-    default Optional<Supplier<T>> storeDeferred(T object, ByteBuffer json, int cachedCount) {
+    default Optional<Supplier<T>> storeWithLazyTransform(T object, ByteBuffer json, int cachedCount) {
         return Optional.empty();
     }
 

@@ -2,7 +2,7 @@ package io.davit.operator.runtime.informer;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.LiveMetadata;
+import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import java.net.URLEncoder;
@@ -58,7 +58,7 @@ public record WatchScope<T extends HasMetadata>(
 
     /** Returns the path of a list that has only this object, if it is in the scope. */
     String listPath(Key object) {
-        String nameSelector = LiveMetadata.nameSelector(object.name());
+        String nameSelector = UncachedMetadataReader.nameSelector(object.name());
         return new WatchScope<>(
                         kind,
                         labelSelector,

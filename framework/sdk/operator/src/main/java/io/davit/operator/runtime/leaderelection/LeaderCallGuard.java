@@ -12,7 +12,7 @@ public final class LeaderCallGuard {
     private final BooleanSupplier isLeading;
 
     /** The threads that are in a call, and whether each was interrupted here. */
-    private final Map<Thread, Boolean> interruptedByThread = new HashMap<>();
+    private final Map<Thread, Boolean> interruptFlagsByCallThread = new HashMap<>();
 
     public LeaderCallGuard(BooleanSupplier isLeading) {
         this.isLeading = isLeading;
@@ -42,20 +42,20 @@ public final class LeaderCallGuard {
 
     /** Interrupts the calls that are running. */
     public synchronized void interruptAll() {
-        interruptedByThread.replaceAll((thread, before) -> true);
-        interruptedByThread.keySet().forEach(Thread::interrupt);
+        interruptFlagsByCallThread.replaceAll((thread, before) -> true);
+        interruptFlagsByCallThread.keySet().forEach(Thread::interrupt);
     }
 
     private synchronized void beginCall() {
         if (!isLeading.getAsBoolean()) {
             throw new NotLeadingException();
         }
-        interruptedByThread.put(Thread.currentThread(), false);
+        interruptFlagsByCallThread.put(Thread.currentThread(), false);
     }
 
     /** Ends the call, clears its interrupt, and returns whether this class interrupted it. */
     private synchronized boolean endCall() {
-        boolean interrupted = Boolean.TRUE.equals(interruptedByThread.remove(Thread.currentThread()));
+        boolean interrupted = Boolean.TRUE.equals(interruptFlagsByCallThread.remove(Thread.currentThread()));
         if (interrupted) {
             Thread.interrupted();
         }

@@ -165,7 +165,7 @@ public final class LeaderElection implements Leadership {
         renewedAtNanos = at;
         if (!leading) {
             leading = true;
-            LOG.info("{}: acquired Lease {}/{}", holder.describeTermStart(), namespace, name);
+            LOG.info("{}: acquired Lease {}/{}", holder.startedLeadingMessage(), namespace, name);
             onStartedLeading.run();
         }
         holder.onLeaseWritten();
@@ -207,7 +207,7 @@ public final class LeaderElection implements Leadership {
         long now = nanoTime.getAsLong();
         if (lease == null) {
             Lease first = buildNextLease(null);
-            if (!holder.addStateTo(first, false)) {
+            if (!holder.addReplicaState(first, false)) {
                 return false;
             }
             client.resource(first).create();
@@ -229,7 +229,7 @@ public final class LeaderElection implements Leadership {
             return false;
         }
         Lease next = buildNextLease(lease);
-        if (!holder.addStateTo(next, isHolder)) {
+        if (!holder.addReplicaState(next, isHolder)) {
             return false;
         }
         client.resource(next).update();
@@ -273,7 +273,7 @@ public final class LeaderElection implements Leadership {
         if (lease == null || !holder.holds(lease)) {
             return false;
         }
-        if (holder.removeStateFrom(lease)) {
+        if (holder.removeReplicaState(lease)) {
             lease.getSpec().setHolderIdentity("");
         }
         client.resource(lease).update();
@@ -283,7 +283,7 @@ public final class LeaderElection implements Leadership {
     private synchronized void onLeadershipLost(String reason) {
         if (leading) {
             leading = false;
-            LOG.info("{}: {}", holder.describeTermEnd(), reason);
+            LOG.info("{}: {}", holder.stoppedLeadingMessage(), reason);
             onStoppedLeading.run();
         }
     }

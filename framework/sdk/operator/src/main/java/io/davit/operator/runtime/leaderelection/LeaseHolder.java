@@ -19,7 +19,7 @@ public interface LeaseHolder {
      * @param renewal false if the Lease is being created, or taken over from another holder
      * @return false to end this replica's term instead of writing the Lease
      */
-    default boolean addStateTo(Lease lease, boolean renewal) {
+    default boolean addReplicaState(Lease lease, boolean renewal) {
         return true;
     }
 
@@ -27,17 +27,17 @@ public interface LeaseHolder {
     default void onLeaseWritten() {}
 
     /** Removes this replica's state from the Lease on shutdown, and returns whether the Lease is then vacant. */
-    default boolean removeStateFrom(Lease lease) {
+    default boolean removeReplicaState(Lease lease) {
         return true;
     }
 
     /** Describes the start of this replica's term for the log. */
-    default String describeTermStart() {
+    default String startedLeadingMessage() {
         return identity() + " became the leader";
     }
 
     /** Describes the end of this replica's term for the log. */
-    default String describeTermEnd() {
+    default String stoppedLeadingMessage() {
         return identity() + " is no longer the leader";
     }
 }

@@ -67,7 +67,7 @@ public final class DryRunWrites implements WriteHandler {
             return before.plannedObject(); // JSON patches edit only managed fields
         }
         // A replacement has already passed a dry run, and nothing can pass one in a namespace that is only planned.
-        ObjectNode next = before.deleted() || isInPlannedNamespace(patch)
+        ObjectNode next = before.deleted() || isInNotYetCreatedNamespace(patch)
                 ? patch.deepCopy()
                 : sendDryRun(method, requestUri, contentType, patch.deepCopy(), before);
         ObjectNode metadata = next.withObjectProperty("metadata");
@@ -128,7 +128,7 @@ public final class DryRunWrites implements WriteHandler {
         }
     }
 
-    private boolean isInPlannedNamespace(JsonNode object) {
+    private boolean isInNotYetCreatedNamespace(JsonNode object) {
         PlannedWrite namespace = plannedWritesByPath.get(
                 "/api/v1/namespaces/" + object.at("/metadata/namespace").asText());
         return namespace != null && namespace.liveObject().isMissingNode();

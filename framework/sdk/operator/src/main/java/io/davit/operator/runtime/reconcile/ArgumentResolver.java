@@ -81,7 +81,7 @@ final class ArgumentResolver {
                 case Input.EventRecorderInput ignored -> events;
                 // These are filled in when the call starts.
                 case Input.Progress placeholder -> placeholder;
-                case Input.Identity placeholder -> placeholder;
+                case Input.ExternalIdentityInput placeholder -> placeholder;
                 case Input.TaskStateInput task -> requireTaskState(step, task.stepName());
                 case Input.AdmissionInput ignored ->
                     throw new IllegalStateException(step + " can be called only during admission");
@@ -127,7 +127,7 @@ final class ArgumentResolver {
         Object[] replaced = arguments.clone();
         for (int i = 0; i < replaced.length; i++) {
             if (step.inputs().get(i) instanceof Input.Previous(Cardinality cardinality)) {
-                replaced[i] = toCardinality(sorted, cardinality);
+                replaced[i] = wrapForCardinality(sorted, cardinality);
             }
         }
         return replaced;
@@ -160,7 +160,7 @@ final class ArgumentResolver {
             case StepResult.Value ignored ->
                 throw new UnresolvedArgumentException(waitingProblem(step, "Waiting", "waits for " + input.stepName()));
             case StepResult.Unavailable(Problem cause)
-            when input.cardinality() == Cardinality.OPTIONAL && !mustWait(input, cause) ->
+            when input.cardinality() == Cardinality.OPTIONAL && !mustWaitForResult(input, cause) ->
                 copyObjects(previousResults.apply(input.stepName()), Cardinality.OPTIONAL);
             case StepResult.Unavailable(Problem cause) -> throw new UnresolvedArgumentException(cause);
             case null, default -> copyObjects(previousResults.apply(input.stepName()), input.cardinality());
@@ -168,7 +168,7 @@ final class ArgumentResolver {
     }
 
     /** Returns whether an {@code Optional} parameter waits for a method without a result. */
-    private boolean mustWait(Input.Result input, Problem cause) {
+    private boolean mustWaitForResult(Input.Result input, Problem cause) {
         Step source = plan.step(input.stepName());
         if (source.role() != Role.RELATED) {
             return input.requiresReady();
@@ -186,7 +186,7 @@ final class ArgumentResolver {
 
     /** Copies objects from the cache, so that methods cannot modify it. */
     private Object copyObjects(List<?> objects, Cardinality cardinality) {
-        return toCardinality(
+        return wrapForCardinality(
                 objects.stream()
                         .<Object>map(each ->
                                 each instanceof HasMetadata object && object.getMetadata() instanceof ObservedMeta
@@ -196,7 +196,7 @@ final class ArgumentResolver {
                 cardinality);
     }
 
-    private static Object toCardinality(List<?> objects, Cardinality cardinality) {
+    private static Object wrapForCardinality(List<?> objects, Cardinality cardinality) {
         return switch (cardinality) {
             case ONE -> objects.getFirst();
             case OPTIONAL -> objects.stream().findFirst();

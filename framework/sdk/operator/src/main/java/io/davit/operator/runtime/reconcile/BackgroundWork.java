@@ -73,9 +73,9 @@ final class BackgroundWork {
     }
 
     /** Returns the resources with a call that will finish by itself, or that was interrupted and still runs. */
-    Stream<Key> pinnedResources() {
+    Stream<Key> resourcesBlockingHandoff() {
         return resourcesWithCalls()
-                .filter(key -> activeCallsFor(key).anyMatch(call -> !call.isEndless() || call.isInterrupted()));
+                .filter(key -> activeCallsFor(key).anyMatch(call -> !call.runsIndefinitely() || call.isInterrupted()));
     }
 
     /** Interrupts all calls of a resource that no longer exists, and returns false if any of them has not stopped. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One call of a method with side effects, on its own virtual thread. */
 final class Call {
-    private static final long REPORT_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long PROGRESS_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** What the thread runs. */
     interface Body {
@@ -29,8 +29,8 @@ final class Call {
     private final Thread thread;
     private final Consumer<String> enqueueCallback;
     private final @Nullable Instant deadline;
-    private final AtomicBoolean reportPending = new AtomicBoolean();
-    private volatile long lastReportNanos = System.nanoTime() - REPORT_INTERVAL_NANOS;
+    private final AtomicBoolean progressEnqueuePending = new AtomicBoolean();
+    private volatile long lastProgressEnqueueNanos = System.nanoTime() - PROGRESS_INTERVAL_NANOS;
     private volatile boolean awaitedByReconciler = true;
     private volatile boolean interrupted;
     private volatile boolean timedOut;
@@ -74,7 +74,7 @@ final class Call {
     }
 
     /** Waits up to the timeout. A call that ends later enqueues the resource, so check {@link #isFinished} afterwards. */
-    void awaitThenDetach(Duration timeout) {
+    void awaitOrContinueInBackground(Duration timeout) {
         join(System.nanoTime() + timeout.toNanos());
         awaitedByReconciler = false;
     }
@@ -92,11 +92,11 @@ final class Call {
     /** Sets the intermediate result, and enqueues the resource at most once per second. */
     void reportProgress(Object progress) {
         value = progress;
-        if (reportPending.compareAndSet(false, true)) {
-            long delay = Math.max(0, lastReportNanos + REPORT_INTERVAL_NANOS - System.nanoTime());
+        if (progressEnqueuePending.compareAndSet(false, true)) {
+            long delay = Math.max(0, lastProgressEnqueueNanos + PROGRESS_INTERVAL_NANOS - System.nanoTime());
             CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS).execute(() -> {
-                lastReportNanos = System.nanoTime();
-                reportPending.set(false);
+                lastProgressEnqueueNanos = System.nanoTime();
+                progressEnqueuePending.set(false);
                 if (!finished) {
                     enqueueForProgress();
                 }
@@ -140,13 +140,13 @@ final class Call {
         return timedOut;
     }
 
-    boolean isEndless() {
+    boolean runsIndefinitely() {
         return step.role() == Role.EXTERNAL && step.externalAnnotation().endless();
     }
 
     /** An endless call is idle once its last report has been passed on. */
     boolean isIdle() {
-        return isEndless() && !finished && !interrupted && value != null && !reportPending.get();
+        return runsIndefinitely() && !finished && !interrupted && value != null && !progressEnqueuePending.get();
     }
 
     /** Returns the result or, until there is one, the last report. An interrupted call has neither. */

@@ -108,7 +108,8 @@ final class CleanupArguments<P extends HasMetadata> {
             return Optional.of(method.callIfDue(
                     arguments, externalCleanup.now(), externalCleanup.problems(), externalCleanup.actions()));
         } catch (ArgumentResolver.UnresolvedArgumentException e) {
-            if (method.result().isRejected() && !operator.backgroundWork().isRunning(Key.of(resource), step)) {
+            if (method.result().wereArgumentsRejected()
+                    && !operator.backgroundWork().isRunning(Key.of(resource), step)) {
                 return method.result().lastResult();
             }
             externalCleanup.problems().add(e.problem());
@@ -123,10 +124,10 @@ final class CleanupArguments<P extends HasMetadata> {
 
     private boolean canRepeatCall(Step step) {
         StateRecord stored = externalCleanup.externalState().store().currentState();
-        return stored.hasStarted(step.storedName())
-                && !stored.isUndone(step.storedName())
+        return stored.hasStarted(step.stateKey())
+                && !stored.isCleanedUp(step.stateKey())
                 && !step.runsInBackground()
-                && !(cleanupStep.hasIdentityParameter()
+                && !(cleanupStep.hasExternalIdentityParameter()
                         && cleanupStep.cleanupAnnotation().value().equals(step.name()));
     }
 

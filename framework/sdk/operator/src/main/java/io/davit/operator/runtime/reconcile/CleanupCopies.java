@@ -31,12 +31,12 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
     void save(P resource, Map<String, StepResult> results) {
         ExternalPlan plan = operator.externalSupport().plan();
         Map<String, JsonNode> copies = new LinkedHashMap<>();
-        if (plan.storesSpec()) {
+        if (plan.storesLastValidSpec()) {
             copies.put(SPEC_KEY, contentToSave(resource));
         }
-        plan.credentialSteps().forEach(step -> {
+        plan.cleanupCredentialSteps().forEach(step -> {
             if (results.get(step.name()) instanceof StepResult.Objects(var objects)
-                    && !hasSelectionShrunk(step, objects)) {
+                    && !selectorMatchesFewerObjects(step, objects)) {
                 ArrayNode list = JsonNodeFactory.instance.arrayNode();
                 objects.forEach(object -> list.add(contentToSave((HasMetadata) object)));
                 copies.put(step.name(), list);
@@ -44,7 +44,7 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
         });
         if (!copies.isEmpty()) {
             stateStore.update(state -> copies.forEach((name, copy) -> {
-                if (!state.saveCopy(name, copy)) {
+                if (!state.trySaveCleanupInput(name, copy)) {
                     operator.recordWarning(
                             resource, "CopyTooLarge", "'%s' is too large to be stored for the cleanup".formatted(name));
                 }
@@ -53,10 +53,13 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
     }
 
     /** A selection does not report that an object is missing. It only yields fewer of them. */
-    private boolean hasSelectionShrunk(Step step, List<?> objects) {
+    private boolean selectorMatchesFewerObjects(Step step, List<?> objects) {
         return step.method().getReturnType() == Selection.class
                 && objects.size()
-                        < stateStore.currentState().savedCopy(step.name()).size()
+                        < stateStore
+                                .currentState()
+                                .savedCleanupInput(step.name())
+                                .size()
                 && keysOf(withSavedCopies(step, List.of())).containsAll(keysOf(objects));
     }
 
@@ -65,7 +68,7 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
         Set<Key> existing = keysOf(live);
         Stream<HasMetadata> deleted = stateStore
                 .currentState()
-                .savedCopy(step.name())
+                .savedCleanupInput(step.name())
                 .valueStream()
                 .map(copy -> (HasMetadata)
                         operator.api().value(copy, step.resultShape().type()))
@@ -74,8 +77,8 @@ record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateSt
     }
 
     /** Returns the resource with the spec, labels and annotations that last passed the checks. */
-    Optional<P> restoreLastAccepted(P resource) {
-        if (!(stateStore.currentState().savedCopy(SPEC_KEY) instanceof ObjectNode copy)) {
+    Optional<P> withLastValidSpec(P resource) {
+        if (!(stateStore.currentState().savedCleanupInput(SPEC_KEY) instanceof ObjectNode copy)) {
             return Optional.empty();
         }
         ObjectNode current = operator.api().tree(resource).retain("metadata", "status");

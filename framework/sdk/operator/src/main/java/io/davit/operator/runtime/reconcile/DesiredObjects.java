@@ -49,10 +49,10 @@ final class DesiredObjects<P extends HasMetadata> {
     private final Map<String, String> methodNameByObject = new HashMap<>();
 
     /** Methods whose result may lack objects only because one of their arguments was unavailable. */
-    private final Set<Step> incompleteSteps = new HashSet<>();
+    private final Set<Step> stepsWithMissingArguments = new HashSet<>();
 
     /** Objects that are desired, but whose kind the cluster does not serve. */
-    private final Set<Target> unservedTargets = new HashSet<>();
+    private final Set<Target> objectsOfMissingKinds = new HashSet<>();
 
     DesiredObjects(OperatorContext<P> operator, Key resourceKey, List<Action> actions) {
         this.operator = operator;
@@ -88,7 +88,7 @@ final class DesiredObjects<P extends HasMetadata> {
      */
     List<HasMetadata> apply(Step step, P owner, Object[] arguments, boolean argumentsResolved) throws Exception {
         if (!argumentsResolved) {
-            incompleteSteps.add(step);
+            stepsWithMissingArguments.add(step);
         }
         int actionCountBefore = actions.size();
         List<HasMetadata> created = applyOnce(step, owner, arguments);
@@ -117,7 +117,7 @@ final class DesiredObjects<P extends HasMetadata> {
         for (Map.Entry<Target, HasMetadata> each : desired.entrySet()) {
             HasMetadata object = each.getValue();
             if (operator.optionalKinds().isMissing(object)) {
-                unservedTargets.add(each.getKey());
+                objectsOfMissingKinds.add(each.getKey());
                 blocked = blocked == null && step.desiredAnnotation().awaited()
                         ? missingKindException(Kind.of(object))
                         : blocked;
@@ -255,8 +255,8 @@ final class DesiredObjects<P extends HasMetadata> {
         List<Map.Entry<String, HasMetadata>> undesired = new ArrayList<>();
         for (Step step : steps) {
             List<HasMetadata> desired = returnedObjects.get(step);
-            if (desired != null && !incompleteSteps.contains(step)) {
-                Set<Target> names = new HashSet<>(unservedTargets);
+            if (desired != null && !stepsWithMissingArguments.contains(step)) {
+                Set<Target> names = new HashSet<>(objectsOfMissingKinds);
                 desired.forEach(object -> names.add(Target.of(object)));
                 operator.dependentCaches().listDependents(resourceKey, step).stream()
                         .filter(object -> !names.contains(Target.of(object)))
@@ -269,11 +269,12 @@ final class DesiredObjects<P extends HasMetadata> {
                 .filter(object -> operator.findComponentSettings(object) == null
                         && steps.stream()
                                 .filter(step -> OperatorContext.returnsKindOf(step, object))
-                                .allMatch(step -> returnedObjects.containsKey(step) && !incompleteSteps.contains(step)))
+                                .allMatch(step ->
+                                        returnedObjects.containsKey(step) && !stepsWithMissingArguments.contains(step)))
                 .forEach(object -> undesired.add(Map.entry("retired", object)));
         undesired.removeIf(each -> !operator.isDeletable(each.getValue(), owner));
         if (!undesired.isEmpty()) {
-            operator.ownership().requireCurrentOwner(owner);
+            operator.ownership().requireOwnerUnchanged(owner);
             undesired.forEach(each -> delete(each.getKey(), each.getValue(), problems));
         }
     }

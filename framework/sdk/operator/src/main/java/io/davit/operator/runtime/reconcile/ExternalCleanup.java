@@ -23,17 +23,17 @@ record ExternalCleanup<P extends HasMetadata>(
         ExternalPlan plan = operator.externalSupport().plan();
         String method = "deletion";
         try {
-            if (plan.cleanups().isEmpty() || DeletionPolicy.isRetain(resource)) {
+            if (plan.cleanupSteps().isEmpty() || DeletionPolicy.isRetain(resource)) {
                 return;
             }
-            method = plan.cleanups().getFirst().name();
+            method = plan.cleanupSteps().getFirst().name();
             externalState.load(resource);
-            P accepted = resolveAcceptedResource(resource);
+            P accepted = resolveLastValidResource(resource);
             if (accepted == null) {
                 return;
             }
             externalState.beginCleanup();
-            for (Step step : plan.cleanups()) {
+            for (Step step : plan.cleanupSteps()) {
                 method = step.name();
                 runCleanupStep(plan, step, accepted);
             }
@@ -47,12 +47,12 @@ record ExternalCleanup<P extends HasMetadata>(
     private void runCleanupStep(ExternalPlan plan, Step step, P resource) throws Exception {
         StateRecord stored = externalState.store().currentState();
         List<String> undone =
-                plan.stepsUndoneBy(step).stream().map(Step::storedName).toList();
+                plan.stepsUndoneBy(step).stream().map(Step::stateKey).toList();
         // The general cleanup also covers methods that an earlier release of the operator had.
         boolean started = undone.isEmpty()
                 || undone.stream().anyMatch(stored::hasStarted)
                 || (step.cleanupAnnotation().value().isEmpty()
-                        && stored.startedMethods().anyMatch(this::isRetiredMethod));
+                        && stored.startedMethods().anyMatch(this::isRemovedExternalMethod));
         if (started && !stored.isCleanupFinished(step.name())) {
             Object[] arguments = new CleanupArguments<>(this, resource, step).resolve();
             externalState.store().flush();
@@ -63,17 +63,17 @@ record ExternalCleanup<P extends HasMetadata>(
         }
     }
 
-    private boolean isRetiredMethod(String method) {
+    private boolean isRemovedExternalMethod(String method) {
         return operator.plan()
                 .steps(Role.EXTERNAL)
-                .noneMatch(step -> step.storedName().equals(method));
+                .noneMatch(step -> step.stateKey().equals(method));
     }
 
     /**
      * Returns the resource for the cleanup methods, which never receive a spec that the checks reject. Returns null if
      * nothing was begun, or after adding a problem.
      */
-    private @Nullable P resolveAcceptedResource(P resource) {
+    private @Nullable P resolveLastValidResource(P resource) {
         boolean inherited = externalState.hasFinalizerWithoutState(resource);
         if (operator.externalSupport().plan().storesState()
                 && !inherited
@@ -89,7 +89,7 @@ record ExternalCleanup<P extends HasMetadata>(
         if ((inherited && operator.statusWriter().wasReadyWhenDeleted(resource))
                 || Specs.runChecks(operator, defaulted, rejections)) {
             if (inherited) {
-                externalState.recordAccepted(resource);
+                externalState.recordChecksPassed(resource);
             }
             return defaulted;
         }
@@ -98,7 +98,7 @@ record ExternalCleanup<P extends HasMetadata>(
                     resource, "CleanupSkipped", "the resource fails its checks, and has no record of external work");
             return null;
         }
-        Optional<P> previous = new CleanupCopies<>(operator, externalState.store()).restoreLastAccepted(resource);
+        Optional<P> previous = new CleanupCopies<>(operator, externalState.store()).withLastValidSpec(resource);
         if (previous.isEmpty()) {
             rejections.list().forEach(problems::addRetryable);
         }

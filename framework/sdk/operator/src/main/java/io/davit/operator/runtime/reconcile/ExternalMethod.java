@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExternalMethod {
     /** How long a reconciliation waits for a call before it frees its worker. */
-    private static final Duration INLINE_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration MAX_BLOCKING_WAIT = Duration.ofSeconds(3);
 
     /** The same for a call that is expected to be slow. */
-    private static final Duration SHORT_INLINE_TIMEOUT = Duration.ofMillis(100);
+    private static final Duration SLOW_CALL_BLOCKING_WAIT = Duration.ofMillis(100);
 
     private static final String TIMEOUT_REASON = "Timeout";
 
@@ -56,7 +56,7 @@ final class ExternalMethod {
 
     private @Nullable CallFailure lastFailure;
     private Instant nextResyncAt = Instant.MIN;
-    private boolean triggered;
+    private boolean callRequested;
     private boolean runningAttemptOutdated;
 
     ExternalMethod(OperatorContext<?> operator, Key key, Step step, ExternalResult result) {
@@ -84,7 +84,7 @@ final class ExternalMethod {
         if (finished && lastFailure == null && step.runsInBackground()) {
             // The result is passed on once even if it is outdated, so that frequent changes cannot starve its readers.
             if (!inputs.equals(lastInputs)) {
-                now.reached(now.instant().plus(SHORT_INLINE_TIMEOUT));
+                now.reached(now.instant().plus(SLOW_CALL_BLOCKING_WAIT));
                 if (step.externalAnnotation().awaited()) {
                     problems.add(inProgressProblem(step));
                 }
@@ -94,7 +94,7 @@ final class ExternalMethod {
             collectFinishedCall(now, problems, actions);
         }
         if (runningAttempt != null) {
-            return interimResult(runningAttempt, inputs, now);
+            return resultWhileRunning(runningAttempt, inputs, now);
         }
         if (lastInputs == null) {
             throw new NotLeadingException();
@@ -115,7 +115,7 @@ final class ExternalMethod {
 
     /** Makes the method due, unless it is running in the background. */
     void trigger() {
-        triggered = runningAttempt == null || !step.runsInBackground();
+        callRequested = runningAttempt == null || !step.runsInBackground();
     }
 
     /** Returns the last report of a running call, or else the last result. */
@@ -134,12 +134,12 @@ final class ExternalMethod {
         return runningAttempt != null
                 && lastInputs == null
                 && !runningAttemptOutdated
-                && !runningAttempt.call().isEndless()
+                && !runningAttempt.call().runsIndefinitely()
                 && runningAttempt.call().latestValue().isEmpty();
     }
 
     private boolean isCallDue(Inputs inputs, Now now) {
-        if (triggered || !inputs.equals(lastInputs)) {
+        if (callRequested || !inputs.equals(lastInputs)) {
             return true;
         }
         return lastFailure != null && lastFailure.retryAt() != null
@@ -151,7 +151,7 @@ final class ExternalMethod {
         if (operator.backgroundWork().isRunning(key, step)) {
             throw new ArgumentResolver.UnresolvedArgumentException(inProgressProblem(step));
         }
-        result.recordIntent((HasMetadata) arguments[0]);
+        result.persistCallStart((HasMetadata) arguments[0]);
         Now time = Now.at(operator.clock().now());
         Object[] complete =
                 ArgumentResolver.replaceArgument(step, result.injectArguments(arguments), Input.Time.class, time);
@@ -173,10 +173,10 @@ final class ExternalMethod {
             return value;
         });
         runningAttempt = new Attempt(call, inputs, time);
-        triggered = false;
+        callRequested = false;
         boolean slow = step.runsInBackground()
                 || (lastFailure != null && lastFailure.problem().reason().equals(TIMEOUT_REASON));
-        call.awaitThenDetach(slow ? SHORT_INLINE_TIMEOUT : INLINE_TIMEOUT);
+        call.awaitOrContinueInBackground(slow ? SLOW_CALL_BLOCKING_WAIT : MAX_BLOCKING_WAIT);
     }
 
     /** Takes over the outcome of a call that has ended, and returns whether there was one. */
@@ -195,11 +195,12 @@ final class ExternalMethod {
         attempt.now().next().ifPresent(now::reached);
         Exception thrown = call.hasTimedOut() ? timeoutException() : call.failure();
         lastFailure = thrown == null ? null : CallFailure.of(operator, key, step, thrown, lastFailure);
-        result.setRejected(thrown instanceof Stalled || thrown instanceof IllegalArgumentException);
+        result.setArgumentsRejected(thrown instanceof Stalled || thrown instanceof IllegalArgumentException);
         if (step.role() == Role.EXTERNAL) {
-            nextResyncAt = (call.isEndless() ? attempt.now() : now).instant().plus(step.resyncInterval());
+            nextResyncAt =
+                    (call.runsIndefinitely() ? attempt.now() : now).instant().plus(step.resyncInterval());
         } else {
-            nextResyncAt = lastFailure == null ? Instant.MAX : now.instant().plus(SHORT_INLINE_TIMEOUT);
+            nextResyncAt = lastFailure == null ? Instant.MAX : now.instant().plus(SLOW_CALL_BLOCKING_WAIT);
         }
         if (lastFailure == null) {
             actions.add(new Action(step.name(), "called", operator.invoker().qualifiedName(step), List.of()));
@@ -209,7 +210,7 @@ final class ExternalMethod {
         return true;
     }
 
-    private Object interimResult(Attempt attempt, Inputs inputs, Now now)
+    private Object resultWhileRunning(Attempt attempt, Inputs inputs, Now now)
             throws ArgumentResolver.UnresolvedArgumentException {
         Call call = attempt.call();
         runningAttemptOutdated = !inputs.equals(attempt.inputs());
@@ -217,7 +218,7 @@ final class ExternalMethod {
         if (call.hasTimedOut()) {
             throw timeoutException();
         }
-        if (call.isEndless()) {
+        if (call.runsIndefinitely()) {
             if (!Objects.equals(inputs.generation(), attempt.inputs().generation())) {
                 call.interrupt();
             }

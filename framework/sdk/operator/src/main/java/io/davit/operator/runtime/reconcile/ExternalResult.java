@@ -30,9 +30,9 @@ final class ExternalResult {
     private final Step step;
     private final StateStore stateStore;
     private volatile @Nullable Object returnedValue;
-    private volatile boolean resultUnstorable;
-    private boolean intentRecorded;
-    private boolean rejected;
+    private volatile boolean resultPersistFailed;
+    private boolean callStartPersisted;
+    private boolean argumentsRejected;
 
     ExternalResult(OperatorContext<?> operator, Step step, StateStore stateStore) {
         this.plan = operator.plan();
@@ -42,19 +42,19 @@ final class ExternalResult {
     }
 
     /** Stores that the method is about to be called. */
-    void recordIntent(HasMetadata resource) {
-        if (externalPlan.isRecorded(step)) {
+    void persistCallStart(HasMetadata resource) {
+        if (externalPlan.hasStoredState(step)) {
             stateStore.update(state -> {
-                state.markStarted(step.storedName(), resource.getMetadata().getUid());
-                if (!intentRecorded
+                state.markStarted(step.stateKey(), resource.getMetadata().getUid());
+                if (!callStartPersisted
                         && step.hasPreviousResultParameter()
-                        && state.result(step.storedName()).isEmpty()) {
+                        && state.result(step.stateKey()).isEmpty()) {
                     // The cache may lack the result that another replica has stored, in which case this write
                     // conflicts.
                     state.incrementRevision();
                 }
             });
-            intentRecorded = true;
+            callStartPersisted = true;
         }
     }
 
@@ -71,7 +71,7 @@ final class ExternalResult {
                             ? previous
                             : previous.stream().findFirst());
         }
-        if (step.hasIdentityParameter()) {
+        if (step.hasExternalIdentityParameter()) {
             Step owner = step.role() == Role.CLEANUP
                     ? plan.step(step.cleanupAnnotation().value())
                     : step;
@@ -80,8 +80,8 @@ final class ExternalResult {
             injected = ArgumentResolver.replaceArgument(
                     step,
                     injected,
-                    Input.Identity.class,
-                    new ExternalIdentity(stateStore.currentState().idempotencyKey(owner.storedName()), name));
+                    Input.ExternalIdentityInput.class,
+                    new ExternalIdentity(stateStore.currentState().idempotencyKey(owner.stateKey()), name));
         }
         return injected;
     }
@@ -94,7 +94,7 @@ final class ExternalResult {
         }
         String json = encodeIfStorable(value);
         try {
-            stateStore.updateUnconditionally(state -> state.setResult(step.storedName(), json));
+            stateStore.updateUnconditionally(state -> state.setResult(step.stateKey(), json));
         } catch (StaleObjectException | KubernetesClientException e) {
             LOG.debug("The result of {} is left to the reconciliation to store: {}", step.name(), e.getMessage());
         }
@@ -103,11 +103,11 @@ final class ExternalResult {
     private @Nullable String encodeIfStorable(Object value) {
         try {
             String json = ResultCodec.encode(plan, step, value);
-            stateStore.requireCapacity(state -> state.setResult(step.storedName(), json));
-            resultUnstorable = false;
+            stateStore.checkSizeLimit(state -> state.setResult(step.stateKey(), json));
+            resultPersistFailed = false;
             return json;
         } catch (Stalled e) {
-            resultUnstorable = true;
+            resultPersistFailed = true;
             if (step.hasPreviousResultParameter()) {
                 throw e;
             }
@@ -123,18 +123,18 @@ final class ExternalResult {
 
     /** Returns the last result, which may be that of another replica. */
     Optional<Object> lastResult() {
-        Optional<String> stored = externalPlan.storesResult(step) && !resultUnstorable
-                ? stateStore.currentState().result(step.storedName())
+        Optional<String> stored = externalPlan.storesResult(step) && !resultPersistFailed
+                ? stateStore.currentState().result(step.stateKey())
                 : Optional.empty();
         return stored.map(json -> ResultCodec.decode(plan, step, json)).or(() -> Optional.ofNullable(returnedValue));
     }
 
     /** Returns whether the last call rejected its arguments, so that repeating it cannot yield a result. */
-    boolean isRejected() {
-        return rejected;
+    boolean wereArgumentsRejected() {
+        return argumentsRejected;
     }
 
-    void setRejected(boolean rejected) {
-        this.rejected = rejected;
+    void setArgumentsRejected(boolean argumentsRejected) {
+        this.argumentsRejected = argumentsRejected;
     }
 }

@@ -60,13 +60,13 @@ final class ExternalState {
      * Records that the resource has passed its checks. This precedes the finalizer, so a finalizer without a record was
      * added by an earlier release or implementation, which may have begun any of the work.
      */
-    void recordAccepted(HasMetadata resource) {
+    void recordChecksPassed(HasMetadata resource) {
         if (!externalPlan.storesState()) {
             return;
         }
         store.update(state -> {
             if (hasFinalizerWithoutState(resource)) {
-                markAllStarted(state, resource);
+                markAllStepsStarted(state, resource);
             }
             state.resetFinishedCleanups();
         });
@@ -78,11 +78,11 @@ final class ExternalState {
                 && operator.externalSupport().stateAnnotation().rawValue(resource.getMetadata()) == null;
     }
 
-    private void markAllStarted(StateRecord state, HasMetadata resource) {
+    private void markAllStepsStarted(StateRecord state, HasMetadata resource) {
         externalPlan
-                .recordedSteps()
+                .stepsWithStoredState()
                 .forEach(step -> state.markStarted(
-                        step.storedName(), resource.getMetadata().getUid()));
+                        step.stateKey(), resource.getMetadata().getUid()));
     }
 
     /** Ends the retry delays of earlier calls, which must not delay a deletion. */
@@ -111,7 +111,7 @@ final class ExternalState {
     /** Returns the resource as the last write of the state left it, unless another client has changed it too. */
     <P extends HasMetadata> P withLatestState(P resource) {
         ObjectMeta before = resource.getMetadata();
-        return store.findNewerWrite(resource)
+        return store.findNewerVersion(resource)
                 .filter(written -> Objects.equals(
                                 before.getGeneration(), written.getMetadata().getGeneration())
                         && Objects.equals(

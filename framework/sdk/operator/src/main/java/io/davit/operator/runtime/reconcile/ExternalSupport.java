@@ -13,7 +13,7 @@ import io.davit.operator.runtime.workqueue.Backoff;
 record ExternalSupport(ExternalPlan plan, StateAnnotation stateAnnotation, Backoff<Key> backoff) {
     static ExternalSupport of(OperatorPlan operator, ApiClient api, OperatorClock clock, Backoff<Key> backoff) {
         ExternalPlan plan = new ExternalPlan(operator);
-        StateKeys keys = new StateKeys(api, plan.keySecretName(), clock);
+        StateKeys keys = new StateKeys(api, plan.encryptionKeySecretName(), clock);
         return new ExternalSupport(plan, new StateAnnotation(operator.name(), operator.resource(), keys), backoff);
     }
 }

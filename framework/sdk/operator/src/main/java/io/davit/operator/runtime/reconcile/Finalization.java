@@ -5,8 +5,8 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.LiveMetadata;
 import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -55,7 +55,7 @@ final class Finalization<P extends HasMetadata> {
         if (running.isPresent()) {
             problems.add(
                     new Problem(running.get().name(), Severity.WAITING, "Stopping", "the call has not stopped yet"));
-        } else if (resourceRemains && operator.plan().releasesUnselected()) {
+        } else if (resourceRemains && operator.plan().releasesResourcesLeavingSelector()) {
             written = releaseFinalizers(resource, state, hasFinalizer);
         } else if (resourceRemains || hasTeardownFinalizer || hasFinalizer) {
             // Without the finalizer nothing was done that needs a cleanup.
@@ -116,7 +116,7 @@ final class Finalization<P extends HasMetadata> {
         P current = state.withLatestState(resource);
         return finalizer
                 .teardownFinalizer()
-                .removeUnlessFormer(hasFinalizer ? finalizer.removeUnlessFormer(current) : current);
+                .removeUnlessLegacyFinalizer(hasFinalizer ? finalizer.removeUnlessLegacyFinalizer(current) : current);
     }
 
     /**
@@ -134,7 +134,7 @@ final class Finalization<P extends HasMetadata> {
                 .filter(object -> object.getMetadata() instanceof ObservedMeta meta && meta.appliedDigest() != 0)
                 .toList();
         if (!leftovers.isEmpty()
-                && LiveMetadata.fetch(operator.api(), operator.kind(), key.namespace(), key.name())
+                && UncachedMetadataReader.fetch(operator.api(), operator.kind(), key.namespace(), key.name())
                         .isEmpty()) {
             leftovers.forEach(object ->
                     operator.applier().delete(object, operator.dependentCaches().cacheFor(object.getClass())));

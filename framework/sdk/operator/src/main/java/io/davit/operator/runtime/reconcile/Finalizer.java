@@ -60,7 +60,7 @@ final class Finalizer {
     }
 
     /** Removes this finalizer if it is present, unless an earlier implementation has the same one. */
-    <P extends HasMetadata> P removeUnlessFormer(P resource) {
+    <P extends HasMetadata> P removeUnlessLegacyFinalizer(P resource) {
         return resource.hasFinalizer(name) && !formerFinalizers.contains(name)
                 ? patchFinalizers(resource, each -> !each.equals(name), false)
                 : resource;

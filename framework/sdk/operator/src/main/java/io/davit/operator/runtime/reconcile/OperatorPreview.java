@@ -11,7 +11,7 @@ import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.preview.DryRunWrites;
 import io.davit.operator.runtime.preview.Finding;
-import io.davit.operator.runtime.preview.PackagedDefaults;
+import io.davit.operator.runtime.preview.PackagedCrdDefaulter;
 import io.davit.operator.runtime.preview.PreviewReport;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.workqueue.Backoff;
@@ -60,7 +60,7 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
                 throw new IllegalStateException("listing objects in namespace %s is forbidden".formatted(namespace));
             }
         }
-        PackagedDefaults<P> defaults = new PackagedDefaults<>(operator.api(), operator.kind());
+        PackagedCrdDefaulter<P> defaults = new PackagedCrdDefaulter<>(operator.api(), operator.kind());
         for (P resource : operator.resourceCache().all()) {
             addToReport(
                     Key.of(resource),
@@ -68,7 +68,7 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
                     report);
         }
         Set<Key> managed = new LinkedHashSet<>();
-        new UnwatchedResources<>(operator, operator.finalizer()).forEach(managed::add);
+        new UnwatchedResources<>(operator, operator.finalizer()).forEachKey(managed::add);
         managed.stream()
                 .filter(key ->
                         !isOutOfScope(key) && operator.resourceCache().get(key).isEmpty())
@@ -90,7 +90,7 @@ public final class OperatorPreview<P extends HasMetadata> implements AutoCloseab
             new Finalization<>(operator).deleteLeftoverDependents(key);
             return List.of();
         }
-        if (operator.plan().releasesUnselected()) {
+        if (operator.plan().releasesResourcesLeavingSelector()) {
             return List.of();
         }
         operator.dependentCaches()

@@ -36,12 +36,12 @@ final class Reconciliation<P extends HasMetadata> {
     private final Key key;
     private final ExternalState externalState;
     private final Tasks<P> tasks;
-    private final boolean reportsConflicts;
+    private final boolean treatConflictsAsFailures;
     private final Now now;
     private final Problems problems;
     private final DesiredObjects<P> desiredObjects;
     private final Map<String, StepResult> resultsByMethod = new HashMap<>();
-    private final Map<String, String> observedArguments = new LinkedHashMap<>();
+    private final Map<String, String> argumentDescriptions = new LinkedHashMap<>();
     private final List<Action> actions = new ArrayList<>();
     private final List<Condition> conditions = new ArrayList<>();
     private P resource;
@@ -49,12 +49,13 @@ final class Reconciliation<P extends HasMetadata> {
     private boolean statusIsComplete;
 
     /**
-     * @param reportsConflicts whether a conflict is reported as the method's failure instead of restarting the
+     * @param treatConflictsAsFailures whether a conflict is reported as the method's failure instead of restarting the
      *     reconciliation
      */
-    Reconciliation(OperatorContext<P> operator, P resource, ExternalState externalState, boolean reportsConflicts) {
+    Reconciliation(
+            OperatorContext<P> operator, P resource, ExternalState externalState, boolean treatConflictsAsFailures) {
         this.externalState = externalState;
-        this.reportsConflicts = reportsConflicts;
+        this.treatConflictsAsFailures = treatConflictsAsFailures;
         this.operator = operator;
         this.key = Key.of(resource);
         this.resource = resource;
@@ -76,7 +77,7 @@ final class Reconciliation<P extends HasMetadata> {
         } else {
             reconcile();
         }
-        boolean awaitingFirstCalls = awaitsOnlyFirstCalls();
+        boolean awaitingFirstCalls = isOnlyAwaitingCallsAfterRestart();
         if (awaitingFirstCalls) {
             problems.list().clear();
         }
@@ -84,13 +85,13 @@ final class Reconciliation<P extends HasMetadata> {
                 ? null
                 : tasks.writeStatus(externalState.withLatestState(resource), status, conditions)
                         .orElse(null);
-        return ReconcileResult.of(written, observedArguments, actions, problems, now);
+        return ReconcileResult.of(written, argumentDescriptions, actions, problems, now);
     }
 
     /**
      * Returns whether the resource is ready, and waits only for the calls that follow a restart. It stays ready, and a status that depends on these calls is left as it is.
      */
-    private boolean awaitsOnlyFirstCalls() {
+    private boolean isOnlyAwaitingCallsAfterRestart() {
         List<Problem> firstCalls = operator.plan()
                 .steps(Role.EXTERNAL)
                 .filter(step -> externalState.externalMethodFor(step).isFirstCallRunning())
@@ -103,11 +104,12 @@ final class Reconciliation<P extends HasMetadata> {
 
     private void reconcile() {
         UnreadableObjects.findProblem(null, resource).ifPresent(problems::add);
-        runRecordingProblems("state", () -> externalState.load(resource));
+        runAndRecordFailure("state", () -> externalState.load(resource));
         P defaulted = problems.list().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
-        boolean valid =
-                defaulted != null && Specs.runChecks(operator, defaulted, problems) && persistPrerequisites(defaulted);
-        runRecordingProblems(
+        boolean valid = defaulted != null
+                && Specs.runChecks(operator, defaulted, problems)
+                && persistStateAndFinalizers(defaulted);
+        runAndRecordFailure(
                 "adoption", () -> desiredObjects.adoptExisting(externalState.withLatestState(resource), problems));
         if (defaulted != null && valid) {
             // The methods see the resourceVersion and the finalizers that were just written.
@@ -126,11 +128,11 @@ final class Reconciliation<P extends HasMetadata> {
             if (step.role() == Role.TASK) {
                 resultsByMethod.put(step.name(), tasks.resolveResult(step, resource, () -> arguments.resolve(step)));
             } else if (step.role().hasObjects() || step.role() == Role.EXTERNAL || step.role() == Role.REPORTED) {
-                runStepInObservation(step, arguments);
+                runStepWithTracing(step, arguments);
             }
         }
-        runRecordingProblems("state", () -> saveCleanupCopies(defaulted));
-        runRecordingProblems("deletion", () -> desiredObjects.prune(externalState.withLatestState(resource), problems));
+        runAndRecordFailure("state", () -> saveCleanupCopies(defaulted));
+        runAndRecordFailure("deletion", () -> desiredObjects.prune(externalState.withLatestState(resource), problems));
         problems.list()
                 .removeAll(operator.plan()
                         .steps(Role.EXTERNAL)
@@ -161,7 +163,7 @@ final class Reconciliation<P extends HasMetadata> {
         }
     }
 
-    private void runRecordingProblems(String activity, Runnable action) {
+    private void runAndRecordFailure(String activity, Runnable action) {
         try {
             action.run();
         } catch (RuntimeException e) {
@@ -170,20 +172,21 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     private Problem recordProblem(String method, Exception thrown) {
-        if (thrown instanceof NotLeadingException || (thrown instanceof StaleObjectException && !reportsConflicts)) {
+        if (thrown instanceof NotLeadingException
+                || (thrown instanceof StaleObjectException && !treatConflictsAsFailures)) {
             throw (RuntimeException) thrown;
         }
         return problems.addException(method, thrown);
     }
 
     /** Stores what must precede any work on a valid resource, and returns whether that succeeded. */
-    private boolean persistPrerequisites(P defaulted) {
-        runRecordingProblems("state", () -> {
-            if (!operator.externalSupport().plan().cleanups().isEmpty()) {
+    private boolean persistStateAndFinalizers(P defaulted) {
+        runAndRecordFailure("state", () -> {
+            if (!operator.externalSupport().plan().cleanupSteps().isEmpty()) {
                 DeletionPolicy.isRetain(resource); // reports an invalid value before it blocks the deletion
             }
             externalState.abortCleanup();
-            externalState.recordAccepted(resource);
+            externalState.recordChecksPassed(resource);
             saveCleanupCopies(defaulted);
         });
         if (!problems.list().isEmpty()) {
@@ -210,7 +213,7 @@ final class Reconciliation<P extends HasMetadata> {
         new CleanupCopies<>(operator, externalState.store()).save(defaulted, resultsByMethod);
     }
 
-    private void runStepInObservation(Step step, ArgumentResolver resolver) {
+    private void runStepWithTracing(Step step, ArgumentResolver resolver) {
         operator.observeStep(step, () -> resolveAndRunStep(step, resolver));
     }
 
@@ -300,7 +303,8 @@ final class Reconciliation<P extends HasMetadata> {
         for (int i = 1; i < arguments.length; i++) {
             String description = ArgumentResolver.describe(arguments[i]);
             if (description != null) {
-                observedArguments.putIfAbsent(step.method().getParameters()[i].getName(), description);
+                argumentDescriptions.putIfAbsent(
+                        step.method().getParameters()[i].getName(), description);
             }
         }
     }

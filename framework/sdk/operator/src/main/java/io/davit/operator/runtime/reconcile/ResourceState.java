@@ -77,7 +77,7 @@ final class ResourceState {
     }
 
     /** Counts a reconciliation. In a hot loop, returns the time until which it must wait instead. */
-    synchronized Optional<Instant> throttle(Instant now) {
+    synchronized Optional<Instant> checkRateLimit(Instant now) {
         if (!now.isBefore(rateWindowEnd)) {
             rateWindowEnd = now.plusSeconds(1);
             reconcileCountInWindow = 0;

@@ -46,7 +46,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private static final int MAX_CONSECUTIVE_CONFLICTS = 10;
 
     /** The work queue key for the scan for stray resources. No object has an empty name. */
-    private static final Key UNWATCHED_SCAN_KEY = new Key(null, "");
+    private static final Key ORPHAN_SCAN_QUEUE_KEY = new Key(null, "");
 
     private static final String STARTUP_ENQUEUE_REASON = "the operator started";
 
@@ -58,7 +58,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private final ControllerLoop loop;
 
     /** The resources that were created, changed or deleted before the start, and not reconciled since. */
-    private final Set<Key> outdatedResources = ConcurrentHashMap.newKeySet();
+    private final Set<Key> resourcesChangedBeforeStart = ConcurrentHashMap.newKeySet();
 
     private volatile boolean started;
 
@@ -66,12 +66,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         this.operator = operator;
         this.shards = shared.shards();
         this.finalization = new Finalization<>(operator);
-        this.loop = shared.newLoop(operator.plan().name(), new Handler());
-        informerCaches().forEach(cache -> cache.onAccessRestored(this::resumeSuspended));
+        this.loop = shared.newControllerLoop(operator.plan().name(), new Handler());
+        informerCaches().forEach(cache -> cache.onAccessRestored(this::resumeAfterAccessRestored));
         operator.resourceCache().onEviction(resource -> discardState(Key.of(resource)));
         operator.resourceCache().onChange(change -> {
             if (!started && isOutdated(change.object())) {
-                outdatedResources.add(Key.of(change.object()));
+                resourcesChangedBeforeStart.add(Key.of(change.object()));
             }
         });
         new EventMapper<>(operator, this::enqueueKey);
@@ -105,8 +105,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         started = true;
         operator.optionalKinds()
                 .startPolling(reason -> operator.resourceCache().keys().forEach(key -> enqueueKey(key, reason)));
-        addToBacklog(operator.resourceCache().keys().stream(), outdatedResources::contains);
-        outdatedResources.clear();
+        addToBacklog(operator.resourceCache().keys().stream(), resourcesChangedBeforeStart::contains);
+        resourcesChangedBeforeStart.clear();
         loop.resume();
     }
 
@@ -147,24 +147,24 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     /** Enqueues the resources of shards that this replica has acquired, and the scan for stray ones. */
-    public void enqueueAcquiredResources(Predicate<Key> resources) {
+    public void enqueueAcquiredShardResources(Predicate<Key> resources) {
         addToBacklog(
                 operator.resourceCache().keys().stream().filter(resources),
                 key -> operator.resourceCache()
                         .get(key)
                         .filter(this::isOutdated)
                         .isPresent());
-        loop.addToBacklog(UNWATCHED_SCAN_KEY);
+        loop.addToBacklog(ORPHAN_SCAN_QUEUE_KEY);
     }
 
     /** Returns the resources that have a background task. */
-    public Stream<Key> busyResources() {
+    public Stream<Key> resourcesWithBackgroundTasks() {
         return operator.backgroundWork().resourcesWithCalls();
     }
 
     /** Returns the resources with a background task that would lose its progress, or that ignores an interrupt. */
-    public Stream<Key> pinnedResources() {
-        return operator.backgroundWork().pinnedResources();
+    public Stream<Key> resourcesBlockingHandoff() {
+        return operator.backgroundWork().resourcesBlockingHandoff();
     }
 
     /** Cancels the background tasks of these resources, and waits up to the timeout for them. */
@@ -194,19 +194,19 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
      */
     public void enqueueUnwatchedForFinalization() {
         if (!started) {
-            loop.addToBacklog(UNWATCHED_SCAN_KEY); // suspended until the caches have synced
+            loop.addToBacklog(ORPHAN_SCAN_QUEUE_KEY); // suspended until the caches have synced
             return;
         }
         try {
-            new UnwatchedResources<>(operator, operator.finalizer()).forEach(key -> {
+            new UnwatchedResources<>(operator, operator.finalizer()).forEachKey(key -> {
                 if (shards.isOpen(key) && operator.resourceCache().get(key).isEmpty()) {
                     loop.addToBacklog(key);
                 }
             });
-            loop.resetBackoff(UNWATCHED_SCAN_KEY);
+            loop.resetBackoff(ORPHAN_SCAN_QUEUE_KEY);
         } catch (RuntimeException e) {
             LOG.warn("{} could not list the resources that left its selector: {}", plan().name(), e.getMessage());
-            loop.requeueWithBackoff(UNWATCHED_SCAN_KEY);
+            loop.requeueWithBackoff(ORPHAN_SCAN_QUEUE_KEY);
         }
     }
 
@@ -245,10 +245,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     /** Catches up with a namespace that was forbidden. */
-    private void resumeSuspended() {
+    private void resumeAfterAccessRestored() {
         if (started) {
             loop.resume();
-            loop.addToBacklog(UNWATCHED_SCAN_KEY);
+            loop.addToBacklog(ORPHAN_SCAN_QUEUE_KEY);
         }
     }
 
@@ -345,7 +345,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             }
             handleResult(key, resource, result, trigger, startTime);
         } catch (StaleObjectException e) {
-            if (!e.isAdoption()
+            if (!e.isCausedByAdoption()
                     && operator.resourceStates().getOrCreate(key).incrementConflictCount()
                             > MAX_CONSECUTIVE_CONFLICTS) {
                 handleFailure(key, e);
@@ -456,9 +456,9 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
         @Override
         public void runIfAllowed(Key key, Runnable reconciliation) {
-            if (key.equals(UNWATCHED_SCAN_KEY)) {
+            if (key.equals(ORPHAN_SCAN_QUEUE_KEY)) {
                 enqueueUnwatchedForFinalization();
-            } else if (!shards.runIfOpen(key, () -> runThrottled(key, reconciliation))) {
+            } else if (!shards.runIfActive(key, () -> runThrottled(key, reconciliation))) {
                 discardState(key);
             }
         }
@@ -466,7 +466,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         private void runThrottled(Key key, Runnable reconciliation) {
             operator.resourceStates()
                     .getOrCreate(key)
-                    .throttle(operator.clock().now())
+                    .checkRateLimit(operator.clock().now())
                     .ifPresentOrElse(later -> loop.requeueAt(key, later), reconciliation);
         }
 

@@ -58,7 +58,7 @@ public record SharedRuntime(
      *
      * @param client a client whose writes are not restricted yet
      */
-    public SharedRuntime withGuard(BooleanSupplier guard, KubernetesClient client, WorkerPool workers) {
+    public SharedRuntime withLeadershipCheck(BooleanSupplier guard, KubernetesClient client, WorkerPool workers) {
         ApiClient dedicatedApi = api.through(ClientVariant.derive(client, "leader", new LeaderWriteInterceptor(guard)));
         return new SharedRuntime(
                 dedicatedApi,
@@ -74,7 +74,7 @@ public record SharedRuntime(
     }
 
     /** Creates the loop of a controller or an operator. */
-    public ControllerLoop newLoop(String name, ControllerLoop.Handler handler) {
+    public ControllerLoop newControllerLoop(String name, ControllerLoop.Handler handler) {
         return new ControllerLoop(name, handler, workerPool, backoffFactory.get(), clock, telemetry);
     }
 

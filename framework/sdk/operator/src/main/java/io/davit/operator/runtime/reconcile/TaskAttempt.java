@@ -33,7 +33,7 @@ final class TaskAttempt implements TaskContext<Object> {
     private volatile @Nullable Instant waitingSince;
     private volatile @Nullable Instant deadline;
     private volatile boolean queued;
-    private volatile @Nullable Stalled cancellation;
+    private volatile @Nullable Stalled cancellationCause;
 
     TaskAttempt(TaskCondition condition, @Nullable Instant waitingSince) {
         this.condition = condition;
@@ -53,7 +53,7 @@ final class TaskAttempt implements TaskContext<Object> {
                 return operator.invoker().callForValue(step, injected);
             } finally {
                 if (self.isInterrupted()
-                        && cancellation == null
+                        && cancellationCause == null
                         && step.taskAnnotation().attempts() > 1) {
                     Thread.interrupted();
                     patchConditionToPending(operator, step, stored);
@@ -61,7 +61,7 @@ final class TaskAttempt implements TaskContext<Object> {
             }
         });
         callFuture.complete(started);
-        started.awaitThenDetach(Duration.ZERO);
+        started.awaitOrContinueInBackground(Duration.ZERO);
         if (started.isFinished()) {
             started.enqueueForProgress();
         }
@@ -104,7 +104,7 @@ final class TaskAttempt implements TaskContext<Object> {
         }
     }
 
-    Call call() {
+    Call runningCall() {
         return callFuture.join();
     }
 
@@ -117,12 +117,12 @@ final class TaskAttempt implements TaskContext<Object> {
     }
 
     void cancel(Stalled cause) {
-        cancellation = cause;
-        call().interrupt();
+        cancellationCause = cause;
+        runningCall().interrupt();
     }
 
-    Optional<Stalled> cancellation() {
-        return Optional.ofNullable(cancellation);
+    Optional<Stalled> cancellationCause() {
+        return Optional.ofNullable(cancellationCause);
     }
 
     /** Returns who waits for the next status write. Each is completed with whether the status was accepted. */
@@ -132,7 +132,7 @@ final class TaskAttempt implements TaskContext<Object> {
 
     @Override
     public void report(Object status) {
-        call().reportProgress(status);
+        runningCall().reportProgress(status);
     }
 
     @Override
@@ -148,10 +148,10 @@ final class TaskAttempt implements TaskContext<Object> {
         CompletableFuture<Boolean> written = new CompletableFuture<>();
         statusWriteWaiters.add(written);
         try {
-            if (call().isInterrupted()) {
+            if (runningCall().isInterrupted()) {
                 throw new InterruptedException();
             }
-            call().enqueueForProgress();
+            runningCall().enqueueForProgress();
             return written.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
@@ -178,13 +178,13 @@ final class TaskAttempt implements TaskContext<Object> {
     @Override
     public void deadline(Instant time) {
         deadline = time;
-        call().enqueueForProgress();
+        runningCall().enqueueForProgress();
     }
 
     @Override
     public <T> T queued(Callable<T> wait) throws Exception {
         queued = true;
-        call().enqueueForProgress();
+        runningCall().enqueueForProgress();
         T result;
         try {
             result = wait.call();

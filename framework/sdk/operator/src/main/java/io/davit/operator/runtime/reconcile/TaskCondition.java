@@ -31,8 +31,8 @@ record TaskCondition(String status, String reason, String message, int failedAtt
             Pattern.compile("\\[failed attempts: (\\d{1,9})] (.*)", Pattern.DOTALL);
 
     static String conditionType(Step task) {
-        return Character.toUpperCase(task.storedName().charAt(0))
-                + task.storedName().substring(1) + "Succeeded";
+        return Character.toUpperCase(task.stateKey().charAt(0))
+                + task.stateKey().substring(1) + "Succeeded";
     }
 
     static TaskCondition initial(Instant now) {

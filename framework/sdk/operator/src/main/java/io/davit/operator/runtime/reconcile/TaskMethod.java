@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state machine of a {@code @Task} method for one resource. A reconciliation calls {@link #advance}, writes the
+ * The state machine of a {@code @Task} method for one resource. A reconciliation calls {@link #refreshState}, writes the
  * resulting condition and status, and then calls {@link #onStatusWritten}, so an attempt starts only after it has been recorded.
  */
 final class TaskMethod {
@@ -32,7 +32,7 @@ final class TaskMethod {
     private static final String CANCEL_ANNOTATION = "davit.io/cancel";
     private static final String RESTARTED_REASON = "OperatorRestarted";
     private static final String OPERATOR_STOPPED_MESSAGE_PREFIX = "the operator stopped ";
-    private static final String OOM_ADVICE =
+    private static final String CRASH_TROUBLESHOOTING_HINT =
             "if its container was OOMKilled, raise resources.limits.memory; otherwise see kubectl logs --previous";
 
     private final OperatorContext<?> operator;
@@ -50,7 +50,7 @@ final class TaskMethod {
     private @Nullable Object pendingStatus;
 
     /** Whether a write may have announced an attempt that did not start, which must not count as a crash. */
-    private boolean attemptAnnounced;
+    private boolean attemptStartMaybeWritten;
 
     // What the current reconciliation has decided.
     private @Nullable TaskCondition condition;
@@ -64,7 +64,7 @@ final class TaskMethod {
     }
 
     /** Takes in what has happened since the last reconciliation. This does not need the method's arguments. */
-    void advance(HasMetadata resource, Now now) throws Exception {
+    void refreshState(HasMetadata resource, Now now) throws Exception {
         pendingArguments = null;
         statusWriteWaiters = List.of();
         condition = storedCondition(resource).orElse(null);
@@ -80,7 +80,7 @@ final class TaskMethod {
         if (current.isFinished() || runningAttempt != null) {
             return;
         }
-        TaskCondition next = pendingOutcome != null ? pendingOutcome : conditionWithoutAttempt(resource, current, now);
+        TaskCondition next = pendingOutcome != null ? pendingOutcome : conditionWhenNotRunning(resource, current, now);
         if (condition != null || pendingOutcome != null || next.isFinished()) {
             condition = next;
         }
@@ -88,7 +88,7 @@ final class TaskMethod {
 
     private void observeAttempt(TaskAttempt running, HasMetadata resource, TaskCondition current, Now now)
             throws Exception {
-        Call call = running.call();
+        Call call = running.runningCall();
         // In this order, because the thread sets the value before it waits or ends.
         statusWriteWaiters = running.statusWriteWaiters();
         boolean finished = call.isFinished();
@@ -98,14 +98,14 @@ final class TaskMethod {
             statusWriteWaiters = List.of();
         }
         if (!finished) {
-            findCancellation(resource, current, now).ifPresent(running::cancel);
+            findCancellationCause(resource, current, now).ifPresent(running::cancel);
             if (!call.isInterrupted()) {
                 condition = current.withRunning(!running.isQueued());
             }
             return;
         }
         if (call.isInterrupted()) {
-            pendingOutcome = running.cancellation()
+            pendingOutcome = running.cancellationCause()
                     .map(cause -> failedCondition(current, cause, now))
                     .orElse(null);
         } else if (call.failure() instanceof Exception thrown) {
@@ -130,14 +130,15 @@ final class TaskMethod {
         return hasExhaustedAttempts(next) ? next.asFailed("BackoffLimitExceeded", next.message(), now.instant()) : next;
     }
 
-    private TaskCondition conditionWithoutAttempt(HasMetadata resource, TaskCondition current, Now now)
+    private TaskCondition conditionWhenNotRunning(HasMetadata resource, TaskCondition current, Now now)
             throws Exception {
         if (operator.backgroundWork().isRunning(key, step)) {
             return current; // a call from before a shard moved is still stopping
         }
         Optional<TaskCondition> finished = readOutcomeFromStatus(resource, current, now)
-                .or(() -> findCancellation(resource, current, now).map(cause -> failedCondition(current, cause, now)));
-        if (finished.isPresent() || !current.isRunning() || attemptAnnounced) {
+                .or(() -> findCancellationCause(resource, current, now)
+                        .map(cause -> failedCondition(current, cause, now)));
+        if (finished.isPresent() || !current.isRunning() || attemptStartMaybeWritten) {
             return finished.orElse(current.withRunning(false));
         }
         TaskCondition next = current.withFailedAttempt(OPERATOR_STOPPED_MESSAGE_PREFIX
@@ -145,12 +146,13 @@ final class TaskMethod {
                         .formatted(
                                 current.failedAttempts() + 2,
                                 step.taskAnnotation().attempts(),
-                                OOM_ADVICE));
+                                CRASH_TROUBLESHOOTING_HINT));
         return hasExhaustedAttempts(next)
                 ? next.asFailed(
                         RESTARTED_REASON,
                         OPERATOR_STOPPED_MESSAGE_PREFIX
-                                + "during the last of %d attempts; %s".formatted(next.failedAttempts(), OOM_ADVICE),
+                                + "during the last of %d attempts; %s"
+                                        .formatted(next.failedAttempts(), CRASH_TROUBLESHOOTING_HINT),
                         now.instant())
                 : next;
     }
@@ -163,7 +165,7 @@ final class TaskMethod {
         return current.asFailed(cause.reason(), String.valueOf(cause.getMessage()), now.instant());
     }
 
-    private Optional<Stalled> findCancellation(HasMetadata resource, TaskCondition current, Now now) {
+    private Optional<Stalled> findCancellationCause(HasMetadata resource, TaskCondition current, Now now) {
         String field = step.taskAnnotation().cancelledBy();
         if (Annotations.isTrue(resource, CANCEL_ANNOTATION)
                 || (!field.isEmpty()
@@ -238,12 +240,12 @@ final class TaskMethod {
                 if (due) {
                     now.reached(now.instant().plusMillis(1));
                 }
-                findCancellation(resource, current, now); // schedules the deadline
+                findCancellationCause(resource, current, now); // schedules the deadline
                 throw new ArgumentResolver.UnresolvedArgumentException(lastFailure.problem());
             }
             lastArgumentsDigest = digest;
             pendingArguments = resolved;
-            attemptAnnounced |=
+            attemptStartMaybeWritten |=
                     storedCondition(resource).filter(TaskCondition::isRunning).isEmpty();
             condition = current.withRunning(true);
         }
@@ -296,7 +298,7 @@ final class TaskMethod {
                             LOG.warn("{} failed ({}): {}", Kind.describe(after), cause.reason(), cause.message()));
         }
         pendingOutcome = null;
-        attemptAnnounced = false;
+        attemptStartMaybeWritten = false;
         if (accepted) {
             pendingStatus = null;
         }

@@ -23,7 +23,7 @@ final class Tasks<P extends HasMetadata> {
     private final OperatorContext<P> operator;
     private final Now now;
     private final Problems problems;
-    private final Map<Step, TaskMethod> advancedTasks = new LinkedHashMap<>();
+    private final Map<Step, TaskMethod> tasksByStep = new LinkedHashMap<>();
     private final Map<Step, Problem> problemsByStep = new HashMap<>();
 
     /** Advances the tasks, so that their checkpoints and outcomes are stored even if no method can run. */
@@ -34,8 +34,8 @@ final class Tasks<P extends HasMetadata> {
         if (Unreadable.findMarker(resource).isEmpty()) {
             operator.plan().steps(Role.TASK).forEach(step -> {
                 try {
-                    state.taskMethodFor(step).advance(resource, now);
-                    advancedTasks.put(step, state.taskMethodFor(step));
+                    state.taskMethodFor(step).refreshState(resource, now);
+                    tasksByStep.put(step, state.taskMethodFor(step));
                 } catch (Exception e) {
                     problemsByStep.put(step, problems.addException(step.name(), e));
                 }
@@ -45,7 +45,7 @@ final class Tasks<P extends HasMetadata> {
 
     /** @param arguments called only if an attempt may start, so that a finished task does not depend on them */
     StepResult resolveResult(Step step, P resource, Callable<Object[]> arguments) {
-        TaskMethod task = advancedTasks.get(step);
+        TaskMethod task = tasksByStep.get(step);
         if (task == null) {
             return new StepResult.Unavailable(Objects.requireNonNull(problemsByStep.get(step)));
         }
@@ -66,7 +66,7 @@ final class Tasks<P extends HasMetadata> {
     Optional<P> writeStatus(P resource, @Nullable Object reported, List<Condition> otherConditions) {
         List<Condition> conditions = new ArrayList<>();
         Object status = reported;
-        for (Map.Entry<Step, TaskMethod> each : advancedTasks.entrySet()) {
+        for (Map.Entry<Step, TaskMethod> each : tasksByStep.entrySet()) {
             TaskMethod task = each.getValue();
             task.condition().ifPresent(conditions::add);
             status = status == null ? task.reportedStatus().orElse(null) : status;
@@ -81,7 +81,7 @@ final class Tasks<P extends HasMetadata> {
         Optional<P> written = operator.statusWriter()
                 .write(resource, status, conditions, problems.list(), now.instant(), problems::addRetryable);
         boolean accepted = problems.list().size() == previousProblemCount;
-        advancedTasks.forEach((step, task) -> {
+        tasksByStep.forEach((step, task) -> {
             try {
                 task.onStatusWritten(resource, written.orElse(resource), accepted);
             } catch (InvalidResultException e) {

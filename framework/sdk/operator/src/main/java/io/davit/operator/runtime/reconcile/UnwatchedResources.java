@@ -22,7 +22,7 @@ final class UnwatchedResources<P extends HasMetadata> {
     }
 
     /** Passes each resource with dependents or the finalizer to the action. A failing namespace does not hide the others. */
-    void forEach(Consumer<Key> action) {
+    void forEachKey(Consumer<Key> action) {
         operator.dependentCaches().ownerKeys().forEach(action);
         // Only resources that do not match the selector can be missing from the cache.
         if (operator.plan().selector().isEmpty() || !operator.plan().needsFinalizer()) {

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class OperatorClock extends Clock {
 
     private final Clock baseClock;
-    private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
+    private final AtomicReference<Duration> offset = new AtomicReference<>(Duration.ZERO);
     private final List<Runnable> advanceListeners = new CopyOnWriteArrayList<>();
 
     public OperatorClock(Clock baseClock) {
@@ -21,7 +21,7 @@ public final class OperatorClock extends Clock {
     }
 
     public Instant now() {
-        return baseClock.instant().plus(ahead.get());
+        return baseClock.instant().plus(offset.get());
     }
 
     @Override
@@ -37,17 +37,17 @@ public final class OperatorClock extends Clock {
     /** Returns the current time in another zone. The two clocks are advanced independently. */
     @Override
     public Clock withZone(ZoneId zone) {
-        return Clock.offset(baseClock.withZone(zone), ahead.get());
+        return Clock.offset(baseClock.withZone(zone), offset.get());
     }
 
     public void advance(Duration duration) {
-        ahead.updateAndGet(before -> before.plus(duration));
+        offset.updateAndGet(before -> before.plus(duration));
         advanceListeners.forEach(Runnable::run);
     }
 
     /** Returns the total time by which the clock has been advanced. */
     public Duration ahead() {
-        return Objects.requireNonNull(ahead.get());
+        return Objects.requireNonNull(offset.get());
     }
 
     /** Adds a listener that runs whenever the clock is advanced. */

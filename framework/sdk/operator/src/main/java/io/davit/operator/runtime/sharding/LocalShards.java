@@ -16,18 +16,18 @@ import java.util.function.BooleanSupplier;
 public final class LocalShards {
 
     private final BooleanSupplier hasLease;
-    private final int[] runningCountByShard = new int[Shards.SHARD_COUNT];
+    private final int[] reconcileCountByShard = new int[Shards.SHARD_COUNT];
     private Shards ownedShards;
     private Shards loadingShards = Shards.NONE;
     private volatile Shards cachedShards;
-    private volatile Shards openShards;
+    private volatile Shards activeShards;
 
     /** @param hasLease whether this replica has renewed the Lease recently enough to act */
     LocalShards(Shards initial, BooleanSupplier hasLease) {
         this.hasLease = hasLease;
         this.ownedShards = initial;
         this.cachedShards = initial;
-        this.openShards = initial;
+        this.activeShards = initial;
     }
 
     /** Returns the state of a replica that is not sharded: every shard is always open. */
@@ -42,12 +42,12 @@ public final class LocalShards {
 
     /** Returns whether this replica reconciles the resource. */
     public boolean isOpen(Key resource) {
-        return openShards.contains(resource);
+        return activeShards.contains(resource);
     }
 
     /** Returns the number of shards whose resources this replica reconciles. */
-    public int openShardCount() {
-        return openShards.size();
+    public int activeShardCount() {
+        return activeShards.size();
     }
 
     /**
@@ -56,32 +56,32 @@ public final class LocalShards {
      * @return false if the shard is not open. Its resources are enqueued again if it opens.
      * @throws NotLeadingException if the renew deadline has passed, as after a pause of the process
      */
-    public boolean runIfOpen(Key resource, Runnable reconciliation) {
+    public boolean runIfActive(Key resource, Runnable reconciliation) {
         int shard = Shards.shardOf(resource);
-        if (!tryEnter(shard)) {
+        if (!tryBeginReconcile(shard)) {
             return false;
         }
         try {
             reconciliation.run();
             return true;
         } finally {
-            exit(shard);
+            endReconcile(shard);
         }
     }
 
-    private synchronized boolean tryEnter(int shard) {
-        if (!openShards.contains(shard)) {
+    private synchronized boolean tryBeginReconcile(int shard) {
+        if (!activeShards.contains(shard)) {
             return false;
         }
         if (!hasLease.getAsBoolean()) {
             throw new NotLeadingException();
         }
-        runningCountByShard[shard]++;
+        reconcileCountByShard[shard]++;
         return true;
     }
 
-    private synchronized void exit(int shard) {
-        if (--runningCountByShard[shard] == 0 && !openShards.contains(shard)) {
+    private synchronized void endReconcile(int shard) {
+        if (--reconcileCountByShard[shard] == 0 && !activeShards.contains(shard)) {
             notifyAll();
         }
     }
@@ -92,18 +92,18 @@ public final class LocalShards {
 
     /** Returns whether no reconciliation is running. */
     synchronized boolean isIdle() {
-        return Arrays.stream(runningCountByShard).allMatch(count -> count == 0);
+        return Arrays.stream(reconcileCountByShard).allMatch(count -> count == 0);
     }
 
     /** Returns whether exactly the held shards are cached and open. */
-    synchronized boolean isSettled() {
-        return openShards.equals(ownedShards) && cachedShards.equals(ownedShards);
+    synchronized boolean isInSyncWithAssignment() {
+        return activeShards.equals(ownedShards) && cachedShards.equals(ownedShards);
     }
 
     /** Sets the held shards, and closes all others immediately. */
     synchronized void setOwnedShards(Shards shards) {
         ownedShards = shards;
-        openShards = openShards.intersect(shards);
+        activeShards = activeShards.intersect(shards);
         loadingShards = loadingShards.intersect(shards);
         notifyAll();
     }
@@ -112,12 +112,12 @@ public final class LocalShards {
      * Gives up as many as {@code count} of the candidates in which no reconciliation is running, and returns them.
      * Shards that are not open go first, and those in {@code lastResort} last.
      */
-    synchronized Shards closeIdleShards(Shards candidates, int count, Shards lastResort) {
+    synchronized Shards releaseIdleShards(Shards candidates, int count, Shards releaseLast) {
         Shards closed = Shards.of(candidates.stream()
-                .filter(shard -> runningCountByShard[shard] == 0)
+                .filter(shard -> reconcileCountByShard[shard] == 0)
                 .boxed()
-                .sorted(Comparator.<Integer, Boolean>comparing(lastResort::contains)
-                        .thenComparing(shard -> openShards.contains(shard))
+                .sorted(Comparator.<Integer, Boolean>comparing(releaseLast::contains)
+                        .thenComparing(shard -> activeShards.contains(shard))
                         .thenComparing(Comparator.<Integer>reverseOrder()))
                 .limit(count)
                 .mapToInt(Integer::intValue));
@@ -126,15 +126,16 @@ public final class LocalShards {
     }
 
     /** Blocks until the caches need to change and no reconciliation is running in a closed shard. */
-    synchronized void awaitChange() throws InterruptedException {
-        while (isSettled() || Shards.ALL.minus(openShards).stream().anyMatch(shard -> runningCountByShard[shard] > 0)) {
+    synchronized void awaitAssignmentChange() throws InterruptedException {
+        while (isInSyncWithAssignment()
+                || Shards.ALL.minus(activeShards).stream().anyMatch(shard -> reconcileCountByShard[shard] > 0)) {
             wait();
         }
     }
 
     /** Stops caching the shards that are not open, because another replica may have changed their resources. */
-    synchronized void stopCachingClosedShards() {
-        cachedShards = openShards;
+    synchronized void stopCachingInactiveShards() {
+        cachedShards = activeShards;
     }
 
     /** Starts caching the held shards that are not cached, and returns whether there are any. */
@@ -147,7 +148,7 @@ public final class LocalShards {
     /** Opens and returns the shards that have been held without interruption since {@link #startLoading}. */
     synchronized Shards finishLoading() {
         Shards loaded = loadingShards;
-        openShards = openShards.plus(loaded);
+        activeShards = activeShards.plus(loaded);
         loadingShards = Shards.NONE;
         return loaded;
     }

@@ -13,9 +13,9 @@ record ShardLoader(LocalShards shards, ShardedWork work) implements Runnable {
     public void run() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                shards.awaitChange();
+                shards.awaitAssignmentChange();
                 syncCaches();
-                LOG.info("This replica reconciles {} of {} shards", shards.openShardCount(), Shards.SHARD_COUNT);
+                LOG.info("This replica reconciles {} of {} shards", shards.activeShardCount(), Shards.SHARD_COUNT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -24,7 +24,7 @@ record ShardLoader(LocalShards shards, ShardedWork work) implements Runnable {
 
     /** Evicts the shards that were closed, then loads and opens the newly held ones. */
     void syncCaches() throws InterruptedException {
-        shards.stopCachingClosedShards();
+        shards.stopCachingInactiveShards();
         work.evictUncachedResources();
         if (shards.startLoading()) {
             work.reloadCaches();

@@ -25,7 +25,7 @@ final class ShardMember implements LeaseHolder {
     static final String GROUP_HOLDER_IDENTITY = "sharded-replicas";
 
     /** When a replica's renewal counter was first seen with this value, on the local monotonic clock. */
-    private record Observation(long renewalCount, long observedAtNanos) {}
+    private record ObservedRenewal(long renewalCount, long observedAtNanos) {}
 
     private final String identity;
     private final LeaseTimes leaseTimes;
@@ -33,9 +33,9 @@ final class ShardMember implements LeaseHolder {
     private final LocalShards localShards;
     private final ShardedWork work;
     private final Listener listener;
-    private final Map<String, Observation> observationsByReplica = new HashMap<>();
+    private final Map<String, ObservedRenewal> lastRenewalByReplica = new HashMap<>();
     private Set<String> lastSeenReplicas = Set.of();
-    private long lastJoinNanos;
+    private long lastReplicaJoinNanos;
     private long renewalCount;
     private ShardTable proposedTable = ShardTable.EMPTY;
 
@@ -76,7 +76,7 @@ final class ShardMember implements LeaseHolder {
     }
 
     @Override
-    public boolean addStateTo(Lease lease, boolean renewal) {
+    public boolean addReplicaState(Lease lease, boolean renewal) {
         ShardTable table =
                 renewal ? withoutExpiredReplicas(ShardTable.readFrom(lease).orElseThrow()) : ShardTable.EMPTY;
         Replica before = table.replicas().get(identity);
@@ -106,7 +106,7 @@ final class ShardMember implements LeaseHolder {
 
     /** The entry of a replica that is still reconciling is left to expire. */
     @Override
-    public boolean removeStateFrom(Lease lease) {
+    public boolean removeReplicaState(Lease lease) {
         if (!localShards.isIdle()) {
             return false;
         }
@@ -116,23 +116,23 @@ final class ShardMember implements LeaseHolder {
     }
 
     @Override
-    public String describeTermStart() {
+    public String startedLeadingMessage() {
         return identity + " joined the sharded replicas";
     }
 
     @Override
-    public String describeTermEnd() {
+    public String stoppedLeadingMessage() {
         return identity + " gave up its shards";
     }
 
     private ShardTable withoutExpiredReplicas(ShardTable table) {
         long now = nanoTime.getAsLong();
-        observationsByReplica.keySet().retainAll(table.replicas().keySet());
+        lastRenewalByReplica.keySet().retainAll(table.replicas().keySet());
         Map<String, Boolean> expired = new HashMap<>();
         table.replicas().forEach((other, replica) -> {
-            Observation last = observationsByReplica.merge(
+            ObservedRenewal last = lastRenewalByReplica.merge(
                     other,
-                    new Observation(replica.renewalCount(), now),
+                    new ObservedRenewal(replica.renewalCount(), now),
                     (old, fresh) -> old.renewalCount() == fresh.renewalCount() ? old : fresh);
             long duration = Duration.ofSeconds(replica.leaseDurationSeconds()).toNanos();
             expired.put(other, !other.equals(identity) && now - last.observedAtNanos() >= duration);
@@ -154,17 +154,17 @@ final class ShardMember implements LeaseHolder {
     private boolean isWaitingForPeers(ShardTable table) {
         long now = nanoTime.getAsLong();
         if (!lastSeenReplicas.containsAll(table.replicas().keySet()) || !listener.isMember()) {
-            lastJoinNanos = now;
+            lastReplicaJoinNanos = now;
         }
         lastSeenReplicas = Set.copyOf(table.replicas().keySet());
         return table.unassignedShards().equals(Shards.ALL)
-                && now - lastJoinNanos
+                && now - lastReplicaJoinNanos
                         < leaseTimes.retryPeriod().multipliedBy(2).toNanos();
     }
 
     /** Returns up to {@code count} shards in which nothing runs any more. One whose background task does not stop is kept. */
     private Shards releaseShards(Shards owned, int count) {
-        Shards closed = localShards.closeIdleShards(owned, count, shardsOf(work.pinnedResources()));
+        Shards closed = localShards.releaseIdleShards(owned, count, shardsOf(work.resourcesBlockingHandoff()));
         work.interruptBackgroundTasks(closed::contains, leaseTimes.retryPeriod().dividedBy(4));
         return closed.minus(shardsOf(work.resourcesWithBackgroundTasks()));
     }

@@ -27,7 +27,7 @@ public interface ShardedWork {
     Stream<Key> resourcesWithBackgroundTasks();
 
     /** Returns the resources with a background task that would lose its progress, or that ignores an interrupt. */
-    Stream<Key> pinnedResources();
+    Stream<Key> resourcesBlockingHandoff();
 
     /** Interrupts the background tasks of these resources, and waits up to the timeout for them to stop. */
     void interruptBackgroundTasks(Predicate<Key> resources, Duration timeout);

@@ -24,7 +24,7 @@ public final class Sharding implements Leadership {
     private final LeaderElection election;
     private final ShardLoader loader;
     private final Thread loaderThread;
-    private volatile boolean member;
+    private volatile boolean joined;
     private volatile boolean leader;
     private volatile int replicaCount;
 
@@ -46,7 +46,8 @@ public final class Sharding implements Leadership {
         this.onStartLeading = onStartLeading;
         this.onStopLeading = onStopLeading;
         this.election = electionFactory.apply(
-                new ShardMember(identity, times, nanoTime, localShards, work, new Term()), this::endTerm);
+                new ShardMember(identity, times, nanoTime, localShards, work, new MembershipListener()),
+                this::onLeaseLost);
         this.loader = new ShardLoader(localShards, work);
         this.loaderThread = Thread.ofVirtual().name("shard-loader").unstarted(loader);
     }
@@ -63,7 +64,7 @@ public final class Sharding implements Leadership {
 
     /** Returns whether this replica may act on its shards. Checked before each write of a sharded operator. */
     public boolean hasLease() {
-        return member && election.isLeading();
+        return joined && election.isLeading();
     }
 
     @Override
@@ -77,8 +78,8 @@ public final class Sharding implements Leadership {
     }
 
     /** Returns whether this replica reconciles all the shards that it holds, and has evicted the others. */
-    public boolean isSettled() {
-        return localShards.isSettled();
+    public boolean isInSyncWithAssignment() {
+        return localShards.isInSyncWithAssignment();
     }
 
     /** Gives up the shards, and releases the Lease if this is the last replica. */
@@ -92,8 +93,8 @@ public final class Sharding implements Leadership {
         return loader;
     }
 
-    private void endTerm() {
-        member = false;
+    private void onLeaseLost() {
+        joined = false;
         replicaCount = 0;
         localShards.setOwnedShards(Shards.NONE);
         work.suspend();
@@ -107,21 +108,21 @@ public final class Sharding implements Leadership {
         }
     }
 
-    /** The election serializes {@link #onRenewed} with {@link #endTerm}. */
-    private final class Term implements ShardMember.Listener {
+    /** The election serializes {@link #onRenewed} with {@link #onLeaseLost}. */
+    private final class MembershipListener implements ShardMember.Listener {
 
         @Override
         public boolean isMember() {
-            return member;
+            return joined;
         }
 
         @Override
         public void onRenewed(Replica entry, int count) {
-            if (!member) {
+            if (!joined) {
                 if (!localShards.isIdle()) {
                     return; // the previous term ended during this renewal
                 }
-                member = true;
+                joined = true;
                 work.resume();
             }
             replicaCount = count;

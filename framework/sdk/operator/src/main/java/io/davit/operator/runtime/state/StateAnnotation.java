@@ -79,7 +79,11 @@ public final class StateAnnotation {
                     .put(ciphertext)
                     .array();
             return String.join(
-                    ":", "v1", ownerId(resource), key, Base64.getEncoder().encodeToString(data));
+                    ":",
+                    "v1",
+                    resourceFingerprint(resource),
+                    key,
+                    Base64.getEncoder().encodeToString(data));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has AES-GCM", e);
         }
@@ -95,7 +99,7 @@ public final class StateAnnotation {
         if (!parts.matches()) {
             throw corruptStateException();
         }
-        if (!parts.group(1).equals(ownerId(resource))) {
+        if (!parts.group(1).equals(resourceFingerprint(resource))) {
             return Optional.empty();
         }
         try {
@@ -121,7 +125,7 @@ public final class StateAnnotation {
         return cipher;
     }
 
-    private String ownerId(Key resource) {
+    private String resourceFingerprint(Key resource) {
         return UUID.nameUUIDFromBytes(associatedData(resource)).toString();
     }
 

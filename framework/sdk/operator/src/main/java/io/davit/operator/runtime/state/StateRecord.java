@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateRecord {
 
-    private static final int MAX_COPIES_BYTES = 64 << 10;
+    private static final int MAX_CLEANUP_INPUTS_BYTES = 64 << 10;
 
     /** In Base64, copies and calls together take two thirds of the 256 KiB that Kubernetes allows for annotations. */
-    private static final int MAX_CALLS_BYTES = 64 << 10;
+    private static final int MAX_CALL_RESULTS_BYTES = 64 << 10;
 
     private static final String CALLS_FIELD = "calls";
-    private static final String CLEANED_FIELD = "cleaned";
-    private static final String COPIES_FIELD = "copies";
+    private static final String FINISHED_CLEANUPS_FIELD = "cleaned";
+    private static final String CLEANUP_INPUTS_FIELD = "copies";
     private static final String EPOCH_FIELD = "epoch";
     private static final String IDEMPOTENCY_KEY_FIELD = "idempotencyKey";
     private static final String RESULT_FIELD = "result";
@@ -55,7 +55,7 @@ public final class StateRecord {
     }
 
     boolean exceedsResultSizeLimit() {
-        return utf8Length(json.path(CALLS_FIELD).toString()) > MAX_CALLS_BYTES;
+        return utf8Length(json.path(CALLS_FIELD).toString()) > MAX_CALL_RESULTS_BYTES;
     }
 
     StateRecord copy() {
@@ -118,15 +118,15 @@ public final class StateRecord {
     }
 
     /** Returns a copy of something that a cleanup needs, and that may be changed or deleted first. */
-    public JsonNode savedCopy(String name) {
-        return json.path(COPIES_FIELD).path(name);
+    public JsonNode savedCleanupInput(String name) {
+        return json.path(CLEANUP_INPUTS_FIELD).path(name);
     }
 
     /** Stores a copy, and returns false if it has just become too large. */
-    public boolean saveCopy(String name, JsonNode value) {
-        boolean alreadyTooLarge = savedCopy(name).isNull();
-        ObjectNode copies = json.withObjectProperty(COPIES_FIELD).set(name, value);
-        if (utf8Length(copies.toString()) <= MAX_COPIES_BYTES) {
+    public boolean trySaveCleanupInput(String name, JsonNode value) {
+        boolean alreadyTooLarge = savedCleanupInput(name).isNull();
+        ObjectNode copies = json.withObjectProperty(CLEANUP_INPUTS_FIELD).set(name, value);
+        if (utf8Length(copies.toString()) <= MAX_CLEANUP_INPUTS_BYTES) {
             return true;
         }
         copies.putNull(name);
@@ -134,12 +134,12 @@ public final class StateRecord {
     }
 
     public boolean isCleanupFinished(String cleanup) {
-        return json.path(CLEANED_FIELD).has(cleanup);
+        return json.path(FINISHED_CLEANUPS_FIELD).has(cleanup);
     }
 
     /** Returns whether a finished cleanup has undone the method's work. */
-    public boolean isUndone(String method) {
-        return json.path(CLEANED_FIELD)
+    public boolean isCleanedUp(String method) {
+        return json.path(FINISHED_CLEANUPS_FIELD)
                 .valueStream()
                 .flatMap(JsonNode::valueStream)
                 .anyMatch(each -> each.asText().equals(method));
@@ -147,12 +147,12 @@ public final class StateRecord {
 
     /** Records a finished cleanup. The results remain, because later cleanups may take them. */
     public void markCleanupFinished(String cleanup, List<String> methods) {
-        methods.forEach(json.withObjectProperty(CLEANED_FIELD).putArray(cleanup)::add);
+        methods.forEach(json.withObjectProperty(FINISHED_CLEANUPS_FIELD).putArray(cleanup)::add);
     }
 
     /** Forgets the work that was cleaned up, so that it starts over with new idempotency keys. */
     public void resetFinishedCleanups() {
-        JsonNode cleaned = json.remove(CLEANED_FIELD);
+        JsonNode cleaned = json.remove(FINISHED_CLEANUPS_FIELD);
         if (cleaned != null) {
             cleaned.valueStream()
                     .flatMap(JsonNode::valueStream)

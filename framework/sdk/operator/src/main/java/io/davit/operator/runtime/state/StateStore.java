@@ -6,7 +6,7 @@ import io.davit.operator.Stalled;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.LiveMetadata;
+import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -45,7 +45,7 @@ public final class StateStore {
     private volatile @Nullable HasMetadata lastWritten;
 
     private long resourceVersion;
-    private boolean needsRepair;
+    private boolean annotationNeedsRewrite;
 
     public StateStore(ApiClient api, StateAnnotation stateAnnotation, HasMetadata resource) {
         this.api = api;
@@ -62,8 +62,8 @@ public final class StateStore {
                 StateRecord record = Optional.ofNullable(stateAnnotation.rawValue(metadata))
                         .flatMap(value -> stateAnnotation.decrypt(key, value))
                         .orElseGet(StateRecord::empty);
-                needsRepair = record.revision() < storedState.revision();
-                if (!needsRepair) {
+                annotationNeedsRewrite = record.revision() < storedState.revision();
+                if (!annotationNeedsRewrite) {
                     storedState = record;
                 }
                 resourceVersion = parseResourceVersion(metadata);
@@ -83,7 +83,7 @@ public final class StateStore {
     }
 
     /** Returns the version of the resource that this store has written since, if there is one. */
-    public <P extends HasMetadata> Optional<P> findNewerWrite(P resource) {
+    public <P extends HasMetadata> Optional<P> findNewerVersion(P resource) {
         return Optional.ofNullable(lastWritten)
                 .filter(each -> parseResourceVersion(each.getMetadata()) > parseResourceVersion(resource.getMetadata()))
                 .map(Kind.of(resource).type()::cast);
@@ -98,7 +98,7 @@ public final class StateStore {
         withLock(() -> {
             StateRecord next = currentState();
             change.accept(next);
-            if (needsRepair || !next.isPersisted() || !next.hasSameContent(storedState)) {
+            if (annotationNeedsRewrite || !next.isPersisted() || !next.hasSameContent(storedState)) {
                 write(next);
             }
             pendingChanges.clear();
@@ -106,7 +106,7 @@ public final class StateStore {
     }
 
     /** @throws Stalled if the change would exceed the size limit */
-    public void requireCapacity(Consumer<StateRecord> change) {
+    public void checkSizeLimit(Consumer<StateRecord> change) {
         StateRecord next = currentState();
         change.accept(next);
         if (next.exceedsResultSizeLimit()) {
@@ -127,14 +127,14 @@ public final class StateStore {
     /** Writes the unsaved changes and repairs the annotation, if either is necessary. */
     public void flush() {
         withLock(() -> {
-            for (int attempt = 1; needsRepair || !pendingChanges.isEmpty(); attempt++) {
+            for (int attempt = 1; annotationNeedsRewrite || !pendingChanges.isEmpty(); attempt++) {
                 try {
                     update(state -> {});
                 } catch (StaleObjectException e) {
                     if (attempt == MAX_CONFLICT_ATTEMPTS) {
                         throw e;
                     }
-                    loadIfNewer(LiveMetadata.fetch(api, kind, key.namespace(), key.name())
+                    loadIfNewer(UncachedMetadataReader.fetch(api, kind, key.namespace(), key.name())
                             .filter(live -> uid.equals(live.getUid()))
                             .orElseThrow(() -> e));
                 }
@@ -158,7 +158,7 @@ public final class StateStore {
             resourceVersion = parseResourceVersion(response.getMetadata());
             lastWritten = response;
             storedState = next;
-            needsRepair = false;
+            annotationNeedsRewrite = false;
         } catch (KubernetesClientException e) {
             throw e.getCode() == 409 || e.getCode() == 404
                     ? new StaleObjectException(kind.describe(key.namespace(), key.name()))

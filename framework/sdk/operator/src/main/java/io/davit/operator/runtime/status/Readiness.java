@@ -85,7 +85,7 @@ public final class Readiness {
     /** Returns the reason if the object has failed permanently. */
     private static Optional<String> failureMessage(HasMetadata object) {
         JsonNode status = statusOf(object);
-        if (object.isMarkedForDeletion() || describesOlderGeneration(object, status)) {
+        if (object.isMarkedForDeletion() || hasStaleObservedGeneration(object, status)) {
             return Optional.empty();
         }
         String phase = status.path("phase").asText();
@@ -111,19 +111,19 @@ public final class Readiness {
         }
         return Optional.ofNullable(
                 switch (object) {
-                    case Deployment deployment -> checkDeployment(deployment);
-                    case StatefulSet set -> checkStatefulSet(set);
-                    case DaemonSet set -> checkDaemonSet(set);
-                    case ReplicaSet set -> checkReplicaSet(set);
-                    case Pod pod -> checkPod(pod);
-                    case Job job -> checkJob(job);
-                    case PersistentVolumeClaim pvc -> checkPvc(pvc);
-                    case CustomResourceDefinition crd -> checkCrd(crd);
-                    default -> checkConditions(object);
+                    case Deployment deployment -> deploymentNotReadyReason(deployment);
+                    case StatefulSet set -> statefulSetNotReadyReason(set);
+                    case DaemonSet set -> daemonSetNotReadyReason(set);
+                    case ReplicaSet set -> replicaSetNotReadyReason(set);
+                    case Pod pod -> podNotReadyReason(pod);
+                    case Job job -> jobNotReadyReason(job);
+                    case PersistentVolumeClaim pvc -> pvcNotReadyReason(pvc);
+                    case CustomResourceDefinition crd -> crdNotReadyReason(crd);
+                    default -> notReadyReasonFromConditions(object);
                 });
     }
 
-    private static @Nullable String checkDeployment(Deployment deployment) {
+    private static @Nullable String deploymentNotReadyReason(Deployment deployment) {
         DeploymentStatus status = deployment.getStatus();
         if (status == null || isGenerationUnobserved(deployment, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
@@ -140,7 +140,7 @@ public final class Readiness {
         return available < desired ? "%d of %d replicas are available".formatted(available, desired) : null;
     }
 
-    private static @Nullable String checkStatefulSet(StatefulSet set) {
+    private static @Nullable String statefulSetNotReadyReason(StatefulSet set) {
         StatefulSetStatus status = set.getStatus();
         if (status == null || isGenerationUnobserved(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
@@ -164,7 +164,7 @@ public final class Readiness {
                 : null;
     }
 
-    private static @Nullable String checkDaemonSet(DaemonSet set) {
+    private static @Nullable String daemonSetNotReadyReason(DaemonSet set) {
         DaemonSetStatus status = set.getStatus();
         if (status == null || isGenerationUnobserved(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
@@ -178,7 +178,7 @@ public final class Readiness {
         return updated < desired ? "%d of %d pods are updated".formatted(updated, desired) : null;
     }
 
-    private static @Nullable String checkReplicaSet(ReplicaSet set) {
+    private static @Nullable String replicaSetNotReadyReason(ReplicaSet set) {
         ReplicaSetStatus status = set.getStatus();
         if (status == null || isGenerationUnobserved(set, status.getObservedGeneration())) {
             return "its controller has not observed the latest generation";
@@ -188,7 +188,7 @@ public final class Readiness {
         return available < desired ? "%d of %d replicas are available".formatted(available, desired) : null;
     }
 
-    private static @Nullable String checkPod(Pod pod) {
+    private static @Nullable String podNotReadyReason(Pod pod) {
         PodStatus status = pod.getStatus();
         if (status == null || status.getPhase() == null) {
             return "it is not scheduled";
@@ -203,7 +203,7 @@ public final class Readiness {
         };
     }
 
-    private static @Nullable String checkJob(Job job) {
+    private static @Nullable String jobNotReadyReason(Job job) {
         JobStatus status = job.getStatus();
         if (status == null
                 || (status.getStartTime() == null && status.getConditions().isEmpty())) {
@@ -214,12 +214,12 @@ public final class Readiness {
                 : null;
     }
 
-    private static @Nullable String checkPvc(PersistentVolumeClaim pvc) {
+    private static @Nullable String pvcNotReadyReason(PersistentVolumeClaim pvc) {
         String phase = pvc.getStatus() == null ? null : pvc.getStatus().getPhase();
         return "Bound".equals(phase) ? null : "it is not bound to a volume";
     }
 
-    private static @Nullable String checkCrd(CustomResourceDefinition crd) {
+    private static @Nullable String crdNotReadyReason(CustomResourceDefinition crd) {
         return crd.getStatus() != null
                         && isConditionTrue(
                                 crd.getStatus().getConditions(),
@@ -230,12 +230,12 @@ public final class Readiness {
                 : "it is not established";
     }
 
-    private static @Nullable String checkConditions(HasMetadata object) {
+    private static @Nullable String notReadyReasonFromConditions(HasMetadata object) {
         JsonNode status = statusOf(object);
         Optional<JsonNode> ready =
                 conditionsOfType(status, ResourceConditions.READY_TYPE).findFirst();
-        if (describesOlderGeneration(object, status)
-                || ready.filter(it -> describesOlderGeneration(object, it)).isPresent()) {
+        if (hasStaleObservedGeneration(object, status)
+                || ready.filter(it -> hasStaleObservedGeneration(object, it)).isPresent()) {
             return "its operator has not observed the latest generation";
         }
         return ready.filter(it -> !it.path("status").asText().equalsIgnoreCase("True"))
@@ -268,7 +268,7 @@ public final class Readiness {
     }
 
     /** Whether a status or condition says that it describes an earlier generation. */
-    private static boolean describesOlderGeneration(HasMetadata object, JsonNode statusOrCondition) {
+    private static boolean hasStaleObservedGeneration(HasMetadata object, JsonNode statusOrCondition) {
         long observed = statusOrCondition.path("observedGeneration").asLong();
         return observed != 0 && isGenerationUnobserved(object, observed);
     }

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.LiveMetadata;
 import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -41,7 +41,7 @@ public final class StatusWriter<P extends HasMetadata> {
     private final String fieldManager;
     private final UndeclaredFields undeclaredFields;
     private final Consumer<? super P> beforeWrite;
-    private final Set<String> durableConditionTypes;
+    private final Set<String> preservedConditionTypes;
     private volatile boolean storesConditions;
 
     public StatusWriter(ApiClient api, Kind<P> kind, String manager) {
@@ -50,7 +50,7 @@ public final class StatusWriter<P extends HasMetadata> {
 
     /**
      * @param beforeWrite called with a resource whose status is about to be written
-     * @param durableConditionTypes the types of conditions that cannot be computed again. They are kept if they are not reported, and
+     * @param preservedConditionTypes the types of conditions that cannot be computed again. They are kept if they are not reported, and
      *     a write from a stale resource throws {@link StaleObjectException}.
      */
     public StatusWriter(
@@ -58,8 +58,8 @@ public final class StatusWriter<P extends HasMetadata> {
             Kind<P> kind,
             String fieldManager,
             Consumer<? super P> beforeWrite,
-            Set<String> durableConditionTypes) {
-        this.durableConditionTypes = durableConditionTypes;
+            Set<String> preservedConditionTypes) {
+        this.preservedConditionTypes = preservedConditionTypes;
         this.beforeWrite = beforeWrite;
         this.api = api;
         this.kind = kind;
@@ -145,11 +145,11 @@ public final class StatusWriter<P extends HasMetadata> {
         Object values = status;
         while (true) {
             try {
-                return applyIfChanged(resource, values, withDurableConditions(resource, conditions), all, now);
+                return applyIfChanged(resource, values, withPreservedConditions(resource, conditions), all, now);
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
                     Optional<Problem> missing = findMissingSubresourceProblem(resource);
-                    if (missing.isEmpty() && !durableConditionTypes.isEmpty()) {
+                    if (missing.isEmpty() && !preservedConditionTypes.isEmpty()) {
                         throw new StaleObjectException(Kind.describe(resource));
                     }
                     missing.ifPresent(failures);
@@ -157,32 +157,34 @@ public final class StatusWriter<P extends HasMetadata> {
                 }
                 if (e instanceof KubernetesClientException conflict
                         && conflict.getCode() == 409
-                        && !durableConditionTypes.isEmpty()) {
+                        && !preservedConditionTypes.isEmpty()) {
                     throw new StaleObjectException(Kind.describe(resource));
                 }
                 boolean isInvalid = !(e instanceof KubernetesClientException rejected) || ApiClient.isInvalid(rejected);
-                if (!isInvalid || (values == null && conditions.stream().allMatch(this::isDurable))) {
+                if (!isInvalid || (values == null && conditions.stream().allMatch(this::isPreservedCondition))) {
                     throw e;
                 }
                 invalid.accept("the reported status was rejected: " + e.getMessage());
                 if (values == null) {
-                    conditions = conditions.stream().filter(this::isDurable).toList();
+                    conditions = conditions.stream()
+                            .filter(this::isPreservedCondition)
+                            .toList();
                 }
                 values = null;
             }
         }
     }
 
-    private boolean isDurable(Condition condition) {
-        return durableConditionTypes.contains(String.valueOf(condition.getType()));
+    private boolean isPreservedCondition(Condition condition) {
+        return preservedConditionTypes.contains(String.valueOf(condition.getType()));
     }
 
-    private List<Condition> withDurableConditions(P resource, List<Condition> reported) {
-        if (durableConditionTypes.isEmpty()) {
+    private List<Condition> withPreservedConditions(P resource, List<Condition> reported) {
+        if (preservedConditionTypes.isEmpty()) {
             return reported;
         }
         Stream<Condition> retained = storedConditions(resource).stream()
-                .filter(each -> isDurable(each)
+                .filter(each -> isPreservedCondition(each)
                         && reported.stream().noneMatch(other -> other.getType().equals(each.getType())));
         return Stream.concat(retained, reported.stream()).toList();
     }
@@ -190,7 +192,7 @@ public final class StatusWriter<P extends HasMetadata> {
     /** Empty if the status was not found because the resource was deleted meanwhile. */
     private Optional<Problem> findMissingSubresourceProblem(P resource) {
         ObjectMeta meta = resource.getMetadata();
-        if (LiveMetadata.fetch(api, kind, meta.getNamespace(), meta.getName())
+        if (UncachedMetadataReader.fetch(api, kind, meta.getNamespace(), meta.getName())
                 .filter(live -> live.getUid().equals(meta.getUid()))
                 .isEmpty()) {
             return Optional.empty();
@@ -234,7 +236,7 @@ public final class StatusWriter<P extends HasMetadata> {
                 return Optional.of(response);
             } catch (KubernetesClientException e) {
                 if (attempt == MAX_APPLY_ATTEMPTS
-                        || !undeclaredFields.recordRejection(String.valueOf(e.getMessage()), now)) {
+                        || !undeclaredFields.recordRejectedFields(String.valueOf(e.getMessage()), now)) {
                     throw e;
                 }
             }
@@ -252,7 +254,7 @@ public final class StatusWriter<P extends HasMetadata> {
         // Built-in kinds reject the write if the resource was replaced. Custom resources accept it, until the new
         // resource is reconciled.
         metadata.put("uid", resource.getMetadata().getUid());
-        if (!durableConditionTypes.isEmpty()) {
+        if (!preservedConditionTypes.isEmpty()) {
             metadata.put("resourceVersion", resource.getMetadata().getResourceVersion());
         }
         body.set("status", status);

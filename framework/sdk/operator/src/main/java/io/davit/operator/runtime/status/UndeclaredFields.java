@@ -20,22 +20,22 @@ final class UndeclaredFields {
     static final String OBSERVED_GENERATION_FIELD = "observedGeneration";
 
     private static final Logger LOG = LoggerFactory.getLogger(UndeclaredFields.class);
-    private static final Duration OMISSION_TTL = Duration.ofMinutes(1);
+    private static final Duration OMITTED_FIELD_RETRY_DELAY = Duration.ofMinutes(1);
     private static final Pattern REJECTED_FIELD_PATTERN = Pattern.compile(
             "\\.status\\.(?:(conditions|observedGeneration)"
                     + "|conditions\\[[^\\]]*]\\.(observedGeneration|lastTransitionTime|reason|message)): field not declared in schema");
 
-    private final String plural;
+    private final String resourcePlural;
 
     /** The time since which each field has been omitted. Condition fields are named {@code conditions.<field>}. */
     private final Map<String, Instant> omittedSinceByField = new ConcurrentHashMap<>();
 
-    UndeclaredFields(String plural) {
-        this.plural = plural;
+    UndeclaredFields(String resourcePlural) {
+        this.resourcePlural = resourcePlural;
     }
 
     /** Records the fields that an API server error names, and returns whether there are any. */
-    boolean recordRejection(String rejection, Instant now) {
+    boolean recordRejectedFields(String rejection, Instant now) {
         List<String> fields = REJECTED_FIELD_PATTERN
                 .matcher(rejection)
                 .results()
@@ -49,14 +49,14 @@ final class UndeclaredFields {
         if (omittedSinceByField.put(field, now) == null) {
             LOG.warn(
                     "The CRD of {} does not declare status.{}, which is therefore not written; add the field, or generate the CRD",
-                    plural,
+                    resourcePlural,
                     field);
         }
     }
 
     void removeFrom(ObjectNode status, Instant now) {
         omittedSinceByField.forEach((field, since) -> {
-            if (now.isBefore(since.plus(OMISSION_TTL))) {
+            if (now.isBefore(since.plus(OMITTED_FIELD_RETRY_DELAY))) {
                 status.remove(field);
                 if (field.startsWith(CONDITIONS_FIELD + ".")) {
                     String name = field.substring(CONDITIONS_FIELD.length() + 1);

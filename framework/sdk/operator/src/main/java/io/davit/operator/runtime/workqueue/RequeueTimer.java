@@ -21,7 +21,7 @@ public final class RequeueTimer<K> implements AutoCloseable {
     private static final long MAX_WAIT_MILLIS = Duration.ofHours(1).toMillis();
 
     private final OperatorClock clock;
-    private final Consumer<K> enqueue;
+    private final Consumer<K> enqueueCallback;
     private final Map<K, Instant> dueTimeByKey = new HashMap<>();
     private final TreeMap<Instant, List<K>> keysByDueTime = new TreeMap<>();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
@@ -29,9 +29,9 @@ public final class RequeueTimer<K> implements AutoCloseable {
     private final Runnable enqueueDueTask = this::enqueueDueKeys;
     private @Nullable ScheduledFuture<?> nextWakeUp;
 
-    public RequeueTimer(OperatorClock clock, Consumer<K> enqueue) {
+    public RequeueTimer(OperatorClock clock, Consumer<K> enqueueCallback) {
         this.clock = clock;
-        this.enqueue = enqueue;
+        this.enqueueCallback = enqueueCallback;
         clock.onAdvance(enqueueDueTask);
     }
 
@@ -61,10 +61,10 @@ public final class RequeueTimer<K> implements AutoCloseable {
     }
 
     private void enqueueDueKeys() {
-        pollDue().forEach(enqueue);
+        pollDueKeys().forEach(enqueueCallback);
     }
 
-    private synchronized List<K> pollDue() {
+    private synchronized List<K> pollDueKeys() {
         List<K> due = new ArrayList<>();
         Instant now = clock.now();
         while (!keysByDueTime.isEmpty() && !keysByDueTime.firstKey().isAfter(now)) {

@@ -19,7 +19,7 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
     private final Consumer<K> handler;
 
     /** The queued keys, and whether each is in the low-priority backlog. */
-    private final Map<K, Boolean> inBacklogByQueuedKey = new HashMap<>();
+    private final Map<K, Boolean> backlogFlagByKey = new HashMap<>();
 
     /** The start time of each key in progress. */
     private final Map<K, Long> startNanosByKey = new HashMap<>();
@@ -55,12 +55,12 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
 
     /** Returns whether no key is queued or in progress. */
     public synchronized boolean isIdle() {
-        return inBacklogByQueuedKey.isEmpty() && startNanosByKey.isEmpty();
+        return backlogFlagByKey.isEmpty() && startNanosByKey.isEmpty();
     }
 
     @Override
     public synchronized int depth() {
-        return inBacklogByQueuedKey.size();
+        return backlogFlagByKey.size();
     }
 
     @Override
@@ -73,21 +73,21 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
             dirtyKeys.add(key);
             return;
         }
-        Boolean before = inBacklogByQueuedKey.putIfAbsent(key, backlog);
+        Boolean before = backlogFlagByKey.putIfAbsent(key, backlog);
         if (before == null) {
             meters.recordAdd();
             long enqueuedAtNanos = System.nanoTime();
             workerPool.add(name, new Item(this, key), backlog, () -> process(key, enqueuedAtNanos));
         } else if (before && !backlog) {
-            inBacklogByQueuedKey.put(key, false);
-            workerPool.promote(name, new Item(this, key));
+            backlogFlagByKey.put(key, false);
+            workerPool.promoteFromBacklog(name, new Item(this, key));
         }
     }
 
     private void process(K key, long enqueuedAtNanos) {
         long startTime = System.nanoTime();
         synchronized (this) {
-            inBacklogByQueuedKey.remove(key);
+            backlogFlagByKey.remove(key);
             startNanosByKey.put(key, startTime);
         }
         meters.recordQueueDuration(startTime - enqueuedAtNanos);

@@ -11,10 +11,10 @@ import java.time.Duration;
 public final class WorkerPool {
 
     /** After this many changes in a row, the backlog gets a turn, so that constant changes cannot starve it. */
-    private static final int MAX_BACKLOG_SKIPS = 4;
+    private static final int BACKLOG_STARVATION_LIMIT = 4;
 
     private final int maxWorkers;
-    private final FairQueue<Work> liveQueue = new FairQueue<>();
+    private final FairQueue<Work> highPriorityQueue = new FairQueue<>();
     private final FairQueue<Work> backlogQueue = new FairQueue<>();
     private int activeWorkerCount;
     private int backlogSkipCount;
@@ -34,16 +34,16 @@ public final class WorkerPool {
      */
     synchronized void add(String queue, Object resource, boolean fromBacklog, Runnable action) {
         if (!stopped) {
-            (fromBacklog ? backlogQueue : liveQueue).add(queue, resource, new Work(queue, resource, action));
+            (fromBacklog ? backlogQueue : highPriorityQueue).add(queue, resource, new Work(queue, resource, action));
             startWorkers();
         }
     }
 
     /** Promotes a changed resource from the backlog to normal priority. */
-    synchronized void promote(String queue, Object resource) {
+    synchronized void promoteFromBacklog(String queue, Object resource) {
         Work work = backlogQueue.remove(queue, resource);
         if (work != null) {
-            liveQueue.add(queue, resource, work);
+            highPriorityQueue.add(queue, resource, work);
         }
     }
 
@@ -60,7 +60,7 @@ public final class WorkerPool {
     /** Discards the queued actions and waits up to the timeout for the running ones. */
     public synchronized void stop(Duration timeout) {
         stopped = true;
-        liveQueue.clear();
+        highPriorityQueue.clear();
         backlogQueue.clear();
         long end = System.nanoTime() + timeout.toNanos();
         try {
@@ -73,7 +73,7 @@ public final class WorkerPool {
     }
 
     public synchronized int queueDepth() {
-        return liveQueue.size() + backlogQueue.size();
+        return highPriorityQueue.size() + backlogQueue.size();
     }
 
     public synchronized int activeWorkerCount() {
@@ -82,10 +82,10 @@ public final class WorkerPool {
 
     private void startWorkers() {
         while (dispatching && activeWorkerCount < maxWorkers && queueDepth() > 0) {
-            boolean fromBacklog =
-                    backlogQueue.size() > 0 && (liveQueue.size() == 0 || backlogSkipCount == MAX_BACKLOG_SKIPS);
+            boolean fromBacklog = backlogQueue.size() > 0
+                    && (highPriorityQueue.size() == 0 || backlogSkipCount == BACKLOG_STARVATION_LIMIT);
             backlogSkipCount = fromBacklog || backlogQueue.size() == 0 ? 0 : backlogSkipCount + 1;
-            Work next = (fromBacklog ? backlogQueue : liveQueue).pollNext();
+            Work next = (fromBacklog ? backlogQueue : highPriorityQueue).pollNext();
             activeWorkerCount++;
             Thread.ofVirtual().name(next.queue() + " " + next.resource()).start(() -> run(next.action()));
         }

@@ -26,7 +26,7 @@ class EchoDecoderTest {
 
         assertThat(decode("[2]")).isEqualTo("[2]");
         assertThat(decode("[1]")).isSameAs(response);
-        assertThat(decoder.expectsWriteEcho()).isFalse();
+        assertThat(decoder.expectsOwnWriteEvent()).isFalse();
     }
 
     @Test
@@ -37,13 +37,13 @@ class EchoDecoderTest {
             return event;
         });
 
-        assertThat(decoder.expectsWriteEcho()).isFalse();
+        assertThat(decoder.expectsOwnWriteEvent()).isFalse();
     }
 
     @Test
-    void evictsResponsesWithoutAnEvent() {
+    void evictsUnmatchedWriteResponsesAtSizeLimit() {
         String response = decoder.trackWrite(() -> decode("[1]"));
-        decoder.trackWrite(() -> decode("1".repeat(EchoDecoder.MAX_UNMATCHED_BYTES)));
+        decoder.trackWrite(() -> decode("1".repeat(EchoDecoder.MAX_CACHED_BYTES)));
 
         assertThat(decode("[1]")).isNotSameAs(response);
     }

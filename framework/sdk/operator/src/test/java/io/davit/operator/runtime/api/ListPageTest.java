@@ -60,7 +60,7 @@ class ListPageTest {
     }
 
     @Test
-    void preservesReadableFieldsAndOtherItemsOfPage() throws IOException {
+    void invalidFieldDoesNotAffectRestOfPage() throws IOException {
         List<Pod> pods =
                 readItems(Pod.class, "{\"metadata\": {\"name\": \"ä\"}}", """
                 {"metadata": {"name": "b", "namespace": "n"},
@@ -76,7 +76,7 @@ class ListPageTest {
     }
 
     @Test
-    void clearsSpecWithNoReadableOrTooManyInvalidValues() throws IOException {
+    void fallsBackToEmptySpecWhenSpecIsUnreadable() throws IOException {
         String ports = String.join(",", Collections.nCopies(20, "{\"containerPort\": 3000000000}"));
 
         List<Pod> pods =
@@ -88,7 +88,7 @@ class ListPageTest {
     }
 
     @Test
-    void rejectsSerializingCopyOfPlaceholder() throws IOException {
+    void failsToSerializeCopyOfUnreadableObject() throws IOException {
         Pod pod = readItems(Pod.class, "{\"metadata\": {\"name\": \"b\"}, \"spec\": {\"priority\": \"high\"}}")
                 .getFirst();
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class TrainingRunTest {
 
     @Test
-    void loadsAtLeastNinetyPercentOfListedClasses() {
+    void preloadedClassListIsMostlyUpToDate() {
         List<String> davitClassNames = TrainingRun.runtimeClassNames().stream()
                 .filter(name -> name.startsWith("io.davit."))
                 .toList();

@@ -37,7 +37,7 @@ class RetryAfterTest {
     }
 
     @Test
-    void failsOnlyIdenticalRequestsWhenDelayExceedsTimeout() {
+    void failsRepeatedRequestFastDuringLongRetryAfter() {
         server.retryAfterHeaders.add("120");
 
         for (int attempt = 0; attempt < 2; attempt++) {

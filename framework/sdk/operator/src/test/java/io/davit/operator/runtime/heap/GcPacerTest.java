@@ -27,7 +27,7 @@ class GcPacerTest {
     }
 
     @Test
-    void toleratesLessGrowthOnceThePauseIsAmortized() {
+    void lowersGrowthThresholdLongAfterLastGcPause() {
         pacer.recordCollection(100, Duration.ofMillis(400));
 
         assertThat(pacer.isCollectionDue(140, BUSY_CPU, Duration.ofSeconds(19))).isFalse();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class CompactStorageTest {
 
     private static final Kind<ConfigMap> CONFIG_MAP_KIND = Kind.of(ConfigMap.class);
-    private static final int OBJECT_COUNT = 3 * CompactStorage.COMPRESSION_THRESHOLD;
+    private static final int OBJECT_COUNT = 3 * CompactStorage.MIN_OBJECTS_FOR_COMPRESSION;
 
     private static ConfigMap applyConfigMap(ApiClient api, int number, String color) {
         ObjectNode tree = api.tree(new ConfigMapBuilder()

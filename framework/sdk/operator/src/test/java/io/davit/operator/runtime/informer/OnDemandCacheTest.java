@@ -100,7 +100,7 @@ class OnDemandCacheTest {
     }
 
     @Test
-    void readsOnlyReferencedObjectsAndEachVersionOnce() {
+    void fetchesReferencedObjectsOncePerVersion() {
         Key login = applySecret("login", "a", "AAAA");
         Key other = applySecret("other", "a", "AAAA");
         RelatedCache<Secret> cache = startCache("", false);
@@ -149,7 +149,7 @@ class OnDemandCacheTest {
     }
 
     @Test
-    void omitsAnObjectThatChangedAfterItsMetadataWasReported() {
+    void omitsObjectDeletedOrRelabeledBeforeFetch() {
         Key relabeled = applySecret("relabeled", "a", "AAAA");
         Key deleted = applySecret("deleted", "a", "AAAA");
         RelatedCache<Secret> cache = startCache("team=a", false);

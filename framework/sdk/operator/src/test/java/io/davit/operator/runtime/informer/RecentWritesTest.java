@@ -28,9 +28,9 @@ class RecentWritesTest {
     }
 
     @Test
-    void suppressesDeferredWatchEventOfRecordedWrite() {
+    void suppressesWatchEventForOwnInFlightWrite() {
         recentWrites.beginWrite(Key.of(object));
-        recentWrites.deferIfInFlight(new ObjectChange<>(null, object));
+        recentWrites.deferIfWriteInFlight(new ObjectChange<>(null, object));
         recentWrites.recordWrite(object);
 
         assertThat(recentWrites.endWrite(Key.of(object))).singleElement().matches(recentWrites::isAlreadyObserved);

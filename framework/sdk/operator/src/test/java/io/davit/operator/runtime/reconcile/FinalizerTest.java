@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class FinalizerTest {
 
     @Test
-    void treatsADeletedResourceAsStale() {
+    void removalFromDeletedResourceThrowsStaleObject() {
         try (TestServer server = new TestServer()) {
             Finalizer finalizer = new Finalizer(
                     new ApiClient(server.client(), new KubernetesJson(), Duration.ofSeconds(30)),

@@ -42,7 +42,7 @@ class ReferenceIndexTest {
     }
 
     @Test
-    void findsResourcesSelectingRemovedLabel() {
+    void findsResourcesWhoseSelectorMatchedOldLabels() {
         referenceIndex.registerLabels(RESOURCE, Map.of("app", "web", "tier", "front"));
         referenceIndex.registerLabels(OTHER_RESOURCE, Map.of());
 

@@ -135,7 +135,7 @@ class ShardingTest {
         }
 
         @Override
-        public Stream<Key> pinnedResources() {
+        public Stream<Key> resourcesBlockingHandoff() {
             return stuckResources.stream();
         }
 
@@ -176,7 +176,7 @@ class ShardingTest {
     }
 
     @Test
-    void limitsReplicasStartingTogetherToShardQuota() {
+    void splitsShardsEvenlyWhenReplicasStartTogether() {
         Replica a = new Replica();
         Replica b = new Replica();
         Replica c = new Replica();
@@ -190,7 +190,7 @@ class ShardingTest {
     }
 
     @Test
-    void movesOnlyShardQuotaToJoiningReplica() {
+    void movesMinimumOfShardsWhenReplicaJoins() {
         Replica a = new Replica();
         Replica b = new Replica();
         runRenewalPeriods(5, a, b);
@@ -211,7 +211,7 @@ class ShardingTest {
             a.renew();
         }
         assertThat(a.sharding.shards().ownedShards().size()).isEqualTo(Shards.SHARD_COUNT);
-        assertThat(a.sharding.shards().runIfOpen(KEYS_BY_SHARD.getFirst(), () -> {}))
+        assertThat(a.sharding.shards().runIfActive(KEYS_BY_SHARD.getFirst(), () -> {}))
                 .isFalse();
     }
 
@@ -220,7 +220,7 @@ class ShardingTest {
         Replica a = new Replica();
         runRenewalPeriods(4, a);
         Replica b = new Replica();
-        assertThat(a.sharding.shards().runIfOpen(KEYS_BY_SHARD.getLast(), () -> runRenewalPeriods(3, a, b)))
+        assertThat(a.sharding.shards().runIfActive(KEYS_BY_SHARD.getLast(), () -> runRenewalPeriods(3, a, b)))
                 .isTrue();
         assertThat(shardCounts(a, b)).containsExactly(128, 128);
         assertThat(a.reconciledKeys()).contains(KEYS_BY_SHARD.getLast());
@@ -241,14 +241,14 @@ class ShardingTest {
     }
 
     @Test
-    void stopsPausedReplicaBeforeTakeoverAndRejoins() {
+    void pausedReplicaStopsBeforeItsShardsAreTakenOver() {
         Replica a = new Replica();
         Replica b = new Replica();
         runRenewalPeriods(5, a, b);
         Key resource = a.reconciledKeys().getFirst();
         runRenewalPeriods(7, b);
         assertThat(shardCounts(a, b)).containsExactly(0, 128);
-        assertThatThrownBy(() -> a.sharding.shards().runIfOpen(resource, () -> {}))
+        assertThatThrownBy(() -> a.sharding.shards().runIfActive(resource, () -> {}))
                 .isInstanceOf(NotLeadingException.class);
         runRenewalPeriods(1, b);
         assertThat(shardCounts(a, b)).containsExactly(0, 256);
@@ -258,10 +258,10 @@ class ShardingTest {
     }
 
     @Test
-    void doesNotRejoinWhileReconciliationOfExpiredTermRuns() {
+    void rejoinsOnlyAfterRunningReconciliationEnds() {
         Replica a = new Replica();
         runRenewalPeriods(4, a);
-        a.sharding.shards().runIfOpen(KEYS_BY_SHARD.getFirst(), () -> {
+        a.sharding.shards().runIfActive(KEYS_BY_SHARD.getFirst(), () -> {
             elapsedSeconds += 11;
             runRenewalPeriods(3, a);
             assertThat(a.sharding.hasLease()).isFalse();

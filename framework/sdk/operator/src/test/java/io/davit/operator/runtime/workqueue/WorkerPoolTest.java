@@ -55,7 +55,7 @@ class WorkerPoolTest {
     void promotesABacklogItemThatChanges() throws InterruptedException {
         enqueue("a", true);
         enqueue("b", true);
-        workerPool.promote("line", "b");
+        workerPool.promoteFromBacklog("line", "b");
 
         workerPool.resume();
 

@@ -24,7 +24,7 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
     private static final String AUDIT_ANNOTATION_PREFIX = "imagepolicywebhook.image-policy.k8s.io/";
 
     /** Pod annotations whose keys contain this are sent to the backend. */
-    private static final String ANNOTATION_INFIX = ".image-policy.k8s.io/";
+    private static final String FORWARDED_ANNOTATION_INFIX = ".image-policy.k8s.io/";
 
     private static final Duration REVIEW_TIMEOUT = Duration.ofSeconds(30);
 
@@ -78,7 +78,7 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
         }
         ObjectNode annotations = Json.object();
         Meta.of(pod).annotations().forEach((key, value) -> {
-            if (key.contains(ANNOTATION_INFIX)) {
+            if (key.contains(FORWARDED_ANNOTATION_INFIX)) {
                 annotations.put(key, value);
             }
         });

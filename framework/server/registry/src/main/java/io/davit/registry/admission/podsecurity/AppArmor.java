@@ -22,7 +22,7 @@ final class AppArmor {
 
     private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> setters = ViolationText.describeLocations(
-                isForbidden(pod.securityContext()), pod.containerNamesWithContext(AppArmor::isForbidden));
+                isForbidden(pod.securityContext()), pod.containerNamesBySecurityContext(AppArmor::isForbidden));
         List<String> values = new ArrayList<>(forbiddenTypes(pod));
         List<String> annotations = forbiddenAnnotations(pod);
         if (!annotations.isEmpty()) {

@@ -23,7 +23,7 @@ record Check(String id, Level level, String overriddenId, NavigableMap<Long, Pod
         return new Check(id, Level.RESTRICTED, "", new TreeMap<>());
     }
 
-    Check withOverriddenId(String other) {
+    Check withOverriddenCheckId(String other) {
         return new Check(id, level, other, rulesByMinorVersion);
     }
 

@@ -12,11 +12,11 @@ final class Checks {
 
     private static final List<Check> ALL_CHECKS = List.of(
                     AppArmor.CHECK,
-                    AddedCapabilities.CHECK,
+                    CapabilitiesBaseline.CHECK,
                     HostNamespaces.CHECK,
                     HostPathVolumes.CHECK,
                     HostPorts.CHECK,
-                    ProbedHosts.CHECK,
+                    HostProbesAndLifecycle.CHECK,
                     Privileged.CHECK,
                     ProcMount.BASELINE_CHECK,
                     SeLinux.CHECK,
@@ -24,7 +24,7 @@ final class Checks {
                     Sysctls.CHECK,
                     WindowsHostProcess.CHECK,
                     PrivilegeEscalation.CHECK,
-                    DroppedCapabilities.CHECK,
+                    CapabilitiesRestricted.CHECK,
                     ProcMount.RESTRICTED_CHECK,
                     VolumeTypes.CHECK,
                     RunAsNonRoot.CHECK,

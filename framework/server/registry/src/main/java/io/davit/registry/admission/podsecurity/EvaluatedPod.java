@@ -35,7 +35,7 @@ public record EvaluatedPod(JsonNode metadata, JsonNode spec) {
     }
 
     /** Returns the names of the containers whose security context matches. A missing context is treated as empty. */
-    List<String> containerNamesWithContext(Predicate<JsonNode> securityContext) {
+    List<String> containerNamesBySecurityContext(Predicate<JsonNode> securityContext) {
         return containerNamesMatching(container -> securityContext.test(securityContext(container)));
     }
 

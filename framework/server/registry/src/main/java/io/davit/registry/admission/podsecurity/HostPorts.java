@@ -29,7 +29,8 @@ final class HostPorts {
                 ? null
                 : new Violation(
                         "hostPort",
-                        ViolationText.formatNames("container", bad) + " " + ViolationText.usesOrUse(bad.size()) + " "
-                                + ViolationText.pluralize("hostPort", ports.size()) + " " + String.join(", ", ports));
+                        ViolationText.formatNames("container", bad) + " " + ViolationText.pluralizeUseVerb(bad.size())
+                                + " " + ViolationText.pluralize("hostPort", ports.size()) + " "
+                                + String.join(", ", ports));
     }
 }

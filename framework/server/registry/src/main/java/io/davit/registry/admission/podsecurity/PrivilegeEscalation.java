@@ -14,7 +14,8 @@ final class PrivilegeEscalation {
     private PrivilegeEscalation() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        List<String> bad = pod.containerNamesWithContext(context -> !isFalse(context.path("allowPrivilegeEscalation")));
+        List<String> bad =
+                pod.containerNamesBySecurityContext(context -> !isFalse(context.path("allowPrivilegeEscalation")));
         return bad.isEmpty()
                 ? null
                 : new Violation(

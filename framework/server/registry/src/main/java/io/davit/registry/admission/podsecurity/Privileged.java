@@ -11,7 +11,8 @@ final class Privileged {
     private Privileged() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
-        List<String> bad = pod.containerNamesWithContext(context -> EvaluatedPod.isTrue(context.path("privileged")));
+        List<String> bad =
+                pod.containerNamesBySecurityContext(context -> EvaluatedPod.isTrue(context.path("privileged")));
         return bad.isEmpty()
                 ? null
                 : new Violation(

@@ -16,14 +16,14 @@ final class ProcMount {
             .withRuleSince(35, ((PodRule) ProcMount::check).exemptUserNamespacePods());
 
     static final Check RESTRICTED_CHECK = Check.restricted("procMount_restricted")
-            .withOverriddenId(BASELINE_CHECK.id())
+            .withOverriddenCheckId(BASELINE_CHECK.id())
             .withRuleSince(35, ProcMount::check);
 
     private ProcMount() {}
 
     private static @Nullable Violation check(EvaluatedPod pod) {
         SortedSet<String> types = new TreeSet<>();
-        List<String> bad = pod.containerNamesWithContext(context -> {
+        List<String> bad = pod.containerNamesBySecurityContext(context -> {
             JsonNode type = context.path("procMount");
             boolean unusual = EvaluatedPod.isSet(type) && !type.asString("").equals("Default");
             if (unusual) {

@@ -19,14 +19,15 @@ final class RunAsNonRoot {
     private static @Nullable Violation check(EvaluatedPod pod) {
         JsonNode ofPod = pod.securityContext().path(RUN_AS_NON_ROOT_FIELD);
         List<String> setters = ViolationText.describeLocations(
-                isFalse(ofPod), pod.containerNamesWithContext(context -> isFalse(context.path(RUN_AS_NON_ROOT_FIELD))));
+                isFalse(ofPod),
+                pod.containerNamesBySecurityContext(context -> isFalse(context.path(RUN_AS_NON_ROOT_FIELD))));
         if (!setters.isEmpty()) {
             return new Violation(
                     VIOLATION_REASON,
                     ViolationText.joinWithAnd(setters) + " must not set securityContext.runAsNonRoot=false");
         }
-        List<String> unset =
-                pod.containerNamesWithContext(context -> !EvaluatedPod.isSet(context.path(RUN_AS_NON_ROOT_FIELD)));
+        List<String> unset = pod.containerNamesBySecurityContext(
+                context -> !EvaluatedPod.isSet(context.path(RUN_AS_NON_ROOT_FIELD)));
         return EvaluatedPod.isTrue(ofPod) || unset.isEmpty()
                 ? null
                 : new Violation(

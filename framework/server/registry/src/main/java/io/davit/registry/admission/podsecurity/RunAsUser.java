@@ -15,7 +15,7 @@ final class RunAsUser {
 
     private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> setters = ViolationText.describeLocations(
-                isRoot(pod.securityContext()), pod.containerNamesWithContext(RunAsUser::isRoot));
+                isRoot(pod.securityContext()), pod.containerNamesBySecurityContext(RunAsUser::isRoot));
         return setters.isEmpty()
                 ? null
                 : new Violation("runAsUser=0", ViolationText.joinWithAnd(setters) + " must not set runAsUser=0");

@@ -28,7 +28,7 @@ final class SeLinux {
     private static @Nullable Violation check(EvaluatedPod pod, Set<String> allowed) {
         List<String> setters = ViolationText.describeLocations(
                 isForbidden(pod.securityContext(), allowed),
-                pod.containerNamesWithContext(context -> isForbidden(context, allowed)));
+                pod.containerNamesBySecurityContext(context -> isForbidden(context, allowed)));
         if (setters.isEmpty()) {
             return null;
         }

@@ -15,7 +15,7 @@ final class Seccomp {
             .withRuleSince(19, Seccomp::checkBaseline);
 
     static final Check RESTRICTED_CHECK = Check.restricted("seccompProfile_restricted")
-            .withOverriddenId(BASELINE_CHECK.id())
+            .withOverriddenCheckId(BASELINE_CHECK.id())
             .withRuleSince(19, Seccomp::checkRestricted)
             .withRuleSince(25, ((PodRule) Seccomp::checkRestricted).exemptWindowsPods());
 
@@ -26,7 +26,7 @@ final class Seccomp {
 
     private static @Nullable Violation checkBaseline(EvaluatedPod pod) {
         List<String> setters = ViolationText.describeLocations(
-                isForbidden(pod.securityContext()), pod.containerNamesWithContext(Seccomp::isForbidden));
+                isForbidden(pod.securityContext()), pod.containerNamesBySecurityContext(Seccomp::isForbidden));
         if (setters.isEmpty()) {
             return null;
         }
@@ -44,7 +44,7 @@ final class Seccomp {
         if (violation != null || hasProfile(pod.securityContext())) {
             return violation;
         }
-        List<String> unset = pod.containerNamesWithContext(context -> !hasProfile(context));
+        List<String> unset = pod.containerNamesBySecurityContext(context -> !hasProfile(context));
         return unset.isEmpty()
                 ? null
                 : new Violation(

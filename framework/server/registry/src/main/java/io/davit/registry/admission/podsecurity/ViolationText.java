@@ -23,7 +23,7 @@ final class ViolationText {
         return pluralize(noun, names.size()) + " " + quote(names);
     }
 
-    static String usesOrUse(int count) {
+    static String pluralizeUseVerb(int count) {
         return count == 1 ? "uses" : "use";
     }
 

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 final class VolumeTypes {
 
     static final Check CHECK = Check.restricted("restrictedVolumes")
-            .withOverriddenId(HostPathVolumes.CHECK.id())
+            .withOverriddenCheckId(HostPathVolumes.CHECK.id())
             .withRuleSince(0, VolumeTypes::check);
 
     private static final List<String> ALLOWED_TYPES = List.of(
@@ -65,7 +65,7 @@ final class VolumeTypes {
                 "restricted volume types",
                 ViolationText.formatNames(
                                 "volume", bad.stream().map(EvaluatedPod::nameOf).toList()) + " "
-                        + ViolationText.usesOrUse(bad.size()) + " "
+                        + ViolationText.pluralizeUseVerb(bad.size()) + " "
                         + ViolationText.formatNames("restricted volume type", types));
     }
 

@@ -13,7 +13,8 @@ final class WindowsHostProcess {
 
     private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> setters = ViolationText.describeLocations(
-                isHostProcess(pod.securityContext()), pod.containerNamesWithContext(WindowsHostProcess::isHostProcess));
+                isHostProcess(pod.securityContext()),
+                pod.containerNamesBySecurityContext(WindowsHostProcess::isHostProcess));
         return setters.isEmpty()
                 ? null
                 : new Violation(

@@ -30,9 +30,9 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     private static final GroupVersionResource RESOURCE_QUOTAS_RESOURCE =
             new GroupVersionResource("", "v1", "resourcequotas");
 
-    private final ServedVersion quotaVersion;
+    private final ServedVersion quotaServedVersion;
     private final QuotaStatusWriter statusWriter;
-    private final CoveringQuotas coveringQuotas;
+    private final QuotaCoverageCheck coveringQuotas;
 
     /**
      * @param statusWriter writes quota usage
@@ -43,9 +43,9 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         if (servedVersion == null) {
             throw new IllegalStateException("resourcequotas are not served");
         }
-        this.quotaVersion = servedVersion;
+        this.quotaServedVersion = servedVersion;
         this.statusWriter = statusWriter;
-        this.coveringQuotas = new CoveringQuotas(limited);
+        this.coveringQuotas = new QuotaCoverageCheck(limited);
     }
 
     @Override
@@ -57,24 +57,24 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     public void validate(Attributes attributes) {
         ObjectNode object = attributes.object();
         String namespace = attributes.target().namespace();
-        if (object == null || namespace.isEmpty() || attributes.isInternal()) {
+        if (object == null || namespace.isEmpty() || attributes.isSystemRequest()) {
             return;
         }
         if (!QuotaRequestFilter.affectsUsage(attributes)) {
             return;
         }
-        String keyPrefix = quotaVersion.storage().keyPrefix(namespace);
-        if (coveringQuotas.isEmpty() && quotaVersion.storage().cache().countWithPrefix(keyPrefix) == 0) {
+        String keyPrefix = quotaServedVersion.storage().keyPrefix(namespace);
+        if (coveringQuotas.isEmpty() && quotaServedVersion.storage().cache().countWithPrefix(keyPrefix) == 0) {
             return;
         }
         QuotaEvaluator quotaEvaluator =
                 QuotaEvaluator.forResource(attributes.target().groupResource());
-        List<Quota> existing = quotaVersion.storage().cache().list(keyPrefix).objects().stream()
+        List<Quota> existing = quotaServedVersion.storage().cache().list(keyPrefix).objects().stream()
                 .map(CachedObject::tree)
                 .map(Quota::fromStatus)
                 .toList();
         coveringQuotas.requireCoverage(attributes, quotaEvaluator, object, existing);
-        List<Charge> charges = new ArrayList<>();
+        List<UsageReservation> charges = new ArrayList<>();
         for (Quota quota : existing) {
             if (quota.appliesTo(quotaEvaluator, object)) {
                 checkConstraints(attributes, quota, quotaEvaluator, object);
@@ -82,12 +82,12 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
                         .mask(quota.hard().names());
                 if (!delta.isEmpty()) {
                     rejectIfExceeded(attributes, quota, delta);
-                    charges.add(new Charge(quota.name(), delta));
+                    charges.add(new UsageReservation(quota.name(), delta));
                 }
             }
         }
         if (!attributes.dryRun()) {
-            chargeAll(attributes, charges);
+            reserveUsageInAllQuotas(attributes, charges);
         }
     }
 
@@ -95,7 +95,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     private static void checkConstraints(
             Attributes attributes, Quota quota, QuotaEvaluator quotaEvaluator, ObjectNode object) {
         Set<String> counted = quota.matchingResources(quotaEvaluator);
-        String missing = quotaEvaluator.missingRequirements(counted, object);
+        String missing = quotaEvaluator.describeMissingResources(counted, object);
         if (!missing.isEmpty()) {
             throw attributes.forbidden("failed quota: " + quota.name() + ": must specify " + missing);
         }
@@ -120,7 +120,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         if (attributes.operation() != Operation.UPDATE || old == null || !quota.appliesTo(quotaEvaluator, old)) {
             return usage.withoutZeros();
         }
-        return usage.increaseOver(quotaEvaluator.usage(old)).withoutZeros();
+        return usage.positiveDeltaFrom(quotaEvaluator.usage(old)).withoutZeros();
     }
 
     private static void rejectIfExceeded(Attributes attributes, Quota quota, ResourceList delta) {
@@ -134,10 +134,10 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     }
 
     /** Charges all quotas or none, since a concurrent request may exhaust one of them. */
-    private void chargeAll(Attributes attributes, List<Charge> charges) {
-        List<Charge> applied = new ArrayList<>();
+    private void reserveUsageInAllQuotas(Attributes attributes, List<UsageReservation> charges) {
+        List<UsageReservation> applied = new ArrayList<>();
         try {
-            for (Charge charge : charges) {
+            for (UsageReservation charge : charges) {
                 if (writeUsage(attributes, charge.quota, now -> {
                     rejectIfExceeded(attributes, Quota.fromStatus(now), charge.delta);
                     return Quota.fromStatus(now).used().plus(charge.delta);
@@ -146,12 +146,12 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
                 }
             }
         } catch (ApiException e) {
-            applied.forEach(charge -> refund(attributes, charge));
+            applied.forEach(charge -> rollBackUsage(attributes, charge));
             throw e;
         }
     }
 
-    private void refund(Attributes attributes, Charge charge) {
+    private void rollBackUsage(Attributes attributes, UsageReservation charge) {
         writeUsage(attributes, charge.quota, now -> Quota.fromStatus(now).used().minus(charge.delta));
     }
 
@@ -168,5 +168,5 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         }
     }
 
-    private record Charge(String quota, ResourceList delta) {}
+    private record UsageReservation(String quota, ResourceList delta) {}
 }

@@ -75,15 +75,16 @@ public final class NodeAuthorizer implements Authorizer {
             case "/secrets", "/configmaps", "/persistentvolumeclaims" ->
                 action.name().isEmpty()
                         ? "No Object name found"
-                        : denyUnlessRelated(
+                        : relationshipDenialReason(
                                 node,
                                 pods.references(
                                         new PodDependency(action.resource(), action.namespace(), action.name())));
             case "/serviceaccounts" ->
-                denyUnlessRelated(
+                relationshipDenialReason(
                         node, pods.references(new PodDependency(action.resource(), action.namespace(), action.name())));
-            case "/persistentvolumes" -> denyUnlessRelated(node, pods.usesVolume(action.name()));
-            case "storage.k8s.io/volumeattachments" -> denyUnlessRelated(node, isAttachedTo(node, action.name()));
+            case "/persistentvolumes" -> relationshipDenialReason(node, pods.usesPersistentVolume(action.name()));
+            case "storage.k8s.io/volumeattachments" ->
+                relationshipDenialReason(node, isAttachedTo(node, action.name()));
             case "/pods" -> READ_VERBS.contains(action.verb()) ? readDenialReason(node, pods, action) : "";
             case "/nodes" ->
                 READ_VERBS.contains(action.verb()) && !action.name().equals(node)
@@ -101,7 +102,7 @@ public final class NodeAuthorizer implements Authorizer {
 
     private static String readDenialReason(String node, NodePods pods, Action.OnResource action) {
         if (action.verb().equals("get")) {
-            return denyUnlessRelated(node, pods.contains(action.namespace(), action.name()));
+            return relationshipDenialReason(node, pods.containsPod(action.namespace(), action.name()));
         }
         return selectsNode(action.fieldSelector(), node)
                 ? ""
@@ -133,7 +134,7 @@ public final class NodeAuthorizer implements Authorizer {
                 && cached.tree().path("spec").path("nodeName").asString("").equals(node);
     }
 
-    private static String denyUnlessRelated(String node, boolean related) {
+    private static String relationshipDenialReason(String node, boolean related) {
         return related ? "" : "no relationship found between node '" + node + "' and this object";
     }
 }

@@ -18,7 +18,7 @@ record NodePods(Catalog catalog, String nodeName) {
             new GroupVersionResource("", "v1", "persistentvolumes");
 
     /** Returns whether the pod is bound to the node. */
-    boolean contains(String namespace, String name) {
+    boolean containsPod(String namespace, String name) {
         ServedVersion pods = catalog.find(PODS_RESOURCE);
         CachedObject pod = catalog.get(PODS_RESOURCE, namespace, name);
         return pods != null && pod != null && isOnNode(pods, pod);
@@ -41,9 +41,10 @@ record NodePods(Catalog catalog, String nodeName) {
     }
 
     /** Returns whether a PVC of one of the pods is bound to the PersistentVolume. */
-    boolean usesVolume(String name) {
-        JsonNode claimRef =
-                getOrMissing(PERSISTENT_VOLUMES_RESOURCE, "", name).path("spec").path("claimRef");
+    boolean usesPersistentVolume(String name) {
+        JsonNode claimRef = getOrMissingNode(PERSISTENT_VOLUMES_RESOURCE, "", name)
+                .path("spec")
+                .path("claimRef");
         String namespace = claimRef.path("namespace").asString("");
         return !namespace.isEmpty()
                 && references(new PodDependency(
@@ -53,16 +54,16 @@ record NodePods(Catalog catalog, String nodeName) {
     }
 
     private JsonNode boundVolumeSpec(PodDependency pvc) {
-        String volume = getOrMissing(PVCS_RESOURCE, pvc.namespace(), pvc.name())
+        String volume = getOrMissingNode(PVCS_RESOURCE, pvc.namespace(), pvc.name())
                 .path("spec")
                 .path("volumeName")
                 .asString("");
         return volume.isEmpty()
                 ? MissingNode.getInstance()
-                : getOrMissing(PERSISTENT_VOLUMES_RESOURCE, "", volume).path("spec");
+                : getOrMissingNode(PERSISTENT_VOLUMES_RESOURCE, "", volume).path("spec");
     }
 
-    private JsonNode getOrMissing(GroupVersionResource resource, String namespace, String name) {
+    private JsonNode getOrMissingNode(GroupVersionResource resource, String namespace, String name) {
         CachedObject cached = catalog.get(resource, namespace, name);
         return cached == null ? MissingNode.getInstance() : cached.tree();
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion, int index) {
 
     static boolean isSubjectToWebhooks(Attributes attributes) {
-        return !attributes.isInternal()
+        return !attributes.isSystemRequest()
                 && !WebhookConfigurationCache.isExempt(attributes.target().groupResource());
     }
 

@@ -47,7 +47,7 @@ class PodSecurityResultTest {
     }
 
     @Test
-    void enforcesRestrictedAndAuditsErrorForInvalidLabel() {
+    void fallsBackToRestrictedLevelForInvalidLabel() {
         PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "strict"), POD_WITH_HOST_PORT);
         assertThat(result.rejectionReason())
                 .startsWith("violates PodSecurity \"restricted:latest\": " + HOST_PORT_VIOLATION);

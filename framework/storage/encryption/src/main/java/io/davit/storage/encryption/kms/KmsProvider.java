@@ -28,7 +28,7 @@ public final class KmsProvider implements Provider {
 
     private static final DekSourceType SEED_SOURCE_TYPE = DekSourceType.HKDF_SHA256_XNONCE_AES_GCM_SEED;
 
-    private static final long STATUS_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long KEY_ID_POLL_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
     private static final int MAX_CACHED_KEYS = 1000;
 
     private final byte[] prefix;
@@ -44,10 +44,10 @@ public final class KmsProvider implements Provider {
         }
     });
 
-    private @Nullable WriteKey writeKey;
+    private @Nullable ActiveDataKey activeKey;
 
     /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
-    private final Lock writeKeyLock = new ReentrantLock();
+    private final Lock activeKeyLock = new ReentrantLock();
 
     /** Creates a provider that connects to the plugin on first use. */
     public KmsProvider(String name, Path socket, Duration timeout) {
@@ -58,7 +58,7 @@ public final class KmsProvider implements Provider {
     /**
      * @param confirmedAtNanos when the plugin last confirmed this key ID
      */
-    private record WriteKey(DataKey key, EncryptResponse encryptedKey, long confirmedAtNanos) {}
+    private record ActiveDataKey(DataKey key, EncryptResponse encryptedKey, long confirmedAtNanos) {}
 
     @Override
     public byte[] prefix() {
@@ -67,7 +67,7 @@ public final class KmsProvider implements Provider {
 
     @Override
     public byte[] encrypt(byte[] associatedData, byte[] value) throws GeneralSecurityException {
-        WriteKey currentKey = getOrRefreshWriteKey();
+        ActiveDataKey currentKey = getOrRefreshActiveKey();
         byte[] message = EncryptedObject.newBuilder()
                 .setEncryptedData(ByteString.copyFrom(currentKey.key.encrypt(associatedData, value)))
                 .setKeyId(currentKey.encryptedKey.getKeyId())
@@ -94,7 +94,7 @@ public final class KmsProvider implements Provider {
         try {
             return parseMessage(stored)
                     .getKeyId()
-                    .equals(getOrRefreshWriteKey().encryptedKey.getKeyId());
+                    .equals(getOrRefreshActiveKey().encryptedKey.getKeyId());
         } catch (GeneralSecurityException e) {
             return true;
         }
@@ -123,26 +123,26 @@ public final class KmsProvider implements Provider {
         return key;
     }
 
-    private WriteKey getOrRefreshWriteKey() throws GeneralSecurityException {
-        writeKeyLock.lock();
+    private ActiveDataKey getOrRefreshActiveKey() throws GeneralSecurityException {
+        activeKeyLock.lock();
         try {
-            WriteKey existing = writeKey;
+            ActiveDataKey existing = activeKey;
             long now = System.nanoTime();
-            if (existing != null && now - existing.confirmedAtNanos < STATUS_INTERVAL_NANOS) {
+            if (existing != null && now - existing.confirmedAtNanos < KEY_ID_POLL_INTERVAL_NANOS) {
                 return existing;
             }
-            WriteKey next;
+            ActiveDataKey next;
             if (existing != null && pluginClient.fetchKeyId().equals(existing.encryptedKey.getKeyId())) {
-                next = new WriteKey(existing.key, existing.encryptedKey, now);
+                next = new ActiveDataKey(existing.key, existing.encryptedKey, now);
             } else {
                 byte[] key = DataKey.generateRandomBytes();
-                next = new WriteKey(DataKey.of(key, true), pluginClient.encrypt(key), now);
+                next = new ActiveDataKey(DataKey.of(key, true), pluginClient.encrypt(key), now);
                 keyCache.put(next.encryptedKey.getCiphertext(), next.key);
             }
-            writeKey = next;
+            activeKey = next;
             return next;
         } finally {
-            writeKeyLock.unlock();
+            activeKeyLock.unlock();
         }
     }
 }

@@ -43,11 +43,11 @@ final class AesCbcProvider extends AesProvider {
         }
         byte[] value = newCipher(Cipher.DECRYPT_MODE, Arrays.copyOfRange(stored, prefix.length, from))
                 .doFinal(stored, from, stored.length - from);
-        requireText(value);
+        requirePrintableUtf8(value);
         return value;
     }
 
-    private static void requireText(byte[] value) throws GeneralSecurityException {
+    private static void requirePrintableUtf8(byte[] value) throws GeneralSecurityException {
         for (byte each : value) {
             if (each >= 0 && each < ' ') {
                 throw new GeneralSecurityException("the decrypted data is not valid text");

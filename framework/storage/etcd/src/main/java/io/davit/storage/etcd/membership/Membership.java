@@ -20,10 +20,10 @@ import java.util.List;
  */
 public final class Membership implements AutoCloseable {
 
-    private final Members members;
+    private final Members etcdClient;
 
-    private Membership(Members members) {
-        this.members = members;
+    private Membership(Members etcdClient) {
+        this.etcdClient = etcdClient;
     }
 
     /**
@@ -38,7 +38,7 @@ public final class Membership implements AutoCloseable {
      */
     public List<Belonging> list() {
         // Uses the longer timeout, because this is the first request of a process that has just started.
-        return members
+        return etcdClient
                 .readMany(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
                 .getMembersList()
                 .stream()
@@ -52,7 +52,8 @@ public final class Membership implements AutoCloseable {
      * @throws io.davit.storage.UnavailableException if it does not respond
      */
     public boolean isLearner() {
-        return members.read(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
+        return etcdClient
+                .read(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
                 .getIsLearner();
     }
 
@@ -63,9 +64,9 @@ public final class Membership implements AutoCloseable {
      * @return false if the cluster already has a learner, since etcd allows only one
      */
     public boolean addLearner(URI peer) {
-        return tryChange(
+        return tryChangeMembership(
                 "too many learner members",
-                () -> members.write(
+                () -> etcdClient.write(
                         ClusterGrpc.getMemberAddMethod(),
                         MemberAddRequest.newBuilder()
                                 .addPeerURLs(peer.toString())
@@ -75,16 +76,16 @@ public final class Membership implements AutoCloseable {
 
     /** Promotes a learner to a voting member; returns false if it has not caught up yet. */
     public boolean promote(long id) {
-        return tryChange(
+        return tryChangeMembership(
                 "in sync with leader",
-                () -> members.write(
+                () -> etcdClient.write(
                         ClusterGrpc.getMemberPromoteMethod(),
                         MemberPromoteRequest.newBuilder().setID(id).build()));
     }
 
     /** Removes a member permanently. It cannot rejoin with its existing data. */
     public void remove(long id) {
-        members.write(
+        etcdClient.write(
                 ClusterGrpc.getMemberRemoveMethod(),
                 MemberRemoveRequest.newBuilder().setID(id).build());
     }
@@ -92,7 +93,7 @@ public final class Membership implements AutoCloseable {
     /**
      * @param retriableMessage the part of etcd's error message that means the change must be retried later
      */
-    private static boolean tryChange(String retriableMessage, Runnable change) {
+    private static boolean tryChangeMembership(String retriableMessage, Runnable change) {
         try {
             change.run();
             return true;
@@ -106,6 +107,6 @@ public final class Membership implements AutoCloseable {
 
     @Override
     public void close() {
-        members.close();
+        etcdClient.close();
     }
 }

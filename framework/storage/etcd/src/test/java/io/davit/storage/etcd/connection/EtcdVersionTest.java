@@ -17,7 +17,7 @@ class EtcdVersionTest {
         "4.0.0,true",
         "unheard of,false"
     })
-    void requestsProgressOnlyFromReliableVersions(String version, boolean reliable) {
+    void detectsVersionsWithReliableProgressNotify(String version, boolean reliable) {
         assertThat(EtcdVersion.parse(version).hasReliableProgressNotify()).isEqualTo(reliable);
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** A file, directory, link or device in a tree. Its string fields are {@linkplain RawNames raw}. */
+/** A file, directory, link or device in a tree. Its string fields are {@linkplain RawFileNames raw}. */
 public final class FileNode {
 
     private static final int MAX_CHUNKS = 1 << 22;
@@ -51,7 +51,7 @@ public final class FileNode {
         String fileSystem = "";
         for (String property; (property = JsonFiles.nextProperty(json)) != null; json.skipChildren()) {
             switch (property) {
-                case "name" -> name = RawNames.unquote(json.getString());
+                case "name" -> name = RawFileNames.unquote(json.getString());
                 case "type" -> type = json.getString();
                 case "mode" -> mode = json.getLongValue();
                 case "mtime" -> modificationTime = json.getString();
@@ -62,7 +62,7 @@ public final class FileNode {
                 case "device_id" -> fileSystem = json.getNumberValue().toString();
                 case "links" -> linkCount = json.getLongValue();
                 case "device" -> device = json.getNumberValue().longValue();
-                case "linktarget" -> linkTarget = RawNames.encodeUtf8(json.getString());
+                case "linktarget" -> linkTarget = RawFileNames.encodeUtf8(json.getString());
                 case "linktarget_raw" -> linkTarget = readBase64(json);
                 case "extended_attributes" -> readAttributes(json);
                 case "content" -> readChunks(json, index);
@@ -94,7 +94,7 @@ public final class FileNode {
         attributes.clear();
         if (json.isExpectedStartArrayToken()) {
             for (int bytes = 0; json.nextToken() == JsonToken.START_OBJECT; json.nextToken()) {
-                String name = RawNames.encodeUtf8(
+                String name = RawFileNames.encodeUtf8(
                         JsonFiles.seekToProperty(json, "name").getString());
                 String value = readBase64(JsonFiles.seekToProperty(json, "value"));
                 attributes.put(name, value);
@@ -114,7 +114,7 @@ public final class FileNode {
 
     /** Returns the path below the volume's root directory, whose own path is empty. */
     public String path() {
-        return RawNames.decodeUtf8(rawPath);
+        return RawFileNames.decodeUtf8(rawPath);
     }
 
     /** Returns {@code file}, {@code dir}, {@code symlink}, {@code dev}, {@code chardev} or {@code fifo}. */

@@ -20,7 +20,7 @@ public final class TreeWalker implements AutoCloseable {
     public static final String ROOT_DIRECTORY_NAME = "data";
 
     private static final int MAX_PATH_LENGTH = 4096;
-    private static final long MAX_OPEN_BYTES = HeapBudget.capacity(5, 1, Integer.MAX_VALUE);
+    private static final long MAX_DIRECTORY_STACK_BYTES = HeapBudget.maxItemsInHeapFraction(5, 1, Integer.MAX_VALUE);
 
     /** @param openBytes the memory that this directory and its parents take */
     private record Directory(String prefix, JsonParser entries, long openBytes) {}
@@ -95,7 +95,7 @@ public final class TreeWalker implements AutoCloseable {
                     (openDirectories.isEmpty() ? 0 : openDirectories.getLast().openBytes())
                             + blob.length()
                             + Math.min(blob.size(), Blob.MAX_CHUNK_SIZE);
-            if (prefix.length() > MAX_PATH_LENGTH || bytes > MAX_OPEN_BYTES) {
+            if (prefix.length() > MAX_PATH_LENGTH || bytes > MAX_DIRECTORY_STACK_BYTES) {
                 throw new FormatException("a directory is too deep, or too large for the operator's memory limit");
             }
             openDirectories.add(new Directory(prefix, JsonFiles.createParser(blobReader.openTree(tree)), bytes));
@@ -105,7 +105,7 @@ public final class TreeWalker implements AutoCloseable {
     }
 
     private void reportCorruption(String prefix, FormatException cause) {
-        onCorruption.accept(prefix.isEmpty() ? "./" : RawNames.decodeUtf8(prefix), cause);
+        onCorruption.accept(prefix.isEmpty() ? "./" : RawFileNames.decodeUtf8(prefix), cause);
     }
 
     @Override

@@ -46,7 +46,7 @@ final class DaemonSetSync {
     private final FailureBackoff backoff;
     private final Instant now;
     private final ControllerHistory.Revisions revisions;
-    private final Set<String> currentHashes;
+    private final Set<String> currentRevisionHashes;
     private final List<Node> nodes;
     private List<NodeState> nodeStates;
     private final List<Pod> podsToCreate = new ArrayList<>();
@@ -69,7 +69,7 @@ final class DaemonSetSync {
         this.backoff = backoff;
         this.now = cluster.now();
         this.revisions = history.syncRevisions(daemonSet, orZero(status().getCollisionCount()));
-        this.currentHashes = history.currentHashes(daemonSet, revisions);
+        this.currentRevisionHashes = history.currentRevisionHashes(daemonSet, revisions);
         this.nodes = nodes;
         this.nodeStates = computeNodeStates();
     }
@@ -77,11 +77,15 @@ final class DaemonSetSync {
     /**
      * A node.
      *
-     * @param allPods the pods of this DaemonSet on it, the oldest first, including those that are still terminating
+     * @param podsIncludingTerminating the pods of this DaemonSet on it, the oldest first, including those that are still terminating
      * @param pods the same without the terminating ones
      */
     private record NodeState(
-            String node, boolean shouldRun, boolean shouldContinueRunning, List<Pod> allPods, List<Pod> pods) {}
+            String node,
+            boolean shouldRun,
+            boolean shouldContinueRunning,
+            List<Pod> podsIncludingTerminating,
+            List<Pod> pods) {}
 
     private List<NodeState> computeNodeStates() {
         Map<String, List<Pod>> byNode = pods.claimObjects(daemonSet).stream()
@@ -90,7 +94,7 @@ final class DaemonSetSync {
                         .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
                         .thenComparing(this::isUpdated)
                         .thenComparing(pod -> pod.getMetadata().getName()))
-                .collect(Collectors.groupingBy(DaemonPod::targetNode));
+                .collect(Collectors.groupingBy(DaemonSetPods::targetNode));
         // The taints of an unreadable node may be missing, so its pods are neither created nor deleted.
         return nodes.stream()
                 .filter(node -> Unreadable.findMarker(node).isEmpty())
@@ -99,8 +103,8 @@ final class DaemonSetSync {
                     List<Pod> existing = byNode.getOrDefault(name, List.of());
                     return new NodeState(
                             name,
-                            DaemonPod.shouldRun(daemonSet, node),
-                            DaemonPod.shouldContinueRunning(daemonSet, node),
+                            DaemonSetPods.shouldRun(daemonSet, node),
+                            DaemonSetPods.shouldContinueRunning(daemonSet, node),
                             existing,
                             existing.stream()
                                     .filter(pod -> !pods.isDeleted(pod))
@@ -140,7 +144,8 @@ final class DaemonSetSync {
                 nodes.stream().map(node -> node.getMetadata().getName()).collect(Collectors.toSet());
         return pods.claimObjects(daemonSet).stream()
                 .filter(pod -> !PodStates.isScheduled(pod) && !pods.isDeleted(pod))
-                .filter(pod -> !DaemonPod.targetNode(pod).isEmpty() && !names.contains(DaemonPod.targetNode(pod)))
+                .filter(pod ->
+                        !DaemonSetPods.targetNode(pod).isEmpty() && !names.contains(DaemonSetPods.targetNode(pod)))
                 .toList();
     }
 
@@ -160,7 +165,7 @@ final class DaemonSetSync {
                 .toList();
         boolean surges = maxSurge(1) > 0;
         // Without surge two pods never run on a node: the next is created when the last has terminated.
-        if (nodeState.shouldRun() && !delayed && (surges ? running : nodeState.allPods()).isEmpty()) {
+        if (nodeState.shouldRun() && !delayed && (surges ? running : nodeState.podsIncludingTerminating()).isEmpty()) {
             queuePodCreation(nodeState);
         }
         if (!surges) {
@@ -181,7 +186,7 @@ final class DaemonSetSync {
     /** Returns false if the pod stays until the backoff of its node ends. */
     private boolean deleteFinishedPod(Pod pod, String node) {
         boolean failed = PodStates.phase(pod).equals("Failed");
-        Optional<Instant> delay = failed ? backoff.backoffUntil(daemonSet, node, now) : Optional.empty();
+        Optional<Instant> delay = failed ? backoff.checkOrStartBackoff(daemonSet, node, now) : Optional.empty();
         if (delay.isPresent()) {
             backoffExpiries.add(delay.get());
             return false;
@@ -201,7 +206,7 @@ final class DaemonSetSync {
 
     private void queuePodCreation(NodeState nodeState) {
         podsToCreate.add(
-                DaemonPod.build(daemonSet, nodeState.node(), ControllerHistory.hash(revisions.updateRevision())));
+                DaemonSetPods.build(daemonSet, nodeState.node(), ControllerHistory.hash(revisions.updateRevision())));
     }
 
     private boolean isRollingUpdate() {
@@ -229,8 +234,8 @@ final class DaemonSetSync {
     /** Replaces the pods of older revisions. An unavailable one is replaced at once, the others within the strategy's limit. */
     private void performRollingUpdate() {
         List<NodeState> used = nodeStates.stream()
-                .filter(nodeState ->
-                        nodeState.shouldRun() || !nodeState.allPods().isEmpty())
+                .filter(nodeState -> nodeState.shouldRun()
+                        || !nodeState.podsIncludingTerminating().isEmpty())
                 .toList();
         List<NodeState> outdated = used.stream()
                 .filter(nodeState -> nodeState.pods().size() == 1
@@ -263,7 +268,7 @@ final class DaemonSetSync {
     }
 
     private boolean isUpdated(Pod pod) {
-        return DaemonPod.isUpdated(daemonSet, pod, currentHashes);
+        return DaemonSetPods.isUpdated(daemonSet, pod, currentRevisionHashes);
     }
 
     private boolean isAvailable(Pod pod) {
@@ -280,8 +285,8 @@ final class DaemonSetSync {
                 .withDesiredNumberScheduled(desired)
                 .withCurrentNumberScheduled(countNodes(pod -> true))
                 .withNumberMisscheduled((int) nodeStates.stream()
-                        .filter(nodeState ->
-                                !nodeState.shouldRun() && !nodeState.allPods().isEmpty())
+                        .filter(nodeState -> !nodeState.shouldRun()
+                                && !nodeState.podsIncludingTerminating().isEmpty())
                         .count())
                 .withNumberReady(countNodes(PodStates::isReady))
                 .withUpdatedNumberScheduled(nullIfZero(countNodes(this::isUpdated)))
@@ -299,8 +304,8 @@ final class DaemonSetSync {
     /** Old revisions that still have pods are kept, and count toward the limit. */
     private void cleanUpHistory() {
         Set<String> hashes = nodeStates.stream()
-                .flatMap(nodeState -> nodeState.allPods().stream())
-                .map(DaemonPod::revisionHash)
+                .flatMap(nodeState -> nodeState.podsIncludingTerminating().stream())
+                .map(DaemonSetPods::revisionHash)
                 .collect(Collectors.toSet());
         Set<String> used = revisions.all().stream()
                 .filter(each ->
@@ -315,7 +320,9 @@ final class DaemonSetSync {
     private int countNodes(Predicate<Pod> condition) {
         return (int) nodeStates.stream()
                 .filter(nodeState -> nodeState.shouldRun()
-                        && nodeState.allPods().stream().limit(1).anyMatch(condition))
+                        && nodeState.podsIncludingTerminating().stream()
+                                .limit(1)
+                                .anyMatch(condition))
                 .count();
     }
 }

@@ -17,27 +17,27 @@ final class FailureBackoff {
     private record BackoffKey(String uid, long generation, String node) {}
 
     private final Backoff<BackoffKey> backoff = new Backoff<>(INITIAL_BACKOFF, MAX_BACKOFF, 2);
-    private final Map<BackoffKey, Instant> expiries = new HashMap<>();
+    private final Map<BackoffKey, Instant> backoffExpiries = new HashMap<>();
 
     /** Returns the end of the current delay. If there is none, the caller replaces the failed pod, and the next delay begins. */
-    synchronized Optional<Instant> backoffUntil(DaemonSet set, String node, Instant now) {
+    synchronized Optional<Instant> checkOrStartBackoff(DaemonSet set, String node, Instant now) {
         removeExpiredBefore(now.minus(MAX_BACKOFF));
         BackoffKey key =
                 new BackoffKey(set.getMetadata().getUid(), set.getMetadata().getGeneration(), node);
-        Optional<Instant> end = Optional.ofNullable(expiries.get(key)).filter(now::isBefore);
+        Optional<Instant> end = Optional.ofNullable(backoffExpiries.get(key)).filter(now::isBefore);
         if (end.isEmpty()) {
-            expiries.put(key, now.plus(backoff.nextDelay(key)));
+            backoffExpiries.put(key, now.plus(backoff.nextDelay(key)));
         }
         return end;
     }
 
     private void removeExpiredBefore(Instant limit) {
-        expiries.entrySet().stream()
+        backoffExpiries.entrySet().stream()
                 .filter(entry -> entry.getValue().isBefore(limit))
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(key -> {
-                    expiries.remove(key);
+                    backoffExpiries.remove(key);
                     backoff.reset(key);
                 });
     }

@@ -166,11 +166,11 @@ final class DeploymentSync {
             return createReplicaSet();
         }
         ReplicaSet set = newReplicaSet;
-        int size = rollout.scaledUpSize(sizeOf(set), sizesOf(oldReplicaSets));
+        int size = rollout.nextNewReplicaSetSize(sizeOf(set), sizesOf(oldReplicaSets));
         if (size != set.getSpec().getReplicas()) {
             newReplicaSet = resize(set, size);
         } else {
-            resize(rollout.scaledDownSizes(sizeOf(set), sizesOf(oldReplicaSets)));
+            resize(rollout.nextOldReplicaSetSizes(sizeOf(set), sizesOf(oldReplicaSets)));
         }
         return true;
     }
@@ -205,7 +205,7 @@ final class DeploymentSync {
         ReplicaSet desired = desiredReplicaSet();
         ReplicaSet created;
         try {
-            created = replicaSets.recordWrite(deployment, controllerClient.create(desired));
+            created = replicaSets.cacheAndRequeueOwner(deployment, controllerClient.create(desired));
             int size = desired.getSpec().getReplicas();
             if (size > 0) {
                 recordEvent(
@@ -261,7 +261,8 @@ final class DeploymentSync {
         ReplicaSet set = ReplicaSetFactory.build(deployment, hash);
         int size = isRecreateStrategy()
                 ? rollout.replicas()
-                : rollout.scaledUpSize(new Rollout.ReplicaSetSize(name(set), 0, 0, 0), sizesOf(oldReplicaSets));
+                : rollout.nextNewReplicaSetSize(
+                        new Rollout.ReplicaSetSize(name(set), 0, 0, 0), sizesOf(oldReplicaSets));
         set.getMetadata()
                 .setAnnotations(RevisionAnnotations.forNewReplicaSet(
                         deployment, null, RevisionAnnotations.maxRevision(oldReplicaSets) + 1, rollout));
@@ -287,7 +288,7 @@ final class DeploymentSync {
             int existing = deployment.getStatus() == null
                     ? 0
                     : orZero(deployment.getStatus().getReplicas());
-            resize(rollout.proportionalSizes(sizesOf(active), existing), this::updateReplicas);
+            resize(rollout.scaleProportionally(sizesOf(active), existing), this::updateReplicas);
         }
     }
 
@@ -307,11 +308,11 @@ final class DeploymentSync {
                 .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
                 .sorted(Comparator.comparingLong(RevisionAnnotations::revisionOf))
                 .limit(Math.max(0, oldReplicaSets.size() - limit))
-                .filter(DeploymentSync::isEmpty)
+                .filter(DeploymentSync::isScaledToZero)
                 .forEach(controllerClient::delete);
     }
 
-    private static boolean isEmpty(ReplicaSet set) {
+    private static boolean isScaledToZero(ReplicaSet set) {
         return set.getSpec().getReplicas() == 0
                 && set.getStatus() != null
                 && orZero(set.getStatus().getReplicas()) == 0
@@ -363,7 +364,7 @@ final class DeploymentSync {
     }
 
     private ReplicaSet updateReplicaSet(ReplicaSet set) {
-        return replicaSets.recordWrite(deployment, controllerClient.replace(set));
+        return replicaSets.cacheAndRequeueOwner(deployment, controllerClient.replace(set));
     }
 
     private void updateStatus(DeploymentStatus status) {

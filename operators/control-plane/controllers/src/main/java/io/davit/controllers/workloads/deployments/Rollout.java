@@ -51,7 +51,7 @@ record Rollout(int replicas, int maxSurge, int maxUnavailable) {
     }
 
     /** Returns the next size of the new ReplicaSet. */
-    int scaledUpSize(ReplicaSetSize current, List<ReplicaSetSize> old) {
+    int nextNewReplicaSetSize(ReplicaSetSize current, List<ReplicaSetSize> old) {
         if (current.size() >= replicas) {
             return replicas;
         }
@@ -65,7 +65,7 @@ record Rollout(int replicas, int maxSurge, int maxUnavailable) {
      *
      * @param old oldest first
      */
-    Map<String, Integer> scaledDownSizes(ReplicaSetSize current, List<ReplicaSetSize> old) {
+    Map<String, Integer> nextOldReplicaSetSizes(ReplicaSetSize current, List<ReplicaSetSize> old) {
         Map<String, Integer> sizes = new LinkedHashMap<>();
         int spare = current.size() + totalSize(old) - minAvailable() - (current.size() - current.availableReplicas());
         if (spare <= 0) {
@@ -109,7 +109,7 @@ record Rollout(int replicas, int maxSurge, int maxUnavailable) {
      * @param active the ReplicaSets that have pods, oldest first
      * @param existing the Deployment's current number of pods
      */
-    Map<String, Integer> proportionalSizes(List<ReplicaSetSize> active, int existing) {
+    Map<String, Integer> scaleProportionally(List<ReplicaSetSize> active, int existing) {
         int change = maxPods() - totalSize(active);
         List<ReplicaSetSize> largestFirst = new ArrayList<>(change > 0 ? active.reversed() : active);
         largestFirst.sort(Comparator.comparingInt(ReplicaSetSize::size).reversed());

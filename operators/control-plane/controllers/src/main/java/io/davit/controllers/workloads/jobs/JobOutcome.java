@@ -24,12 +24,12 @@ record JobOutcome(boolean success, String reason, String message) {
     private static final String SUCCESS_CRITERIA_MET_CONDITION = "SuccessCriteriaMet";
 
     /** Returns the type of the interim condition. */
-    String interimCondition() {
+    String interimConditionType() {
         return success ? SUCCESS_CRITERIA_MET_CONDITION : FAILURE_TARGET_CONDITION;
     }
 
     /** Returns the type of the terminal condition. */
-    String terminalCondition() {
+    String terminalConditionType() {
         return success ? "Complete" : "Failed";
     }
 

@@ -201,7 +201,7 @@ final class JobPods {
     }
 
     /** Returns when the next pod may start. The backoff grows with each failure until a pod succeeds. */
-    static Instant nextStartTime(List<Pod> pods) {
+    static Instant nextPodCreationTime(List<Pod> pods) {
         List<Pod> finished = pods.stream()
                 .filter(PodStates::isTerminal)
                 .sorted(Comparator.comparing(JobPods::finishTime).reversed())

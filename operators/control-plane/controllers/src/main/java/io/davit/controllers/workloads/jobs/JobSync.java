@@ -118,21 +118,21 @@ final class JobSync {
      */
     private void trackFinishedPods(List<Pod> all, List<Pod> active) {
         List<Pod> trackedPods = all.stream().filter(finalizers::hasFinalizer).toList();
-        terminatedPodCounter.countFinalizedPods(uids(trackedPods));
+        terminatedPodCounter.countPodsWithoutFinalizer(uids(trackedPods));
         List<Pod> finished = trackedPods.stream()
                 .filter(pod -> outcome.isPresent()
                         ? PodStates.isTerminal(pod) || pods.isDeleted(pod)
                         : PodStates.isTerminal(pod) || isFailed(pod))
                 .limit(MAX_PODS_PER_SYNC)
                 .collect(Collectors.toCollection(ArrayList::new));
-        finished.forEach(this::recordIndex);
+        finished.forEach(this::recordFinishedIndex);
         if (outcome.isEmpty() && job.getSpec().getBackoffLimitPerIndex() != null) {
             collectPodsAwaitingReplacement(trackedPods, active);
             finished.removeAll(failedPodsByIndex.values());
         }
         finished.stream()
                 .filter(pod ->
-                        !terminatedPodCounter.isRecorded(pod.getMetadata().getUid()))
+                        !terminatedPodCounter.isUncounted(pod.getMetadata().getUid()))
                 .forEach(this::recordFinishedPod);
         if (outcome.isEmpty()) {
             long uncounted = failedPodsByIndex.values().stream()
@@ -146,7 +146,7 @@ final class JobSync {
                     active,
                     now);
             outcome.ifPresent(outcome -> conditions.add(
-                    newCondition(outcome.interimCondition(), "True", outcome.reason(), outcome.message())));
+                    newCondition(outcome.interimConditionType(), "True", outcome.reason(), outcome.message())));
         }
         if (finished.isEmpty()) {
             return;
@@ -157,10 +157,10 @@ final class JobSync {
         finished.forEach(finalizers::removeFinalizer);
         Set<String> left = uids(trackedPods);
         left.removeAll(uids(finished));
-        terminatedPodCounter.countFinalizedPods(left);
+        terminatedPodCounter.countPodsWithoutFinalizer(left);
     }
 
-    private void recordIndex(Pod pod) {
+    private void recordFinishedIndex(Pod pod) {
         OptionalInt index = JobPods.isIndexed(job) ? JobPods.completionIndex(job, pod) : OptionalInt.empty();
         if (index.isEmpty() || isIndexFinished(index.getAsInt())) {
             return;
@@ -186,7 +186,7 @@ final class JobSync {
         Set<Integer> running = completionIndexesOf(active);
         trackedPods.stream()
                 .filter(pod -> isFailed(pod)
-                        && !terminatedPodCounter.isRecorded(pod.getMetadata().getUid()))
+                        && !terminatedPodCounter.isUncounted(pod.getMetadata().getUid()))
                 .sorted(Comparator.comparingInt(JobPods::attemptNumber))
                 .forEach(pod -> JobPods.completionIndex(job, pod).stream()
                         .filter(index -> !isIndexFinished(index) && !running.contains(index))
@@ -217,10 +217,10 @@ final class JobSync {
     private boolean isFailed(Pod pod) {
         return PodStates.isTerminal(pod)
                 ? PodStates.phase(pod).equals("Failed")
-                : pods.isDeleted(pod) && !waitsForTermination();
+                : pods.isDeleted(pod) && !onlyReplacesFailedPods();
     }
 
-    private boolean waitsForTermination() {
+    private boolean onlyReplacesFailedPods() {
         return "Failed".equals(job.getSpec().getPodReplacementPolicy());
     }
 
@@ -250,12 +250,13 @@ final class JobSync {
             return;
         }
         List<Pod> existing = new ArrayList<>(active);
-        if (waitsForTermination()) {
+        if (onlyReplacesFailedPods()) {
             existing.addAll(terminatingPods(all));
         }
         int missing = Math.min(desired - existing.size(), MAX_PODS_PER_SYNC);
         if (missing > 0
-                && (job.getSpec().getBackoffLimitPerIndex() != null || isBackoffOver(JobPods.nextStartTime(all)))) {
+                && (job.getSpec().getBackoffLimitPerIndex() != null
+                        || isBackoffOver(JobPods.nextPodCreationTime(all)))) {
             podControl.create(job, newPods(existing, missing));
         }
     }
@@ -303,11 +304,11 @@ final class JobSync {
         boolean finished = outcome.isPresent()
                 && active.isEmpty()
                 && terminating == 0
-                && terminatedPodCounter.isFullyCounted()
+                && terminatedPodCounter.hasNoUncountedPods()
                 && all.stream().noneMatch(finalizers::hasFinalizer);
         if (finished) {
             outcome.ifPresent(outcome -> conditions.add(
-                    newCondition(outcome.terminalCondition(), "True", outcome.reason(), outcome.message())));
+                    newCondition(outcome.terminalConditionType(), "True", outcome.reason(), outcome.message())));
         } else if (outcome.isEmpty()) {
             updateSuspendedCondition();
         }

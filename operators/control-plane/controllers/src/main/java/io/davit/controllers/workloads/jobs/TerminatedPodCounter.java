@@ -64,7 +64,7 @@ final class TerminatedPodCounter {
         return failedIndexes;
     }
 
-    boolean isRecorded(String uid) {
+    boolean isUncounted(String uid) {
         return uncountedSucceeded.contains(uid) || uncountedFailed.contains(uid);
     }
 
@@ -76,12 +76,12 @@ final class TerminatedPodCounter {
         uncountedFailed.add(uid);
     }
 
-    boolean isFullyCounted() {
+    boolean hasNoUncountedPods() {
         return uncountedSucceeded.isEmpty() && uncountedFailed.isEmpty();
     }
 
     /** Counts the recorded pods whose finalizers have been removed. */
-    void countFinalizedPods(Collection<String> trackedUids) {
+    void countPodsWithoutFinalizer(Collection<String> trackedUids) {
         succeededCount += (int) uncountedSucceeded.stream()
                 .filter(uid -> !trackedUids.contains(uid))
                 .count();

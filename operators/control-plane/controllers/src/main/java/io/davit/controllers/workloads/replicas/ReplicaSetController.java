@@ -37,7 +37,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
      * Each change of a pod has all its siblings counted again. After counting a large set the controller rests, so that the next count takes in many
      * changes: otherwise it would keep a processor busy while the pods start.
      */
-    private static final int LARGE_SET_THRESHOLD = 500;
+    private static final int SYNC_THROTTLE_POD_THRESHOLD = 500;
     private static final Duration SYNC_DELAY_PER_POD = Duration.ofNanos(50_000);
 
     private final String name;
@@ -72,20 +72,21 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
         Cache<T> owners = cluster.watch(adapter.kind(), Key::of);
         ControlledObjects<T, Pod> pods = new ControlledObjects<>(
                 cluster, adapter.kind(), Pod.class, owner -> adapter.spec(owner).getSelector());
-        Worker worker =
-                new Worker(cluster, pods, new PodControl<>(cluster, eventSource, pods), new RelatedPods(cluster));
+        ReplicaSetReconciler worker = new ReplicaSetReconciler(
+                cluster, pods, new PodControl<>(cluster, eventSource, pods), new RelatedPods(cluster));
         return ControllerClient.requeueOnConflict(
                 key -> owners.get(key).map(worker::sync).orElse(Result.done()));
     }
 
-    private final class Worker {
+    private final class ReplicaSetReconciler {
 
         private final Cluster cluster;
         private final ControlledObjects<T, Pod> pods;
         private final PodControl<T> podControl;
         private final RelatedPods relatedPods;
 
-        Worker(Cluster cluster, ControlledObjects<T, Pod> pods, PodControl<T> podControl, RelatedPods relatedPods) {
+        ReplicaSetReconciler(
+                Cluster cluster, ControlledObjects<T, Pod> pods, PodControl<T> podControl, RelatedPods relatedPods) {
             this.cluster = cluster;
             this.pods = pods;
             this.podControl = podControl;
@@ -120,7 +121,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
             if (failure.isPresent()) {
                 throw failure.get().cause();
             }
-            if (all.size() > LARGE_SET_THRESHOLD
+            if (all.size() > SYNC_THROTTLE_POD_THRESHOLD
                     && all.size() == adapter.spec(owner).getReplicas()) {
                 LockSupport.parkNanos(
                         SYNC_DELAY_PER_POD.multipliedBy(all.size()).toNanos());

@@ -40,7 +40,7 @@ public final class ControllerHistory<O extends HasMetadata> {
 
     private static final String HASH_LABEL = "controller.kubernetes.io/hash";
     private static final String HASH_ALPHABET = "456789bcdf";
-    private static final ObjectMapper SORTING_MAPPER =
+    private static final ObjectMapper SORTED_KEYS_MAPPER =
             new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
 
     private final ClusterClient api;
@@ -95,7 +95,7 @@ public final class ControllerHistory<O extends HasMetadata> {
         ControllerRevision update = same.get();
         if (!update.equals(all.getLast())) {
             all.remove(update);
-            update = revisions.recordWrite(
+            update = revisions.cacheAndRequeueOwner(
                     owner,
                     controllerClient.replace(new ControllerRevisionBuilder(update)
                             .withRevision(next)
@@ -112,7 +112,7 @@ public final class ControllerHistory<O extends HasMetadata> {
         }
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         metadata.putObject("labels").put(REVISION_HASH_LABEL, hash(revision));
-        return revisions.recordWrite(owner, controllerClient.patchMetadata(revision, metadata));
+        return revisions.cacheAndRequeueOwner(owner, controllerClient.patchMetadata(revision, metadata));
     }
 
     private Revisions createRevision(
@@ -120,7 +120,7 @@ public final class ControllerHistory<O extends HasMetadata> {
         for (int collisionCount = collisions; ; collisionCount++) {
             ControllerRevision desired = newRevision(owner, data, number, collisionCount);
             try {
-                ControllerRevision created = revisions.recordWrite(owner, controllerClient.create(desired));
+                ControllerRevision created = revisions.cacheAndRequeueOwner(owner, controllerClient.create(desired));
                 all.add(created);
                 return new Revisions(created, all, collisionCount);
             } catch (KubernetesClientException e) {
@@ -180,7 +180,7 @@ public final class ControllerHistory<O extends HasMetadata> {
     }
 
     /** The hashes of all revisions with the owner's current template. There are several if different controllers have each created one. */
-    public Set<String> currentHashes(O owner, Revisions existing) {
+    public Set<String> currentRevisionHashes(O owner, Revisions existing) {
         return existing.all().stream()
                 .filter(each -> each.equals(existing.updateRevision())
                         || templateOf(each).equals(templateGetter.apply(owner)))
@@ -218,8 +218,8 @@ public final class ControllerHistory<O extends HasMetadata> {
     /** Serializes the data as Go does, so that revision names match those of Kubernetes. */
     private static String toSortedJson(ObjectNode data) {
         try {
-            return SORTING_MAPPER
-                    .writeValueAsString(SORTING_MAPPER.treeToValue(data, Map.class))
+            return SORTED_KEYS_MAPPER
+                    .writeValueAsString(SORTED_KEYS_MAPPER.treeToValue(data, Map.class))
                     .replace("<", "\\u003c")
                     .replace(">", "\\u003e")
                     .replace("&", "\\u0026");

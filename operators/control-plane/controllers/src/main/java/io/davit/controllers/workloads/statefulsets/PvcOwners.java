@@ -23,25 +23,25 @@ record PvcOwners(StatefulSet set, Pod pod) {
         var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
         return ("Delete".equals(policy.getWhenDeleted()) || "Delete".equals(policy.getWhenScaled()))
                 && existing.stream()
-                        .anyMatch(each -> isReferencedBy(set, each) || isReferencedBy(pod, each)
-                                ? !isManaged(each)
+                        .anyMatch(each -> matchesKindAndName(set, each) || matchesKindAndName(pod, each)
+                                ? !refersToSetOrPod(each)
                                 : Boolean.TRUE.equals(each.getController()));
     }
 
     /** Returns the owner references with this owner. Other non-controller owners are kept. */
     List<OwnerReference> withOwner(Optional<HasMetadata> owner, List<OwnerReference> existing) {
         List<OwnerReference> owners = new ArrayList<>(
-                existing.stream().filter(each -> !isManaged(each)).toList());
+                existing.stream().filter(each -> !refersToSetOrPod(each)).toList());
         owner.map(ControllerRefs::newControllerRef).ifPresent(owners::add);
         return owners;
     }
 
-    private boolean isManaged(OwnerReference reference) {
+    private boolean refersToSetOrPod(OwnerReference reference) {
         return reference.getUid().equals(set.getMetadata().getUid())
                 || reference.getUid().equals(pod.getMetadata().getUid());
     }
 
-    private static boolean isReferencedBy(HasMetadata object, OwnerReference reference) {
+    private static boolean matchesKindAndName(HasMetadata object, OwnerReference reference) {
         return object.getKind().equals(reference.getKind())
                 && object.getMetadata().getName().equals(reference.getName());
     }

@@ -53,7 +53,7 @@ final class StatefulPodControl {
         createClaims(set, pod, desired);
         String description = "Pod " + name;
         try {
-            Pod created = pods.recordWrite(set, controllerClient.create(pod));
+            Pod created = pods.cacheAndRequeueOwner(set, controllerClient.create(pod));
             recordEvent(set, Events.Type.NORMAL, "SuccessfulCreate", "Create " + description, " successful");
             return Optional.of(created);
         } catch (KubernetesClientException e) {
@@ -119,7 +119,7 @@ final class StatefulPodControl {
         }
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
         labels.forEach(metadata.putObject("labels")::put);
-        pods.recordWrite(set, controllerClient.patchMetadata(pod, metadata));
+        pods.cacheAndRequeueOwner(set, controllerClient.patchMetadata(pod, metadata));
     }
 
     void deletePod(StatefulSet set, Pod pod) {

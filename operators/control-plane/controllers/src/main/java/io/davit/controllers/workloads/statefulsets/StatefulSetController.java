@@ -38,9 +38,9 @@ public final class StatefulSetController implements Controller {
                 set -> set.getSpec().getSelector(),
                 (set, pod) -> PodIdentity.ordinal(set, pod) >= 0);
         Cache<PersistentVolumeClaim> claims =
-                cluster.watchAll(PersistentVolumeClaim.class, claim -> ownersByName(claim, sets));
+                cluster.watchAll(PersistentVolumeClaim.class, claim -> statefulSetsMatchingName(claim, sets));
         // A pod of another owner, or of none, may hold the name that a StatefulSet waits for.
-        cluster.watchAll(Pod.class, pod -> ownersByName(pod, sets));
+        cluster.watchAll(Pod.class, pod -> statefulSetsMatchingName(pod, sets));
         ControllerHistory<StatefulSet> history = new ControllerHistory<>(
                 cluster,
                 StatefulSet.class,
@@ -54,7 +54,7 @@ public final class StatefulSetController implements Controller {
     }
 
     /** The StatefulSets whose pod or PVC could have this object's name, which is {@code [template-]set-ordinal}. */
-    private static List<Key> ownersByName(HasMetadata object, Cache<StatefulSet> sets) {
+    private static List<Key> statefulSetsMatchingName(HasMetadata object, Cache<StatefulSet> sets) {
         String name = object.getMetadata().getName();
         int end = name.lastIndexOf('-');
         if (end < 0 || !name.chars().skip(end + 1L).allMatch(Character::isDigit)) {

@@ -82,7 +82,7 @@ class DaemonSetControllerTest {
     }
 
     @Test
-    void countsSurgedNodeAsUpdatedAfterOldPodTerminates() {
+    void countsNodeAsUpdatedOnlyAfterOldPodIsGone() {
         Pod old = startAndUpdate("maxSurge: 1, maxUnavailable: 0");
         List<Pod> both = cluster.awaitActivePods(2);
         cluster.eventually(() -> assertThat(status().getObservedGeneration()).isEqualTo(2));
@@ -152,7 +152,7 @@ class DaemonSetControllerTest {
         createDaemonSet("", true);
         cluster.start(new DaemonSetController());
 
-        String hash = DaemonPod.revisionHash(cluster.awaitActivePods(1).getFirst());
+        String hash = DaemonSetPods.revisionHash(cluster.awaitActivePods(1).getFirst());
         assertThat(hash).isNotEmpty();
         assertThat(cluster.getSingle(ControllerRevision.class).getMetadata().getLabels())
                 .containsEntry("controller-revision-hash", hash);
@@ -176,7 +176,7 @@ class DaemonSetControllerTest {
                                 .getKubernetesSerialization()
                                 .asJson(set.getSpec().getTemplate())));
         Pod pod = cluster.client()
-                .resource(DaemonPod.build(set, nodeName, podHash))
+                .resource(DaemonSetPods.build(set, nodeName, podHash))
                 .create();
         cluster.markReady(pod);
 

@@ -46,8 +46,8 @@ class RolloutTest {
         ReplicaSetSize current = replicaSet("new", size, available);
         List<ReplicaSetSize> old = List.of(replicaSet("old", oldSize, oldAvailable));
 
-        int grown = rollout.scaledUpSize(current, old);
-        int left = grown == size ? rollout.scaledDownSizes(current, old).getOrDefault("old", oldSize) : oldSize;
+        int grown = rollout.nextNewReplicaSetSize(current, old);
+        int left = grown == size ? rollout.nextOldReplicaSetSizes(current, old).getOrDefault("old", oldSize) : oldSize;
 
         assertThat(List.of(grown, left)).containsExactly(expectedNewSize, expectedOldSize);
     }
@@ -56,7 +56,7 @@ class RolloutTest {
     void scalesDownUnavailablePodsOfTheOldestSetFirst() {
         Rollout rollout = new Rollout(10, 3, 2);
 
-        assertThat(rollout.scaledDownSizes(
+        assertThat(rollout.nextOldReplicaSetSizes(
                         replicaSet("new", 3, 3), List.of(replicaSet("first", 4, 1), replicaSet("second", 6, 6))))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("first", 0, "second", 5));
     }
@@ -77,11 +77,11 @@ class RolloutTest {
         ReplicaSetSize current = replicaSet("new", 0, 0);
         for (int step = 0; current.availableReplicas() < 10 || old.size() > 0; step++) {
             assertThat(step).as("steps of " + rollout).isLessThan(500);
-            int grown = rollout.scaledUpSize(current, List.of(old));
+            int grown = rollout.nextNewReplicaSetSize(current, List.of(old));
             if (grown != current.size()) {
                 current = replicaSet("new", grown, current.availableReplicas());
             } else {
-                int left = rollout.scaledDownSizes(current, List.of(old)).getOrDefault("old", old.size());
+                int left = rollout.nextOldReplicaSetSizes(current, List.of(old)).getOrDefault("old", old.size());
                 old = replicaSet("old", left, Math.min(left, old.availableReplicas()));
             }
             assertThat(current.size() + old.size())
@@ -105,7 +105,7 @@ class RolloutTest {
                 List.of(new ReplicaSetSize("old", old, old, max), new ReplicaSetSize("new", current, 0, max)));
 
         Map<String, Integer> sizes =
-                new Rollout(replicas, (replicas + 3) / 4, replicas / 4).proportionalSizes(active, 13);
+                new Rollout(replicas, (replicas + 3) / 4, replicas / 4).scaleProportionally(active, 13);
 
         assertThat(sizes).isEqualTo(Map.of("old", expectedOldSize, "new", expectedNewSize));
     }

@@ -135,7 +135,7 @@ class StatefulSetControllerTest {
     }
 
     @Test
-    void setsCondemnedPodAsPvcOwnerOnlyJustBeforeDeletion() {
+    void defersPvcOwnerReferenceUntilPodIsScaledDown() {
         HasMetadata set = createStatefulSet("replicas: 1, " + SPEC_WITH_PVCS);
         startReadyPods(1);
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record AllocationResultFactory(
         ResourceClaim claim,
-        List<DeviceAllocator.DeviceChoice> choices,
+        List<DeviceAllocator.SelectedDevice> choices,
         DeviceAllocationState allocationState,
         String nodeName) {
 
@@ -41,7 +41,7 @@ record AllocationResultFactory(
                 .build();
     }
 
-    private static DeviceRequestAllocationResult toDeviceResult(DeviceAllocator.DeviceChoice choice) {
+    private static DeviceRequestAllocationResult toDeviceResult(DeviceAllocator.SelectedDevice choice) {
         CandidateDevice.Id id = choice.device().id();
         return new DeviceRequestAllocationResultBuilder()
                 .withRequest(choice.subRequest().name())
@@ -59,7 +59,7 @@ record AllocationResultFactory(
     private List<DeviceAllocationConfiguration> buildConfiguration() {
         Map<String, List<String>> classes = new LinkedHashMap<>();
         for (RequestAlternative alternative : choices.stream()
-                .map(DeviceAllocator.DeviceChoice::subRequest)
+                .map(DeviceAllocator.SelectedDevice::subRequest)
                 .distinct()
                 .toList()) {
             classes.computeIfAbsent(alternative.deviceClassName(), any -> new ArrayList<>())
@@ -70,25 +70,25 @@ record AllocationResultFactory(
                 .findDeviceClass(name)
                 .ifPresent(type -> type.getSpec().getConfig().stream()
                         .map(each -> new DeviceAllocationConfiguration(
-                                each.getOpaque(), emptyIfAllRequests(requests), "FromClass"))
+                                each.getOpaque(), requestNamesOrEmptyForAll(requests), "FromClass"))
                         .forEach(all::add)));
         for (DeviceClaimConfiguration each : claim.getSpec().getDevices().getConfig()) {
             if (choices.stream().anyMatch(choice -> choice.subRequest().isListedIn(each.getRequests()))) {
                 all.add(new DeviceAllocationConfiguration(
-                        each.getOpaque(), emptyIfAllRequests(each.getRequests()), "FromClaim"));
+                        each.getOpaque(), requestNamesOrEmptyForAll(each.getRequests()), "FromClaim"));
             }
         }
         return all;
     }
 
-    private List<String> emptyIfAllRequests(List<String> requests) {
+    private List<String> requestNamesOrEmptyForAll(List<String> requests) {
         return requests.size() == claim.getSpec().getDevices().getRequests().size() ? List.of() : requests;
     }
 
     /** Returns the selector of the nodes that can access all allocated devices, or null for all nodes. */
     private @Nullable NodeSelector buildNodeSelector() {
         NodeSelectorTerm all = new NodeSelectorTerm();
-        for (DeviceAllocator.DeviceChoice choice : choices) {
+        for (DeviceAllocator.SelectedDevice choice : choices) {
             boolean bindsToNode = Boolean.TRUE.equals(choice.device().device().getBindsToNode());
             String name = bindsToNode ? nodeName : choice.device().nodeName();
             if (name != null) {

@@ -29,7 +29,7 @@ public final class BindingConditions {
      * @return empty if all conditions are met
      * @throws SchedulingException if a driver reports a failure, or on timeout
      */
-    public static Optional<Duration> remainingWait(Collection<ResourceClaim> claims, Instant now) {
+    public static Optional<Duration> remainingBindingTimeout(Collection<ResourceClaim> claims, Instant now) {
         Optional<Duration> min = Optional.empty();
         for (ResourceClaim claim : claims) {
             if (!areBindingConditionsMet(claim)) {

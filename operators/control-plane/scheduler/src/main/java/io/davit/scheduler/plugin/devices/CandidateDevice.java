@@ -37,20 +37,20 @@ record CandidateDevice(Id id, Device device, ResourceSliceSpec slice) {
     /** Returns the node that the device is local to, or null. */
     @Nullable
     String nodeName() {
-        return hasOwnNodeSelection() ? device.getNodeName() : slice.getNodeName();
+        return usesPerDeviceNodeSelection() ? device.getNodeName() : slice.getNodeName();
     }
 
     /** Returns the selector of the nodes that can access the device, or null if it has none. */
     @Nullable
     NodeSelector nodeSelector() {
-        return hasOwnNodeSelection() ? device.getNodeSelector() : slice.getNodeSelector();
+        return usesPerDeviceNodeSelection() ? device.getNodeSelector() : slice.getNodeSelector();
     }
 
     boolean isOnAllNodes() {
-        return Boolean.TRUE.equals(hasOwnNodeSelection() ? device.getAllNodes() : slice.getAllNodes());
+        return Boolean.TRUE.equals(usesPerDeviceNodeSelection() ? device.getAllNodes() : slice.getAllNodes());
     }
 
-    private boolean hasOwnNodeSelection() {
+    private boolean usesPerDeviceNodeSelection() {
         return Boolean.TRUE.equals(slice.getPerDeviceNodeSelection());
     }
 

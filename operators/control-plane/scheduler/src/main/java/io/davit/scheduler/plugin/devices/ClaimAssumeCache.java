@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ClaimAssumeCache implements ObjectLister<ResourceClaim> {
 
     private final ObjectLister<ResourceClaim> lister;
-    private final Map<Key, Assumption> assumptions = new ConcurrentHashMap<>();
+    private final Map<Key, AssumedClaim> assumedClaims = new ConcurrentHashMap<>();
 
-    private record Assumption(String podUid, ResourceClaim claim) {}
+    private record AssumedClaim(String podUid, ResourceClaim claim) {}
 
     public ClaimAssumeCache(ObjectLister<ResourceClaim> lister) {
         this.lister = lister;
@@ -25,18 +25,18 @@ public final class ClaimAssumeCache implements ObjectLister<ResourceClaim> {
 
     @Override
     public Optional<ResourceClaim> get(Key key) {
-        return lister.get(key).map(this::withAssumption);
+        return lister.get(key).map(this::assumedOrCached);
     }
 
     @Override
     public List<ResourceClaim> all() {
-        return assumptions.isEmpty()
+        return assumedClaims.isEmpty()
                 ? lister.all()
-                : lister.all().stream().map(this::withAssumption).toList();
+                : lister.all().stream().map(this::assumedOrCached).toList();
     }
 
-    private ResourceClaim withAssumption(ResourceClaim claim) {
-        Assumption assumption = assumptions.get(Key.of(claim));
+    private ResourceClaim assumedOrCached(ResourceClaim claim) {
+        AssumedClaim assumption = assumedClaims.get(Key.of(claim));
         return assumption == null
                         || !assumption
                                 .claim()
@@ -49,21 +49,21 @@ public final class ClaimAssumeCache implements ObjectLister<ResourceClaim> {
 
     /** Assumes the updated claims for a pod. */
     public void assume(String podUid, List<ResourceClaim> claims) {
-        claims.forEach(claim -> assumptions.put(Key.of(claim), new Assumption(podUid, claim)));
+        claims.forEach(claim -> assumedClaims.put(Key.of(claim), new AssumedClaim(podUid, claim)));
     }
 
     /** Returns the claims assumed for the pod. */
     public List<ResourceClaim> assumedClaimsOf(String podUid) {
-        return assumptions.isEmpty()
+        return assumedClaims.isEmpty()
                 ? List.of()
-                : assumptions.values().stream()
+                : assumedClaims.values().stream()
                         .filter(each -> each.podUid().equals(podUid))
-                        .map(Assumption::claim)
+                        .map(AssumedClaim::claim)
                         .toList();
     }
 
     /** Forgets the pod's assumed claims, whether they were written or not. */
     public void forget(String podUid) {
-        assumptions.values().removeIf(each -> each.podUid().equals(podUid));
+        assumedClaims.values().removeIf(each -> each.podUid().equals(podUid));
     }
 }

@@ -41,15 +41,15 @@ final class DeviceAllocator {
     private final DeviceAllocationState state;
     private final List<CandidateDevice> devices;
     private final SharedCounters counters;
-    private final Map<RequestAlternative, List<CandidateDevice>> matchCache = new HashMap<>();
-    private final Map<CandidateDevice, Value> celValues = new IdentityHashMap<>();
-    private final List<DeviceChoice> selectedDevices = new ArrayList<>();
+    private final Map<RequestAlternative, List<CandidateDevice>> matchingDevicesCache = new HashMap<>();
+    private final Map<CandidateDevice, Value> celValuesByDevice = new IdentityHashMap<>();
+    private final List<SelectedDevice> selectedDevices = new ArrayList<>();
     private int stepCount;
 
     /**
      * @param claimIndex the index of the claim that gets the device
      */
-    record DeviceChoice(int claimIndex, RequestAlternative subRequest, CandidateDevice device) {}
+    record SelectedDevice(int claimIndex, RequestAlternative subRequest, CandidateDevice device) {}
 
     DeviceAllocator(List<ResourceClaim> claims, NodeInfo node, DeviceAllocationState state) {
         this.claims = claims;
@@ -60,7 +60,7 @@ final class DeviceAllocator {
     }
 
     /** Returns the allocated devices, or empty if the node cannot satisfy the claims. */
-    Optional<List<DeviceChoice>> allocate() {
+    Optional<List<SelectedDevice>> allocate() {
         return allocateRequest(0, 0) ? Optional.of(List.copyOf(selectedDevices)) : Optional.empty();
     }
 
@@ -74,8 +74,8 @@ final class DeviceAllocator {
             return allocateRequest(claimIndex + 1, 0);
         }
         for (RequestAlternative alternative : RequestAlternative.of(requests.get(requestIndex))) {
-            List<CandidateDevice> candidates =
-                    matchCache.computeIfAbsent(alternative, each -> matchingDevices(each, claims.get(claimIndex)));
+            List<CandidateDevice> candidates = matchingDevicesCache.computeIfAbsent(
+                    alternative, each -> matchingDevices(each, claims.get(claimIndex)));
             long count = alternative.allDevices() ? candidates.size() : alternative.count();
             if (count > 0
                     && count <= candidates.size()
@@ -104,7 +104,7 @@ final class DeviceAllocator {
             return allocateRequest(claimIndex, requestIndex + 1);
         }
         for (int i = from; i + count <= candidates.size() && stepCount++ < MAX_SEARCH_STEPS; i++) {
-            DeviceChoice choice = new DeviceChoice(claimIndex, alternative, candidates.get(i));
+            SelectedDevice choice = new SelectedDevice(claimIndex, alternative, candidates.get(i));
             if (isDeviceAvailable(choice)
                     && satisfiesConstraints(choice)
                     && (alternative.adminAccess() || counters.tryConsume(choice.device()))) {
@@ -121,7 +121,7 @@ final class DeviceAllocator {
         return false;
     }
 
-    private boolean isDeviceAvailable(DeviceChoice choice) {
+    private boolean isDeviceAvailable(SelectedDevice choice) {
         boolean allocatedHere = selectedDevices.stream()
                 .filter(other -> other.device().id().equals(choice.device().id()))
                 .anyMatch(other -> !choice.subRequest().adminAccess() || other.claimIndex() == choice.claimIndex());
@@ -131,12 +131,12 @@ final class DeviceAllocator {
     }
 
     /** Returns whether the device satisfies the claim's constraints, given the devices already chosen. */
-    private boolean satisfiesConstraints(DeviceChoice choice) {
+    private boolean satisfiesConstraints(SelectedDevice choice) {
         return claims.get(choice.claimIndex()).getSpec().getDevices().getConstraints().stream()
                 .allMatch(constraint -> satisfiesConstraints(choice, constraint));
     }
 
-    private boolean satisfiesConstraints(DeviceChoice choice, DeviceConstraint constraint) {
+    private boolean satisfiesConstraints(SelectedDevice choice, DeviceConstraint constraint) {
         if (!choice.subRequest().isListedIn(constraint.getRequests())) {
             return true;
         }
@@ -163,7 +163,7 @@ final class DeviceAllocator {
         return devices.stream()
                 .filter(device -> hasCapacity(device, alternative) && toleratesTaints(device, alternative))
                 .filter(device -> {
-                    Value value = celValues.computeIfAbsent(
+                    Value value = celValuesByDevice.computeIfAbsent(
                             device, each -> each.toDeviceFacts().value());
                     return DeviceSelectorEvaluator.matchesAll(
                                     deviceClass.getSpec().getSelectors(),

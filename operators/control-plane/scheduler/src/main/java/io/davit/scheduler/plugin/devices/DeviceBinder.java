@@ -80,7 +80,7 @@ public final class DeviceBinder {
      */
     public Optional<Duration> remainingBindingWait(List<ResourceClaim> used) {
         try {
-            return BindingConditions.remainingWait(used, cluster.now());
+            return BindingConditions.remainingBindingTimeout(used, cluster.now());
         } catch (SchedulingException e) {
             used.stream().filter(BindingConditions::isPreparedForSinglePod).forEach(this::deallocate);
             throw e;

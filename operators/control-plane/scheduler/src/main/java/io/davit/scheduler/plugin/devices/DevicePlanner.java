@@ -23,13 +23,13 @@ public final class DevicePlanner {
         }
         List<ResourceClaim> unallocated = DynamicResourcesFilter.unallocatedClaims(claims);
         DeviceAllocationState state = DeviceAllocationState.of(cluster.listers());
-        List<DeviceAllocator.DeviceChoice> choices =
+        List<DeviceAllocator.SelectedDevice> choices =
                 new DeviceAllocator(unallocated, node, state).allocate().orElse(List.of());
         List<ResourceClaim> changed = new ArrayList<>();
         for (ResourceClaim claim : claims.all()) {
             int number = unallocated.indexOf(claim);
             if (number >= 0) {
-                List<DeviceAllocator.DeviceChoice> claimChoices = choices.stream()
+                List<DeviceAllocator.SelectedDevice> claimChoices = choices.stream()
                         .filter(each -> each.claimIndex() == number)
                         .toList();
                 changed.add(withReservation(

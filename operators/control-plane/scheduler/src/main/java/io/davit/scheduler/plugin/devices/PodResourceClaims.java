@@ -61,7 +61,7 @@ public record PodResourceClaims(List<ResourceClaim> all, String pendingReason) {
     }
 
     /** Returns whether the pod references the claim, or a template that it may have been created from. */
-    public static boolean mayUse(Pod pod, ResourceClaim claim) {
+    public static boolean mayReferenceClaim(Pod pod, ResourceClaim claim) {
         return pod.getSpec().getResourceClaims().stream()
                         .anyMatch(podClaim -> claim.getMetadata().getName().equals(podClaim.getResourceClaimName()))
                 || isOwnedBy(pod, claim);

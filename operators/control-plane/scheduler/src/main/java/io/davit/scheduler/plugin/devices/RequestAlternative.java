@@ -47,7 +47,7 @@ record RequestAlternative(
                 name,
                 request.getDeviceClassName(),
                 request.getSelectors(),
-                isAllMode(request.getAllocationMode()),
+                isAllocationModeAll(request.getAllocationMode()),
                 countOrDefault(request.getCount()),
                 Boolean.TRUE.equals(request.getAdminAccess()),
                 request.getTolerations(),
@@ -60,14 +60,14 @@ record RequestAlternative(
                 name + "/" + request.getName(),
                 request.getDeviceClassName(),
                 request.getSelectors(),
-                isAllMode(request.getAllocationMode()),
+                isAllocationModeAll(request.getAllocationMode()),
                 countOrDefault(request.getCount()),
                 false,
                 request.getTolerations(),
                 capacityRequests(request.getCapacity()));
     }
 
-    private static boolean isAllMode(@Nullable String mode) {
+    private static boolean isAllocationModeAll(@Nullable String mode) {
         return "All".equals(mode);
     }
 

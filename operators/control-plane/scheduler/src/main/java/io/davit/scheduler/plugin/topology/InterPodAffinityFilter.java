@@ -26,10 +26,11 @@ public final class InterPodAffinityFilter {
         DomainCounts affinityCounts = new DomainCounts(
                 affinity.isEmpty()
                         ? List.of()
-                        : cluster.podIndex().findCandidates(affinity.getFirst().getLabelSelector()),
+                        : cluster.podIndex()
+                                .findCandidatePods(affinity.getFirst().getLabelSelector()),
                 other -> matchesAll(affinity, pod, other, cluster) ? affinityKeys : List.of());
         DomainCounts antiAffinityCounts = new DomainCounts(
-                antiAffinity.isEmpty() ? List.of() : cluster.podIndex().findCandidatesForTerms(antiAffinity),
+                antiAffinity.isEmpty() ? List.of() : cluster.podIndex().findCandidatePodsForTerms(antiAffinity),
                 other -> matchingTopologyKeys(antiAffinity, pod, other, cluster));
         DomainCounts existingAntiAffinityCounts = new DomainCounts(
                 cluster.podIndex().findPodsWithAffinityFor(pod),

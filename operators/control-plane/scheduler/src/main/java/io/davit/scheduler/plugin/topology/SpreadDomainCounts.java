@@ -47,7 +47,7 @@ record SpreadDomainCounts(Set<String> domains, Map<String, Integer> podCounts) {
                 }
             }
         } else {
-            for (AssignedPod each : cluster.podIndex().findCandidates(constraint.getLabelSelector())) {
+            for (AssignedPod each : cluster.podIndex().findCandidatePods(constraint.getLabelSelector())) {
                 if (matches(constraint, pod, each.pod()) && counts.test(each.node())) {
                     pods.merge(String.valueOf(each.node().label(key)), 1, Integer::sum);
                 }

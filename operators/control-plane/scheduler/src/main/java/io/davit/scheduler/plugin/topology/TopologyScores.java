@@ -95,7 +95,7 @@ public final class TopologyScores {
         AffinityWeights affinityWeights = new AffinityWeights(cluster);
         if (pod.affinityTerms().hasPreferredTerms()) {
             for (AssignedPod each : cluster.podIndex()
-                    .findCandidatesForTerms(pod.affinityTerms().preferredTerms())) {
+                    .findCandidatePodsForTerms(pod.affinityTerms().preferredTerms())) {
                 affinityWeights.add(pod.affinityTerms().preferredAffinity(), 1, pod, each.pod(), each.node());
                 affinityWeights.add(pod.affinityTerms().preferredAntiAffinity(), -1, pod, each.pod(), each.node());
             }

@@ -33,7 +33,7 @@ public final class VolumeBinder {
             return; // already reserved for this PVC
         }
         ObjectMeta meta = pvc.getMetadata();
-        ObjectNode patch = conditionalPatch(volume.getMetadata());
+        ObjectNode patch = optimisticLockPatch(volume.getMetadata());
         patch.putObject("spec")
                 .putObject("claimRef")
                 .put("apiVersion", "v1")
@@ -45,7 +45,7 @@ public final class VolumeBinder {
     }
 
     private void setSelectedNode(PersistentVolumeClaim pvc, String nodeName) {
-        ObjectNode patch = conditionalPatch(pvc.getMetadata());
+        ObjectNode patch = optimisticLockPatch(pvc.getMetadata());
         ((ObjectNode) patch.get("metadata"))
                 .putObject("annotations")
                 .put(PvcMatcher.SELECTED_NODE_ANNOTATION, nodeName);
@@ -53,7 +53,7 @@ public final class VolumeBinder {
     }
 
     /** Returns a patch that fails if the object has changed since the decision. */
-    private static ObjectNode conditionalPatch(ObjectMeta object) {
+    private static ObjectNode optimisticLockPatch(ObjectMeta object) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("resourceVersion", object.getResourceVersion());
         return patch;

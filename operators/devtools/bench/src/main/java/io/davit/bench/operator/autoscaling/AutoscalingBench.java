@@ -17,7 +17,7 @@ import java.util.Locale;
 public final class AutoscalingBench {
 
     private static final Duration SYNC_PERIOD = Duration.ofSeconds(15);
-    private static final int PERIOD_COUNT = 3;
+    private static final int MEASURED_SYNC_PERIODS = 3;
     private static final long TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
 
     private AutoscalingBench() {}
@@ -36,20 +36,20 @@ public final class AutoscalingBench {
             long before = usedHeapBytes();
             try (ControlPlane operator =
                     ControlPlane.start(config, List.of(new HpaController(HpaSettings.DEFAULT)), clock)) {
-                awaitDecisions(operator, api, autoscalers);
+                awaitScalingDecisions(operator, api, autoscalers);
                 long lists = api.requestCount("list metrics");
                 double seconds = 0;
-                for (int period = 1; period <= PERIOD_COUNT; period++) {
+                for (int period = 1; period <= MEASURED_SYNC_PERIODS; period++) {
                     long startTime = System.nanoTime();
                     clock.advance(SYNC_PERIOD);
-                    awaitDecisions(operator, api, (long) autoscalers * (period + 1));
+                    awaitScalingDecisions(operator, api, (long) autoscalers * (period + 1));
                     seconds = (System.nanoTime() - startTime) / 1e9;
                     progress.printf(Locale.ROOT, "  %,d autoscalers in %.1f s%n", autoscalers, seconds);
                 }
                 return formatRow("time to decide all (period: 15 s), s", seconds)
                         + formatRow(
                                 "metrics list requests per period",
-                                (api.requestCount("list metrics") - lists) / (double) PERIOD_COUNT)
+                                (api.requestCount("list metrics") - lists) / (double) MEASURED_SYNC_PERIODS)
                         + formatRow("pod list requests in total", api.requestCount("list pods"))
                         + formatRow(
                                 "memory per autoscaler with 3 pods, KB",
@@ -58,7 +58,7 @@ public final class AutoscalingBench {
         }
     }
 
-    private static void awaitDecisions(ControlPlane operator, StubApiServer api, long decisionCount)
+    private static void awaitScalingDecisions(ControlPlane operator, StubApiServer api, long decisionCount)
             throws InterruptedException {
         long startTime = System.nanoTime();
         while (api.requestCount("get scale") < decisionCount || !operator.isIdle()) {

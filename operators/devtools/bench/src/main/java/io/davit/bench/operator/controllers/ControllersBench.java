@@ -11,7 +11,7 @@ import java.util.Locale;
 public final class ControllersBench {
 
     private static final int WARM_UP_OBJECT_COUNT = 300;
-    private static final long BASELINE_MILLIS = 2_000;
+    private static final long BASELINE_DURATION_MILLIS = 2_000;
 
     private ControllersBench() {}
 
@@ -35,9 +35,9 @@ public final class ControllersBench {
             try (LatencyProbe latencyProbe = new LatencyProbe(client)) {
                 GarbageCollectionScenario owned = new GarbageCollectionScenario(client, "dependents", dependents);
                 NamespaceDeletionScenario scenario = new NamespaceDeletionScenario(client, "crowd", objects);
-                Thread.sleep(BASELINE_MILLIS / 2); // discards the JIT warm-up
+                Thread.sleep(BASELINE_DURATION_MILLIS / 2); // discards the JIT warm-up
                 latencyProbe.drainLatency();
-                Thread.sleep(BASELINE_MILLIS);
+                Thread.sleep(BASELINE_DURATION_MILLIS);
                 Latency baseline = latencyProbe.drainLatency();
                 progress.println("  deleting an owner with " + dependents + " dependents");
                 double collected = owned.measureOwnerDeletionSeconds();

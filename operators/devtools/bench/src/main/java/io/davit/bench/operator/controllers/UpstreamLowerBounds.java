@@ -13,9 +13,9 @@ final class UpstreamLowerBounds {
 
     private static final double QPS = 20;
     private static final double BURST = 30;
-    private static final double NAMESPACE_DELAY_SECONDS = 5;
-    private static final double POD_DELAY_SECONDS = 30 / 2.0 + 1;
-    private static final double FINALIZER_DELAY_SECONDS = 7 + 1;
+    private static final double NAMESPACE_DELETION_DELAY_SECONDS = 5;
+    private static final double POD_TERMINATION_WAIT_SECONDS = 30 / 2.0 + 1;
+    private static final double FINALIZER_RETRY_SECONDS = 7 + 1;
 
     private UpstreamLowerBounds() {}
 
@@ -24,8 +24,8 @@ final class UpstreamLowerBounds {
     }
 
     static double namespaceDeletionSeconds(int pvcCount) {
-        return NAMESPACE_DELAY_SECONDS
-                + POD_DELAY_SECONDS
-                + Math.max(FINALIZER_DELAY_SECONDS, (pvcCount - BURST) / QPS);
+        return NAMESPACE_DELETION_DELAY_SECONDS
+                + POD_TERMINATION_WAIT_SECONDS
+                + Math.max(FINALIZER_RETRY_SECONDS, (pvcCount - BURST) / QPS);
     }
 }

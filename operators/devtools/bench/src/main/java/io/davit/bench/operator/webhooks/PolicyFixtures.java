@@ -6,7 +6,7 @@ import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.DenyAllAuthorizer;
-import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.WorkloadOwnerResolver;
@@ -43,14 +43,14 @@ final class PolicyFixtures {
             manifests.addAll(Manifests.read("teams", teamPolicy(team, resource).getBytes(StandardCharsets.UTF_8)));
         }
         PolicySet policies = new PolicySet(
-                PolicyFiles.validate(
+                PolicyManifestValidator.validate(
                         PolicyObjects.withMissingBindings(manifests, Action.Warn), BuiltInPolicies.JAVA_POLICIES),
                 BuiltInPolicies.JAVA_POLICIES,
                 Clock.systemUTC());
         KnownObjects knownObjects = new KnownObjects();
         return PolicyWebhook.validating(
                 policies,
-                new PolicyWebhook.Lookups(
+                new PolicyWebhook.ClusterAccess(
                         knownObjects,
                         knownObjects::namespace,
                         user -> new DenyAllAuthorizer(),

@@ -55,7 +55,8 @@ public final class WebhookBench {
         Map<String, Function<WebhookRequest, WebhookResponse>> handlers = new LinkedHashMap<>();
         handlers.put(
                 "a @Check method",
-                handlerFor(WebhookPaths.CHECK_PATH_PREFIX + webhooks.getFirst().name(), webhooks, List.of()));
+                handlerFor(
+                        WebhookPaths.VALIDATE_PATH_PREFIX + webhooks.getFirst().name(), webhooks, List.of()));
         for (PolicySetSize size : POLICY_SET_SIZES) {
             ReviewEndpoint policies = PolicyFixtures.createWebhook(size.total(), size.matching());
             handlers.put(

@@ -36,10 +36,10 @@ record PodCreator(String url, SSLSocketFactory socketFactory) {
 
     private static final int CONCURRENCY = 16;
     private static final int TIMEOUT_MINUTES = 5;
-    private static final String NAME_FIELD_PREFIX = "\"name\":\"";
+    private static final String JSON_NAME_FIELD_PREFIX = "\"name\":\"";
 
     /** A scheduler name that no scheduler handles. */
-    private static final String UNKNOWN_SCHEDULER = "nobody";
+    private static final String NONEXISTENT_SCHEDULER_NAME = "nobody";
 
     /**
      * @param config a configuration with a client certificate
@@ -76,7 +76,7 @@ record PodCreator(String url, SSLSocketFactory socketFactory) {
             if (found < count) {
                 throw new IllegalStateException("the watch ended when " + found + " of " + count + " pods were ready");
             }
-            return perSecond(count, startTime);
+            return ratePerSecond(count, startTime);
         } catch (IOException | ExecutionException | TimeoutException e) {
             throw new IllegalStateException("not all of " + count + " pods became ready: " + e, e);
         }
@@ -85,8 +85,8 @@ record PodCreator(String url, SSLSocketFactory socketFactory) {
     /** Creates pods that are never scheduled, and returns how many were created per second. */
     double measureCreateRate(String name, int count) throws InterruptedException {
         long startTime = System.nanoTime();
-        createPods(name, count, UNKNOWN_SCHEDULER);
-        return perSecond(count, startTime);
+        createPods(name, count, NONEXISTENT_SCHEDULER_NAME);
+        return ratePerSecond(count, startTime);
     }
 
     private HttpsURLConnection openConnection(String query) throws IOException {
@@ -111,7 +111,7 @@ record PodCreator(String url, SSLSocketFactory socketFactory) {
                 break;
             }
             if (event.contains("\"ready\":true")) {
-                int name = event.indexOf(NAME_FIELD_PREFIX) + NAME_FIELD_PREFIX.length();
+                int name = event.indexOf(JSON_NAME_FIELD_PREFIX) + JSON_NAME_FIELD_PREFIX.length();
                 ready.add(event.substring(name, event.indexOf('"', name)));
             }
         }
@@ -124,8 +124,8 @@ record PodCreator(String url, SSLSocketFactory socketFactory) {
         AtomicInteger next = new AtomicInteger();
         Callable<Integer> client = () -> {
             for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
-                post("{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{" + NAME_FIELD_PREFIX + name + "-" + number
-                        + rest);
+                post("{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{" + JSON_NAME_FIELD_PREFIX + name + "-"
+                        + number + rest);
             }
             return count;
         };
@@ -150,7 +150,7 @@ record PodCreator(String url, SSLSocketFactory socketFactory) {
         }
     }
 
-    private static double perSecond(int count, long startTime) {
+    private static double ratePerSecond(int count, long startTime) {
         return count * 1e9 / (System.nanoTime() - startTime);
     }
 }

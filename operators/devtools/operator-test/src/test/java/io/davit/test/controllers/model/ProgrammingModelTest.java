@@ -49,7 +49,7 @@ class ProgrammingModelTest {
 
     @Test
     @Tag("slow")
-    void blocksOnlyResourcesThatNeedMissingKind(TestCluster cluster) {
+    void missingCrdBlocksOnlyResourcesThatUseIt(TestCluster cluster) {
         cluster.awaitReady(cluster.apply(Thing.of("optional", "plain", "plain")));
         Thing monitored = cluster.apply(Thing.of("optional", "monitored"));
         assertThat(cluster.awaitReason(monitored, "MissingKind").getMessage())
@@ -118,7 +118,7 @@ class ProgrammingModelTest {
     }
 
     @Test
-    void waitsForEachReferenceOfAList(TestCluster cluster) {
+    void waitsUntilAllReferencedObjectsExist(TestCluster cluster) {
         cluster.apply(SECRET_YAML.formatted("one", "a"));
         Thing thing = cluster.apply(Thing.of("several", "two,one"));
         assertThat(cluster.awaitReason(thing, "Missing").getMessage()).endsWith("/two does not exist");
@@ -164,7 +164,7 @@ class ProgrammingModelTest {
     }
 
     @Test
-    void treatsCustomResourceArgumentWithoutStatusAsNotReady(TestCluster cluster) {
+    void treatsDependencyWithoutStatusAsNotReady(TestCluster cluster) {
         Thing thing = cluster.apply(Thing.of("statusless", "x"));
         assertThat(cluster.awaitReason(thing, "Progressing").getMessage()).contains("has not reported a status");
         assertThat(cluster.find(ConfigMap.class, "statusless")).isEmpty();

@@ -176,7 +176,7 @@ class AdoptionTest {
     }
 
     @Test
-    void keepsGeneratedValuesOfManyObjects(TestCluster cluster, KubernetesClient client) {
+    void keepsGeneratedValuesOfAdoptedSecrets(TestCluster cluster, KubernetesClient client) {
         Ferry ferry = applyFerry(cluster, "clara", "test", 12);
         for (int cabin = 0; cabin < 12; cabin++) {
             Secret key = keySecret(ferry, cabin, "1234");

@@ -26,7 +26,7 @@ public final class Shell {
     private static final Pattern COMMAND_PATH_PATTERN = Pattern.compile("(/(usr/)?(local/)?s?bin/)?([^/]+)");
 
     /** The number of steps between pauses, so that a busy loop does not monopolize a CPU. */
-    private static final int STEPS_BETWEEN_PAUSES = 1_000;
+    private static final int STEPS_BETWEEN_SLEEPS = 1_000;
 
     private static final int MAX_NESTING_DEPTH = 50;
     private static final int MAX_OUTPUT_BYTES = 1 << 20;
@@ -104,14 +104,14 @@ public final class Shell {
         String script = Commands.extractShellScript(command);
         try {
             return script.isEmpty()
-                    ? isSupported(command.getFirst())
-                    : ShellParser.parse(script).commandNames().allMatch(Shell::isSupported);
+                    ? isKnownProgram(command.getFirst())
+                    : ShellParser.parse(script).commandNames().allMatch(Shell::isKnownProgram);
         } catch (ShellParser.SyntaxException e) {
             return false;
         }
     }
 
-    private static boolean isSupported(String command) {
+    private static boolean isKnownProgram(String command) {
         return Commands.findProgram(baseName(command)) != null;
     }
 
@@ -125,7 +125,7 @@ public final class Shell {
     public int exec(List<String> command) throws IOException, InterruptedException {
         CommandIo io = new CommandIo(streams.in(), streams.out(), streams.err());
         String program = command.getFirst();
-        if (!isSupported(program) || Commands.isBuiltin(baseName(program))) {
+        if (!isKnownProgram(program) || Commands.isBuiltin(baseName(program))) {
             boolean exists = program.contains("/")
                     && fileSystem
                             .find(ContainerFileSystem.toAbsolute(workingDirectory, program))
@@ -198,7 +198,7 @@ public final class Shell {
     }
 
     private void countStep() throws InterruptedException {
-        if (++stepCount % STEPS_BETWEEN_PAUSES == 0) {
+        if (++stepCount % STEPS_BETWEEN_SLEEPS == 0) {
             shellEnvironment.sleep(Duration.ofMillis(10));
         }
     }

@@ -1,0 +1,30 @@
+package io.davit.policy;
+
+import io.davit.model.error.Reason;
+import java.util.List;
+
+/**
+ * The result of a validating policy for one request and one parameter object.
+ *
+ * @param denials the failed validations
+ * @param annotations the audit annotations
+ * @param failures audit annotations that failed to evaluate, which deny the request regardless of the binding's actions
+ */
+record PolicyDecision(List<Denial> denials, List<Annotation> annotations, List<String> failures) {
+
+    static final PolicyDecision EMPTY = new PolicyDecision(List.of(), List.of(), List.of());
+
+    /**
+     * A validation that is false or failed to evaluate.
+     *
+     * @param index its index in the policy
+     */
+    record Denial(int index, String message, Reason reason) {}
+
+    record Annotation(String key, String value) {}
+
+    /** Returns the result of a policy that could not be evaluated. */
+    static PolicyDecision failed(String reason) {
+        return new PolicyDecision(List.of(new Denial(0, reason, Reason.INVALID)), List.of(), List.of());
+    }
+}

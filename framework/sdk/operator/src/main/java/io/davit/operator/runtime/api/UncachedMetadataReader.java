@@ -1,0 +1,28 @@
+package io.davit.operator.runtime.api;
+
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads an object's metadata from the API server, for decisions that must not rest on a cache. It needs only the permission to list. */
+public final class UncachedMetadataReader {
+
+    private UncachedMetadataReader() {}
+
+    /** Returns the field selector for one name. */
+    public static String nameSelector(String name) {
+        return "metadata.name=" + name.replaceAll("[\\\\,=]", "\\\\$0");
+    }
+
+    /** Returns the object's metadata; empty if it does not exist. */
+    public static Optional<ObjectMeta> fetch(ApiClient api, Kind<?> kind, @Nullable String namespace, String name) {
+        String selector = nameSelector(name);
+        String path = kind.path(namespace) + "?fieldSelector=" + URLEncoder.encode(selector, StandardCharsets.UTF_8);
+        return api.list(path, PartialObjectMetadata.class).items().stream()
+                .map(PartialObjectMetadata::getMetadata)
+                .findFirst();
+    }
+}

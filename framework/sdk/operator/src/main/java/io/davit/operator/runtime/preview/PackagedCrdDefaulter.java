@@ -1,0 +1,73 @@
+package io.davit.operator.runtime.preview;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+
+/** Applies the defaults of the CRD that the build packaged, as the API server will once that CRD is installed. */
+public final class PackagedCrdDefaulter<T extends HasMetadata> {
+
+    private final ApiClient api;
+    private final Kind<T> kind;
+    private final JsonNode schema;
+
+    public PackagedCrdDefaulter(ApiClient api, Kind<T> kind) {
+        this.api = api;
+        this.kind = kind;
+        this.schema = loadSchema(kind.type());
+    }
+
+    /** Reads the resource again, because its class cannot tell an absent primitive field from a zero. */
+    public T applyTo(T resource) {
+        if (schema.isMissingNode()) {
+            return resource;
+        }
+        ObjectMeta metadata = resource.getMetadata();
+        JsonNode live =
+                api.read(kind.path(metadata.getNamespace(), metadata.getName()), "application/json", JsonNode.class);
+        JsonNode defaulted = live.deepCopy();
+        applySchemaDefaults(schema, defaulted);
+        return defaulted.equals(live) ? resource : api.value(defaulted, kind.type());
+    }
+
+    private static void applySchemaDefaults(JsonNode schema, JsonNode value) {
+        if (value instanceof ObjectNode object) {
+            JsonNode fields = schema.path("properties");
+            fields.forEachEntry((name, field) -> {
+                if (field.has("default")) {
+                    object.putIfAbsent(name, field.get("default").deepCopy());
+                }
+            });
+            object.forEachEntry((name, nested) -> applySchemaDefaults(
+                    fields.has(name) ? fields.get(name) : schema.path("additionalProperties"), nested));
+        } else {
+            value.forEach(item -> applySchemaDefaults(schema.path("items"), item));
+        }
+    }
+
+    private static JsonNode loadSchema(Class<?> type) {
+        try (InputStream crd =
+                type.getResourceAsStream("/META-INF/fabric8/" + HasMetadata.getFullResourceName(type) + "-v1.yml")) {
+            if (crd != null) {
+                for (JsonNode version : new KubernetesSerialization()
+                        .unmarshal(crd, JsonNode.class)
+                        .at("/spec/versions")) {
+                    if (version.path("name").asText().equals(HasMetadata.getVersion(type))) {
+                        return version.at("/schema/openAPIV3Schema");
+                    }
+                }
+            }
+            return MissingNode.getInstance();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,261 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ExtensionResources;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPage;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.SpooledList;
+import io.davit.locations.BackupException;
+import io.davit.operator.client.ApiResource;
+import io.davit.operator.client.ClusterClient;
+import io.davit.repository.crypto.Spool;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Reads and writes objects of any kind in the target cluster. */
+final class ClusterObjectClient {
+
+    static final int HTTP_NOT_FOUND = 404;
+    static final int HTTP_CONFLICT = 409;
+
+    private static final String JSON_MEDIA_TYPE = "application/json";
+    private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
+    private static final String FIELD_MANAGER_QUERY = "fieldManager=davit-restore";
+    private static final int MAX_POLLS = 300;
+
+    private final ClusterClient api;
+    private final String dryRunQuery;
+    private final Map<String, Boolean> servedVersions = new ConcurrentHashMap<>();
+    private final Map<String, KubernetesClientException> unavailableResourceErrors = new ConcurrentHashMap<>();
+    private volatile Map<String, ApiResource> servedResources = Map.of();
+
+    ClusterObjectClient(ClusterClient api, boolean dryRun) {
+        this.api = api;
+        this.dryRunQuery = dryRun ? "&dryRun=All" : "";
+        refreshDiscovery();
+    }
+
+    /** Refreshes API discovery. */
+    void refreshDiscovery() {
+        Map<String, ApiResource> found = new HashMap<>();
+        api.discover().resources().forEach(each -> found.put(ObjectPath.resource(each), each));
+        servedResources = found;
+        unavailableResourceErrors.clear();
+    }
+
+    boolean isServed(String resource) {
+        return servedResources.containsKey(resource);
+    }
+
+    /** Returns the object's path in a served API version, preferring the version in the backup. */
+    ObjectPath withServedVersion(ObjectPath object) {
+        ApiResource resource = servedResources.get(object.resource());
+        if (resource == null || resource.version().equals(object.version()) || isVersionServed(object.apiVersion())) {
+            return object;
+        }
+        return new ObjectPath(object.group(), resource.version(), object.plural(), object.namespace(), object.name());
+    }
+
+    private boolean isVersionServed(String apiVersion) {
+        return servedVersions.computeIfAbsent(apiVersion, ignored -> {
+            try {
+                api.readBytes((apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion);
+                return true;
+            } catch (KubernetesClientException e) {
+                return false;
+            }
+        });
+    }
+
+    /** Visits all objects with the same resource and namespace as the given path. */
+    void list(ObjectPath samplePath, Spool spool, ObjectPage.Visitor visitor) {
+        ApiResource resource = servedResources.get(samplePath.resource());
+        if (resource != null) {
+            String url = withServedVersion(samplePath).listUrl();
+            SpooledList.read(api, resource, query -> url + "?" + query, "", spool)
+                    .forEach(visitor);
+        }
+    }
+
+    Optional<ObjectNode> get(ObjectPath object) {
+        try {
+            return Optional.of(ObjectJson.read(
+                    object.toString(), api.readBytes(withServedVersion(object).url())));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HTTP_NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Like {@link #get}, but once a resource is unavailable, fails fast until the next {@link #refreshDiscovery}. */
+    Optional<ObjectNode> getIfAvailable(ObjectPath object) {
+        KubernetesClientException cached = unavailableResourceErrors.get(object.resource());
+        if (cached != null) {
+            throw cached;
+        }
+        try {
+            return get(object);
+        } catch (KubernetesClientException e) {
+            if (ExtensionResources.isUnavailable(object.resource(), e)) {
+                unavailableResourceErrors.put(object.resource(), e);
+            }
+            throw e;
+        }
+    }
+
+    Optional<ApiResource> findResource(String apiVersion, String kind) {
+        String group = apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
+        return servedResources.values().stream()
+                .filter(resource ->
+                        resource.group().equals(group) && resource.kind().equals(kind))
+                .findFirst();
+    }
+
+    /** Returns whether the referenced owner is known to exist with the same UID. */
+    boolean ownerExists(JsonNode reference, ObjectPath dependent) {
+        Optional<ObjectPath> owner = findResource(
+                        reference.path("apiVersion").asText(),
+                        reference.path("kind").asText())
+                .map(resource -> ObjectPath.of(
+                        resource,
+                        resource.namespaced() ? dependent.namespace() : null,
+                        reference.path("name").asText()));
+        try {
+            return owner.flatMap(this::getIfAvailable)
+                    .filter(found -> uid(found).equals(reference.path("uid").asText()))
+                    .isPresent();
+        } catch (KubernetesClientException e) {
+            if (ExtensionResources.isUnavailable(owner.orElseThrow().resource(), e)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    ObjectNode create(ObjectPath object, ObjectNode body) {
+        ObjectPath path = withServedVersion(object);
+        body.put("apiVersion", path.apiVersion());
+        return api.send(
+                "POST",
+                path.listUrl() + "?" + FIELD_MANAGER_QUERY + dryRunQuery,
+                JSON_MEDIA_TYPE,
+                ControllerRevisions.withGoJsonEscaping(body),
+                ObjectNode.class);
+    }
+
+    /** Creates the object as a dry run, and throws any rejection except a name conflict. */
+    void dryRunCreate(ObjectPath object, ObjectNode body) {
+        ObjectPath path = withServedVersion(object);
+        body.put("apiVersion", path.apiVersion());
+        try {
+            api.send("POST", path.listUrl() + "?" + FIELD_MANAGER_QUERY + "&dryRun=All", JSON_MEDIA_TYPE, body);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HTTP_CONFLICT) {
+                throw e;
+            }
+        }
+    }
+
+    ObjectNode replace(ObjectPath object, ObjectNode body) {
+        return replace(object, body, dryRunQuery);
+    }
+
+    /** Replaces the object as a dry run, and returns the result. */
+    ObjectNode dryRunReplace(ObjectPath object, ObjectNode body) {
+        return replace(object, body, "&dryRun=All");
+    }
+
+    private ObjectNode replace(ObjectPath object, ObjectNode body, String options) {
+        ObjectPath path = withServedVersion(object);
+        body.put("apiVersion", path.apiVersion());
+        return api.send(
+                "PUT",
+                path.url() + "?" + FIELD_MANAGER_QUERY + options,
+                JSON_MEDIA_TYPE,
+                ControllerRevisions.withGoJsonEscaping(body),
+                ObjectNode.class);
+    }
+
+    /** @param subresource such as {@code /status}; empty for the object itself */
+    ObjectNode mergePatch(ObjectPath object, String subresource, JsonNode patch) {
+        String url = withServedVersion(object).url() + subresource + "?" + FIELD_MANAGER_QUERY + dryRunQuery;
+        return api.send("PATCH", url, MERGE_PATCH_MEDIA_TYPE, patch, ObjectNode.class);
+    }
+
+    /** Deletes the object, orphaning its dependents for its replacement, and waits for the deletion. */
+    void delete(ObjectPath object, String uid) {
+        delete(object, uid, "Orphan");
+    }
+
+    void delete(ObjectPath object, String uid, String propagationPolicy) {
+        ObjectNode options = ObjectJson.newObject();
+        options.put("propagationPolicy", propagationPolicy);
+        options.putObject("preconditions").put("uid", uid);
+        try {
+            api.send(
+                    "DELETE",
+                    withServedVersion(object).url() + "?" + FIELD_MANAGER_QUERY + dryRunQuery,
+                    JSON_MEDIA_TYPE,
+                    options);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HTTP_NOT_FOUND && e.getCode() != HTTP_CONFLICT) {
+                throw e;
+            }
+        }
+        if (dryRunQuery.isEmpty()) {
+            awaitDeleted(object, uid);
+        }
+    }
+
+    /** Waits until the object with this UID no longer exists. */
+    void awaitDeleted(ObjectPath object, String uid) {
+        for (int i = 0; i < 600; i++) {
+            Optional<ObjectNode> existing = get(object);
+            if (existing.isEmpty() || !uid.equals(uid(existing.get()))) {
+                return;
+            }
+            sleep(i < 10 ? 20 : 200);
+        }
+        throw new BackupException(
+                "StillDeleting", object + " is stuck terminating: check its finalizers, then restore again");
+    }
+
+    /** Waits up to 30 seconds for a CRD to be established. */
+    void awaitEstablished(ObjectPath crd) {
+        for (int i = 0; i < MAX_POLLS && !isEstablished(crd); i++) {
+            sleep(i < 10 ? 20 : 100);
+        }
+    }
+
+    /** Also returns true for a missing CRD: it could not be restored, so there is nothing to wait for. */
+    private boolean isEstablished(ObjectPath crd) {
+        return get(crd).map(existing -> existing.path("status")
+                        .path("conditions")
+                        .valueStream()
+                        .anyMatch(condition -> condition.path("type").asText().equals("Established")
+                                && condition.path("status").asText().equals("True")))
+                .orElse(true);
+    }
+
+    static void sleep(long millis) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BackupException(
+                    "Interrupted", "the restore was interrupted, and resumes when it is started again", e);
+        }
+    }
+
+    static String uid(JsonNode object) {
+        return object.path("metadata").path("uid").asText();
+    }
+}
