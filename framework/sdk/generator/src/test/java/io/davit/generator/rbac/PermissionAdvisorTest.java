@@ -59,8 +59,8 @@ class PermissionAdvisorTest {
 
         assertThat(adviceFor(new DeniedRequest(List.of("get"), "", "pods/log", "", false, logs)))
                 .isEqualTo(
-                        "PermissionAdviceTest.read (PermissionAdviceTest.java:7) may not get pods/log;"
-                                + " if that is intended, add @RbacRule(resources = \"pods/log\", verbs = \"get\") to PermissionAdviceTest");
+                        "PermissionAdvisorTest.read (PermissionAdvisorTest.java:7) may not get pods/log;"
+                                + " if that is intended, add @RbacRule(resources = \"pods/log\", verbs = \"get\") to PermissionAdvisorTest");
         assertThat(adviceFor(new DeniedRequest(
                         List.of("bind"), "rbac.authorization.k8s.io", "clusterroles", "admin", true, null)))
                 .isEqualTo("Shops may not bind clusterroles admin; if that is intended,"
