@@ -36,7 +36,7 @@ final class MetricReference {
             Map.entry("Gauge.builder", "gauge"),
             Map.entry("MultiGauge.builder", "gauge"),
             Map.entry("GaugeSnapshot.builder", "gauge"),
-            Map.entry("gauges.add", "gauge"),
+            Map.entry("gauges.register", "gauge"),
             Map.entry("Timer.builder", "timer"),
             Map.entry("DistributionSummary.builder", "summary"),
             Map.entry("registry.counter", "counter"),
@@ -128,7 +128,7 @@ final class MetricReference {
                         .map(unit -> "_" + evaluate(unit, names))
                         .orElse("");
         };
-        Optional<ExpressionTree> description = start.equals("gauges.add")
+        Optional<ExpressionTree> description = start.equals("gauges.register")
                 ? Optional.of(call.getArguments().get(1))
                 : findChainedArgument(method, call, "description").or(() -> findChainedArgument(method, call, "help"));
         return List.of(
