@@ -154,7 +154,7 @@ final class Cel {
         };
     }
 
-    /** Adds parentheses if the term has an operator. */
+    /** Adds parentheses if the expression has an operator. */
     static String parenthesizeIfNeeded(String term) {
         return CelSyntax.isPrimaryExpression(term) ? term : parenthesize(term);
     }

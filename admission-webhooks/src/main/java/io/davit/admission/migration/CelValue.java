@@ -21,7 +21,7 @@ import tools.jackson.databind.node.StringNode;
  * A JSON value as a CEL expression. Instances are immutable.
  *
  * <p>Kyverno distinguishes three ways of having no value: null, a missing field, which is an error unless an operator
- * such as {@code ||} handles it, and any other error. CEL cannot catch errors, so a term carries a condition for each.
+ * such as {@code ||} handles it, and any other error. CEL cannot catch errors, so a value carries a condition for each.
  */
 final class CelValue {
 
@@ -40,7 +40,7 @@ final class CelValue {
     private String validityExpr = Cel.TRUE;
     private SimplificationHint hint = new NoHint();
 
-    /** Knowledge that makes the expressions derived from a term shorter. */
+    /** Knowledge that makes the expressions derived from a value shorter. */
     private sealed interface SimplificationHint {}
 
     private record NoHint() implements SimplificationHint {}
@@ -152,7 +152,7 @@ final class CelValue {
         return of(cel, JsonShape.listOf(element)).withValueIf(existing).withHint(new EmptyIfNull());
     }
 
-    /** Returns one of two terms, neither of which may be missing. */
+    /** Returns one of two values, neither of which may be missing. */
     static CelValue conditional(String condition, CelValue then, CelValue fallback) {
         if (condition.equals(Cel.TRUE) || condition.equals(Cel.FALSE)) {
             return condition.equals(Cel.TRUE) ? then : fallback;
@@ -242,7 +242,7 @@ final class CelValue {
         return term;
     }
 
-    /** Returns a term whose expression fails where Kyverno reports an error. One without defaults already does. */
+    /** Returns a value whose expression fails where Kyverno reports an error. One without defaults already does. */
     CelValue failingIfInvalid() {
         return validityExpr.equals(Cel.TRUE) || !cel.contains("?")
                 ? this
@@ -272,7 +272,7 @@ final class CelValue {
         return validIf(Cel.all(operands.stream().map(CelValue::validityExpr).toList()));
     }
 
-    /** Returns the term for use where it is known to have a value. */
+    /** Returns this value for use where it is known to be present. */
     CelValue assumePresent() {
         return of(cel, shape).withHint(hint instanceof OptionalPath ? new NoHint() : hint);
     }
@@ -291,7 +291,7 @@ final class CelValue {
         return copy;
     }
 
-    /** Returns the term for use where it is known to have no error. It may still be null. */
+    /** Returns this value for use where it is known to have no error. It may still be null. */
     CelValue assumeValid() {
         CelValue copy = fieldExistsExpr.equals(hasValueExpr) ? assumePresent() : withMissingAsNull();
         copy.validityExpr = Cel.TRUE;

@@ -31,7 +31,7 @@ record JsonShape(
         STRING,
         /** An ASCII string without wildcards, such as a name or a label value. */
         LITERAL,
-        /** A string that has no wildcards and is not an amount, such as a value of an enum. */
+        /** A string that has no wildcards and is not a quantity or duration, such as a value of an enum. */
         NAME,
         QUANTITY,
         INT_OR_STRING,

@@ -182,7 +182,7 @@ final class ScalarPatternTranslator {
                         Cel.FALSE));
     }
 
-    /** Kyverno tries durations, then quantities, then text. As an amount, a missing value is zero. */
+    /** Kyverno tries durations, then quantities, then strings. As a duration or quantity, a missing value is zero. */
     private static String compareExpr(CelValue value, String operator, CelValue operand) {
         String asText = switch (value.kind() == Kind.NULL ? "" : operator) {
             case "==" -> matchesExpr(value, operand);

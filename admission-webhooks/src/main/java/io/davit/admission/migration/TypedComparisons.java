@@ -25,7 +25,7 @@ final class TypedComparisons {
                         || DURATION_PATTERN.matcher(text).matches());
     }
 
-    /** Returns false for a wildcard pattern with a character that no amount has. */
+    /** Returns false for a wildcard pattern with a character that no quantity or duration has. */
     static boolean canMatchQuantityOrDuration(CelValue pattern) {
         return !(pattern.constantString() instanceof String text) || text.matches("[-+.0-9KMGTPEinumkesh*?]*");
     }

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.StringNode;
 
 /**
  * Translates values that contain Kyverno's variables, which are JMESPath expressions in double braces. A variable can
- * be part of a text that has a syntax of its own, so it is replaced by a placeholder while that text is parsed.
+ * be part of a string that has a syntax of its own, so it is replaced by a placeholder while that string is parsed.
  *
  * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/variables/">Variables</a>
  */
@@ -66,7 +66,7 @@ final class VariableTemplate {
         return template.validityExpr();
     }
 
-    /** Concatenates the texts of scalars. */
+    /** Concatenates scalars as strings. */
     static CelValue join(List<CelValue> terms) {
         List<CelValue> parts = new ArrayList<>();
         for (CelValue each : terms) {
@@ -116,7 +116,7 @@ final class VariableTemplate {
         return "__variable" + (variables.size() - 1) + "__";
     }
 
-    /** Returns the variables of a masked text. */
+    /** Returns the variables whose placeholders occur in a masked string. */
     List<CelValue> variablesIn(String masked) {
         return PLACEHOLDER_PATTERN
                 .matcher(masked)
@@ -125,7 +125,7 @@ final class VariableTemplate {
                 .toList();
     }
 
-    /** Translates a masked text. A variable that makes up the whole text keeps its type. */
+    /** Translates a masked string. A variable that makes up the whole string keeps its type. */
     CelValue translateMasked(String masked) {
         Matcher matcher = PLACEHOLDER_PATTERN.matcher(masked);
         if (matcher.matches()) {

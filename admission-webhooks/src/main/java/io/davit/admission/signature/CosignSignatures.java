@@ -48,7 +48,7 @@ public final class CosignSignatures {
         return trusted ? Optional.empty() : Optional.of(search.failureReason);
     }
 
-    /** Tries the newest first. One that is damaged does not hide the others. */
+    /** Tries the newest first. A corrupt one does not hide the others. */
     private boolean anyMatch(JsonNode descriptors, DescriptorPredicate check) {
         for (int i = descriptors.size() - 1; i >= Math.max(0, descriptors.size() - MAX_CANDIDATES); i--) {
             try {

@@ -95,7 +95,7 @@ public final class WebhookRules {
         return entries;
     }
 
-    /** Gives up detail until the conditions fit, which only lets more requests fail closed. */
+    /** Lowers the detail level until the conditions fit, which only lets more requests fail closed. */
     private static List<Part> partition(List<PolicyScope> scopes, boolean mutates, boolean converted, int remaining) {
         return Stream.of(DetailLevel.CONDITIONS, DetailLevel.OBJECT_LABELS, DetailLevel.REQUEST)
                 .map(detail -> new RequestPartition(scopes, mutates, converted, detail).computeParts())

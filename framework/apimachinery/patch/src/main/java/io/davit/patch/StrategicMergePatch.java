@@ -94,7 +94,7 @@ public final class StrategicMergePatch {
         }
     }
 
-    /** Merges {@code patch} into {@code into}, modifying both. */
+    /** Merges {@code patch} into {@code target}, modifying both. */
     static ObjectNode mergeMap(ObjectNode target, ObjectNode patch, @Nullable Schema schema) {
         JsonNode directive = patch.get(PATCH_DIRECTIVE);
         if (directive != null) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * and prints the results next to HTTP and fsync baselines from the same run.
  *
  * <p>It uses only loopback and one temporary directory, and stops by itself. Client and server share the machine, so
- * ratios are more meaningful than absolute figures.
+ * ratios are more meaningful than absolute values.
  */
 public final class Bench {
 
@@ -334,7 +334,7 @@ public final class Bench {
         useAsBaseline(Measurement.MEMORY_WITH_CRDS, Measurement.MEMORY_IDLE);
     }
 
-    /** Uses another of Davit's figures as the baseline. */
+    /** Uses another of Davit's measurements as the baseline. */
     private void useAsBaseline(Measurement measurement, Measurement other) {
         davitResults.get(other).ifPresent(value -> baselineResults.put(measurement, value));
     }

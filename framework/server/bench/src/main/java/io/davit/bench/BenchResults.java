@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/** The measured figures of one server. */
+/** The measurements of one server. */
 final class BenchResults {
 
     private final Map<Measurement, Double> values = new EnumMap<>(Measurement.class);

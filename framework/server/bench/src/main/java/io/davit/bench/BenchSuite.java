@@ -91,7 +91,10 @@ final class BenchSuite {
         putIfMeasured(Measurement.MEMORY_LOADED, target.usage().residentBytes() / 1e6);
     }
 
-    /** Measures a server's first load. It takes one turn, or the JIT compiler would catch up during the peer's. */
+    /**
+     * Measures a server's first load. It runs in a single time slice, or the JIT compiler would catch up during the
+     * peer's.
+     */
     void runColdStart() {
         logProgress("create, 1 client and then 16");
         Duration time = options.measurementTime().multipliedBy(4).dividedBy(5);
@@ -108,13 +111,13 @@ final class BenchSuite {
         });
     }
 
-    /** Returns the figures measured so far. */
+    /** Returns the results so far. */
     BenchResults results() {
         return results;
     }
 
     /**
-     * Returns the GET and create figures from before the server was filled; empty if it already had half of its objects
+     * Returns the GET and create results from before the server was filled; empty if it already had half of its objects
      * then.
      */
     BenchResults resultsBeforePrefill() {

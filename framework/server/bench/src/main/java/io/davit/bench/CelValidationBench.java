@@ -32,7 +32,7 @@ final class CelValidationBench {
         this.group = samples.group();
     }
 
-    /** Measures both rates and adds them to the figures. */
+    /** Measures both rates and adds them to the results. */
     void run(BenchResults results, int clients, Duration measurementTime) {
         createCrd("Plain", 0);
         createCrd("Ruled", RULE_COUNT);

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import reactor.core.publisher.Mono;
 
 /**
- * Loads servers in alternating turns, so that changes in the machine's speed affect them equally. Each server has its
- * own thread, and all threads must take the same sequence of turns.
+ * Loads servers in alternating time slices, so that changes in the machine's speed affect them equally. Each server
+ * has its own thread, and all threads must run the same sequence of steps.
  */
 final class InterleavedLoadScheduler {
 
@@ -48,8 +48,8 @@ final class InterleavedLoadScheduler {
     }
 
     /**
-     * Runs a {@link ClosedLoopLoad} in short turns. The CPU time includes what the server does between its turns, such as
-     * garbage collection and JIT compilation.
+     * Runs a {@link ClosedLoopLoad} in short time slices. The CPU time includes what the server does between its
+     * slices, such as garbage collection and JIT compilation.
      */
     LoadResult runLoad(ProcessUsage usage, int clients, Duration time, IntFunction<Mono<?>> request) {
         long count = serverCount == 1 ? 1 : Math.max(1, time.dividedBy(TIME_SLICE));
@@ -66,7 +66,7 @@ final class InterleavedLoadScheduler {
         phaser.arriveAndDeregister();
     }
 
-    /** Makes all further turns fail. */
+    /** Makes all further steps fail. */
     void cancel() {
         phaser.forceTermination();
     }

@@ -1,6 +1,6 @@
 package io.davit.bench;
 
-/** The measured figures, in table order. */
+/** The measurements, in table order. */
 enum Measurement {
     STARTUP_EMPTY("startup, empty data directory", "s", "raw server"),
     STARTUP_WITH_DATA("startup, existing data", "s", "raw server"),
@@ -71,7 +71,7 @@ enum Measurement {
         return unit;
     }
 
-    /** Returns the name of the figure's baseline from the same run. */
+    /** Returns the name of the measurement's baseline from the same run. */
     String baselineName() {
         return baselineName;
     }

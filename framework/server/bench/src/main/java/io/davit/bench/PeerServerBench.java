@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Runs the {@link BenchSuite} against the peer, in alternating turns with Davit, and deletes its objects afterward. */
+/** Runs the {@link BenchSuite} against the peer, interleaved with Davit, and deletes its objects afterward. */
 final class PeerServerBench implements AutoCloseable {
 
     /** A million objects would keep a peer busy for an hour, half of it on cleanup. */
@@ -64,7 +64,7 @@ final class PeerServerBench implements AutoCloseable {
         problems.append(problem).append('\n');
     }
 
-    /** Waits for the last turn and returns the results. */
+    /** Waits for the last step and returns the results. */
     BenchResults awaitResults() {
         completion.join();
         return suite.results();

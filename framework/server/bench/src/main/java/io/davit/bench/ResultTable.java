@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the results: Davit's figures, and those of the baseline and the peer with their ratios. */
+/** Formats the results: Davit's measurements, and those of the baseline and the peer with their ratios. */
 final class ResultTable {
 
     private ResultTable() {}

@@ -1,6 +1,6 @@
 package io.davit.bench;
 
-/** Converts a fan-out result to figures. */
+/** Converts a fan-out result to measurements. */
 final class WatchFanoutResults {
 
     private WatchFanoutResults() {}

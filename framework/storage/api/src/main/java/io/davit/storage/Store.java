@@ -93,7 +93,7 @@ public interface Store extends AutoCloseable {
     }
 
     /**
-     * Writes the key if its last modification revision is {@code expected}.
+     * Writes the key if its last modification revision is {@code expectedModRevision}.
      *
      * @param expectedModRevision the {@link Entry#modRevision()} that the caller has read; 0 if the key must not exist
      * @param value the new value; null deletes the key. Deleting a missing key writes nothing and returns a stale

@@ -72,7 +72,7 @@ record TestWebhooks(SharedCluster cluster, String configurationName, Map<String,
                 preexisting);
     }
 
-    /** The remedy to append if this startup failure is a failed webhook registration; otherwise empty. */
+    /** The hint to append if this startup failure is a failed webhook registration; otherwise empty. */
     static String registrationFailureHint(String failure) {
         return failure.startsWith("the webhooks were not registered")
                 ? ". Set -D%s to the address at which the API server reaches this JVM, or to none to test without webhooks"

@@ -47,7 +47,7 @@ final class EtcdProcess implements AutoCloseable {
     }
 
     /**
-     * @param command the etcd command line, which includes {@code data}
+     * @param command the etcd command line, which includes {@code dataDirFlag}
      * @param dataDirFlag the data directory flag, which identifies the process
      * @param etcdDirectory the directory for the log and the PID file
      */

@@ -39,8 +39,8 @@ final class PendingSnapshot implements AutoCloseable {
      * Creates the VolumeSnapshot.
      *
      * @param backupNamespace the namespace of the Backup; only runs of that namespace may release the snapshot
-     * @param runId the run that owns the snapshot, which must be {@linkplain UncommittedSnapshots#commitOrDelete settled} when the
-     *     run completes
+     * @param runId the run that owns the snapshot, which must be
+     *     {@linkplain UncommittedSnapshots#commitOrDelete committed or deleted} when the run completes
      */
     PendingSnapshot(
             ClusterClient api,

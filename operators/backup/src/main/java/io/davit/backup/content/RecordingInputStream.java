@@ -12,7 +12,7 @@ final class RecordingInputStream extends InputStream {
     private int startIndex;
     private int endIndex;
 
-    /** The position in the stream of {@code retained[0]}. */
+    /** The position in the stream of {@code buffer[0]}. */
     private long bufferStreamOffset;
 
     RecordingInputStream(InputStream in) {

@@ -99,7 +99,7 @@ final class ObjectWriter {
 
     /**
      * @param allowPortReassignment whether a new Service may be assigned different node ports
-     * @throws NodePortConflictException if it needs different ports and {@code reassign} is false
+     * @throws NodePortConflictException if it needs different ports and {@code allowPortReassignment} is false
      */
     Result restore(PlannedAction planned, boolean allowPortReassignment) {
         try {

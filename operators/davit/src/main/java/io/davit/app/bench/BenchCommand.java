@@ -64,10 +64,10 @@ public final class BenchCommand implements Callable<Integer> {
     private static final int DEFAULT_WATCHER_COUNT = 1_000;
     private static final int SHORT_RUN_WATCHER_COUNT = 100;
 
-    /** The store and the baseline logs are measured in alternating turns of this length. */
+    /** The store and the baseline logs are measured in alternating rounds of this length. */
     private static final Duration ROUND_DURATION = Duration.ofMillis(250);
 
-    /** The duration of a measurement that has a single turn. */
+    /** The duration of a measurement that has a single round. */
     private static final Duration SINGLE_ROUND_DURATION = Duration.ofSeconds(2);
 
     private static final int ROUND_COUNT = 30;

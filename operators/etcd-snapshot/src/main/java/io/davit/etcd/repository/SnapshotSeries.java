@@ -1,11 +1,11 @@
 package io.davit.etcd.repository;
 
-/** Names the repository series of scheduled and unscheduled snapshots. */
+/** Names the repository series of scheduled and manual snapshots. */
 public final class SnapshotSeries {
 
     private static final String ETCD_PATH_SEGMENT = "/etcd/";
 
-    /** The prefix for unscheduled snapshots. No schedule has a slash in its name. */
+    /** The prefix for manual snapshots. No schedule has a slash in its name. */
     private static final String MANUAL_SNAPSHOT_PREFIX = "snapshot/";
 
     private SnapshotSeries() {}

@@ -79,7 +79,7 @@ final class NodeHeartbeats {
         return Result.requeueAfter(interval);
     }
 
-    /** Forgets a node that is not in the cluster, so that it registers when it joins. */
+    /** Marks a node that is not in the cluster as unregistered, so that it registers when it joins. */
     void markUnregistered(NodeDefinition nodeDefinition) {
         registeredNodes.remove(nodeDefinition.name());
     }

@@ -21,7 +21,7 @@ final class JsonSyntax {
         this.input = input;
     }
 
-    /** Returns the first syntax error in {@code text}, or {@code fallback} if there is none. */
+    /** Returns the first syntax error in {@code input}, or {@code fallback} if there is none. */
     static String findFirstError(byte[] input, String fallback) {
         try {
             new JsonSyntax(input).scanDocument();

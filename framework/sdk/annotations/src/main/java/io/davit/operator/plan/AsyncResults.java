@@ -34,7 +34,7 @@ public final class AsyncResults {
                 || findMonoType(type).isPresent();
     }
 
-    /** Returns whether the type stands for work that may not have finished, and that cannot be awaited. */
+    /** Returns whether the type is an asynchronous result that cannot be awaited. */
     static boolean isUnsupported(Class<?> type) {
         return !isAwaitable(type) && supertypes(type).map(Class::getName).anyMatch(UNSUPPORTED_ASYNC_TYPES::contains);
     }

@@ -22,7 +22,7 @@ record SchemaPath(Class<?> kind, String path, List<Class<?>> enclosingTypes, Sch
         return path.isEmpty();
     }
 
-    /** Returns whether users write the value and the operator reads it. */
+    /** Returns whether the path is a field outside {@code status}, which users write and the operator reads. */
     boolean isNonStatusField() {
         return !isRoot() && !path.equals(".status") && !path.startsWith(".status.");
     }

@@ -30,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 /** Writes responses. */
 public final class Responses {
 
-    /** Bodies up to this size are written in one piece. */
+    /** Bodies up to this size are sent in a single write. */
     private static final int MAX_SINGLE_WRITE_BYTES = 128 * 1024;
 
     private Responses() {}
@@ -69,7 +69,7 @@ public final class Responses {
                 : BackpressuredBody.send(request, nettyResponse(response, code), chunks);
     }
 
-    /* Handed to Reactor Netty as it is: Spring would take it for a stream, and put a dozen operators around it. */
+    /* Passed directly to Reactor Netty: Spring would treat it as a stream and wrap it in a dozen operators. */
     private static Mono<Void> writeUnchunked(ServerHttpResponse response, int code, byte[] body) {
         return nettyResponse(response, code)
                 .sendObject(Unpooled.wrappedBuffer(body))

@@ -67,7 +67,7 @@ final class ProbeRules {
         }
     }
 
-    /** Requires exactly one handler type. {@code pod} is needed only if {@code sleep} is allowed. */
+    /** Requires exactly one handler type. {@code podContext} is needed only if {@code sleep} is allowed. */
     private static void validateHandler(
             Field handler, List<String> kinds, @Nullable PodContext podContext, FieldValidator fieldValidator) {
         int handlers = 0;

@@ -21,7 +21,7 @@ final class VolumeClasses {
         }
     }
 
-    /** That of a claim can be removed until one has been applied. */
+    /** The VolumeAttributesClass of a PVC can be removed until one has been applied. */
     static void validatePvcAttributesClassUpdate(Field spec, Field oldPvc, FieldErrors errors) {
         Field name = spec.get("volumeAttributesClassName");
         boolean applied =

@@ -95,8 +95,8 @@ record Envelope(String apiVersion, String kindName, byte[] raw) {
     }
 
     /**
-     * Prepends the prefix, version, kind and length to the start of a message whose remaining {@code more} bytes are
-     * written separately.
+     * Prepends the prefix, version, kind and length to the start of a message whose last {@code remainingBytes} bytes
+     * are written separately.
      */
     static void writeHeader(WireWriter out, String apiVersion, String kind, long remainingBytes) {
         out.writeVarint(out.size() + remainingBytes);

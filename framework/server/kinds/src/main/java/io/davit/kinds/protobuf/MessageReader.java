@@ -82,8 +82,8 @@ final class MessageReader {
     }
 
     /**
-     * Decodes a value; returns null for the zero value. {@code before} holds the earlier occurrences of a repeated
-     * field.
+     * Decodes a value; returns null for the zero value. {@code existingValue} holds the earlier occurrences of a
+     * repeated field.
      */
     private @Nullable JsonNode readValue(GoType type, WireReader in, @Nullable JsonNode existingValue)
             throws MalformedProtobufException {

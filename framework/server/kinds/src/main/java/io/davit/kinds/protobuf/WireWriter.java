@@ -73,7 +73,7 @@ public final class WireWriter {
         writeVarint((long) number << 3 | wireType);
     }
 
-    /** Prepends the length and tag to everything written since {@code before}. */
+    /** Prepends the length and tag to everything written since the size was {@code previousSize}. */
     public void writeLengthAndTag(int number, int previousSize) {
         writeVarint(size() - previousSize);
         writeTag(number, WireReader.WIRE_TYPE_BYTES);

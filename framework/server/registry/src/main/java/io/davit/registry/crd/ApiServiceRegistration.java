@@ -54,7 +54,7 @@ final class ApiServiceRegistration {
     private final Deleter deleter;
     private final ChangeNotifier changeSignal;
 
-    /** {@code changed} is called when an APIService changes. */
+    /** {@code onChange} is called when an APIService changes. */
     ApiServiceRegistration(Catalog catalog, Writer writer, Deleter deleter, Runnable onChange) {
         ServedVersion version = catalog.find(API_SERVICES_RESOURCE);
         if (version == null) {

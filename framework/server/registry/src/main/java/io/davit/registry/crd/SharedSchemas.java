@@ -38,7 +38,7 @@ final class SharedSchemas {
         return intern(plain, subschemas);
     }
 
-    /** Returns the interned JSON of a subschema, and adds its schema to {@code parts}. */
+    /** Returns the interned JSON of a subschema, and adds its schema to {@code subschemas}. */
     private static JsonNode internSubschema(JsonNode value, Map<JsonNode, Schema> subschemas) {
         if (!(value instanceof ObjectNode json)) {
             return value;

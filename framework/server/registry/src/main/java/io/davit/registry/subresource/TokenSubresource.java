@@ -55,7 +55,8 @@ public final class TokenSubresource {
     private static final long MAX_EXPIRATION_SECONDS = 1L << 32;
     private static final long DEFAULT_EXPIRATION_SECONDS = 3600;
 
-    /* What admission asks for pods. Programs that read their token only once go on for a year; kubelet replaces it after an hour. */
+    /* The expiration that admission requests for pods. Such a token stays valid for a year, for programs that read it
+    only once; the kubelet rotates it after an hour. */
     private static final long POD_TOKEN_EXPIRATION_SECONDS = 3607;
     private static final Duration EXTENDED_EXPIRATION = Duration.ofDays(365);
 

@@ -65,7 +65,7 @@ final class RevisionTimeline {
         return bytes.array();
     }
 
-    /** Loads the records that an earlier process wrote, up to revision {@code newest}. */
+    /** Loads the records that an earlier process wrote, up to {@code maxRevision}. */
     void restore(byte[] serialized, Instant now, long maxRevision) {
         ByteBuffer bytes = ByteBuffer.wrap(serialized);
         while (bytes.remaining() >= SAMPLE_BYTES) {

@@ -340,7 +340,7 @@ public final class EmbeddedStore implements Store {
         return new ReadableRevisions(newest, compacted);
     }
 
-    /* RocksDB removes tables that its manifest does not name, so this is asked before it opens the database. */
+    /* RocksDB removes tables that its manifest does not name, so this is checked before it opens the database. */
     private static void rejectTruncatedManifest(DataDirectory directory) throws IOException {
         try (DurabilityMarker marker = DurabilityMarker.open(directory.markerFile())) {
             ManifestPosition position = ManifestPosition.read(directory.databaseDirectory());

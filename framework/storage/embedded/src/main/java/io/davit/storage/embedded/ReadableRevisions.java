@@ -1,6 +1,6 @@
 package io.davit.storage.embedded;
 
-/** The range of readable revisions: after {@code compacted}, up to and including {@code visible}. */
+/** The range of readable revisions: after {@code compactedRevision}, up to and including {@code visibleRevision}. */
 final class ReadableRevisions {
 
     volatile long visibleRevision;

@@ -21,7 +21,7 @@ final class RevisionIndex {
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long HASH_SEED = new SecureRandom().nextLong();
 
-    /* Open addressing with linear probing: a revision of 0 is a free slot, so a hash is only looked at beside a revision. */
+    /* Open addressing with linear probing: a revision of 0 is a free slot, whose hash is ignored. */
     private long[] hashes = new long[1 << 10];
     private long[] revisions = new long[1 << 10];
     private int usedSlotCount;

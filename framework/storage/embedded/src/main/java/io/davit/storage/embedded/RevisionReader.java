@@ -23,7 +23,7 @@ import org.rocksdb.RocksIterator;
 /** Reads entries from the database at a given revision. */
 final class RevisionReader {
 
-    /* A key's other versions lie beside each other: stepping over a few is cheaper than seeking. */
+    /* A key's other versions are adjacent: stepping over a few is cheaper than seeking. */
     private static final int MAX_STEPS_BEFORE_SEEK = 6;
 
     private final RocksDatabase rocks;

@@ -41,7 +41,7 @@ final class RocksDatabase implements AutoCloseable {
     private static final long MAX_BUFFER_BYTES = 16L << 20;
     private static final int WRITE_BUFFER_COUNT = 3;
 
-    /* A small disk has small buffers, tables and logs, so that the room that is kept for them is a small part of it. */
+    /* A small disk has small buffers, tables and logs, so that the space reserved for them is a small part of it. */
     private static final long DISK_TO_BUFFER_RATIO = 128;
 
     /* In buffers: the tables that are merged at a time, which are in two places until that is done. */
@@ -237,8 +237,8 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     /**
-     * Runs a RocksDB compaction to reclaim the space of deleted rows now, if the disk has room for it. Closing the
-     * database cancels it.
+     * Runs a RocksDB compaction to reclaim the space of deleted rows now, if the disk has enough free space.
+     * Closing the database cancels it.
      */
     void reclaimSpace() {
         execute(db -> {

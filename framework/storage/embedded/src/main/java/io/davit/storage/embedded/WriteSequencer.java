@@ -115,8 +115,8 @@ final class WriteSequencer implements AutoCloseable {
         return write.await();
     }
 
-    /* A lone writer takes the turn itself, which saves two changes of threads. A virtual thread does not: waiting for the disk it
-    would keep its carrier from others. */
+    /* A lone writer commits the batch itself, which saves two context switches. A virtual thread does not, because
+    it would block its carrier thread during disk I/O. */
     private void writeBatchAndUnlock() {
         try {
             if (rejectionCause == null) {
@@ -286,7 +286,7 @@ final class WriteSequencer implements AutoCloseable {
         }
     }
 
-    /* A key that cannot be read is no reason to refuse the other writes. */
+    /* A key that cannot be read must not fail the other writes. */
     private @Nullable Outcome evaluateWriteOrFail(PendingWrite write, List<Change> changes) throws RocksDBException {
         try {
             return evaluateWrite(write, changes);

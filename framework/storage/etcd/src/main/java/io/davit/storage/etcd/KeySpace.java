@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps store keys to etcd keys by replacing the prefix {@code ours} with {@code theirs}.
+ * Maps store keys to etcd keys by replacing {@code storePrefix} with {@code etcdPrefix}.
  *
- * <p>The etcd key that equals {@code theirs} is a marker and holds no object. It is written only to advance the
+ * <p>The etcd key that equals {@code etcdPrefix} is a marker and holds no object. It is written only to advance the
  * revision.
  */
 final class KeySpace {

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A fault-injecting proxy between an operator process and the API server, which works with any client library.
  *
- * <p>After the process crashes, its requests are neither forwarded nor answered. The next process gets a new proxy.
+ * <p>After the process crashes, its requests are not forwarded and get no response. The next process gets a new proxy.
  */
 public final class ApiProxy implements AutoCloseable {
 

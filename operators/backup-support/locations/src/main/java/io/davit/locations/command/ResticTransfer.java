@@ -66,7 +66,7 @@ public final class ResticTransfer {
         }
     }
 
-    /** Returns why restic was given up, and the remedy. */
+    /** Returns why the transfer fell back from restic, and the remedy. */
     public Optional<String> fallbackWarning() {
         return Optional.ofNullable(fallbackReason)
                 .map(cause -> "all files were sent through the API server, because " + cause);

@@ -22,7 +22,7 @@ final class TrailerInputStream extends InputStream {
     private final Listener listener;
     private final byte[] buffer = new byte[1 << 16];
 
-    /** The buffer has data up to {@code released}, and then bytes that may be the start of the trailer. */
+    /** The buffer has data up to {@code readableLimit}, and then bytes that may be the start of the trailer. */
     private int position;
 
     private int readableLimit;

@@ -106,7 +106,7 @@ public record RetentionPolicy(
     }
 
     private static boolean isUnverifiedAndExpired(Run run, Run last, Instant now) {
-        // Damage can be found long after the run, and its files may still be recovered from a replica.
+        // Corruption can be found long after the run, and its files may still be recovered from a replica.
         Instant since = run.verification().map(Verification::time).orElse(run.completed());
         return run.started().isBefore(last.started())
                 && since.plus(UNVERIFIED_RETENTION).isBefore(now);

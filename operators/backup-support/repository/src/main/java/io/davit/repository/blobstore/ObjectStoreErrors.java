@@ -72,7 +72,7 @@ record ObjectStoreErrors(String storeName, String verb, String fileName) {
         return newException(Reason.Unavailable, detail, "check the endpoint, the CA bundle and the network");
     }
 
-    /** Translates an identity provider's refusal to issue a token. */
+    /** Translates an identity provider's denial of a token request. */
     RepositoryException tokenDenied(String detail) {
         return newException(Reason.Denied, "cannot get an access token: " + detail, "check the credentials");
     }

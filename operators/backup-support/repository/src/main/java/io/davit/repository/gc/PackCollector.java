@@ -36,17 +36,17 @@ import java.util.stream.Stream;
  *
  * <pre>
  * A writer                                     A collection
- *   creates its marker                           reads the packs that earlier collections condemned
- *   reads the condemned packs                    lists the markers
+ *   creates its marker                           reads the packs that earlier collections marked
+ *   reads the marked packs                       lists the markers
  *   finds reusable chunks in manifests           lists the manifests: a writer without one is in progress
- *   writes packs                                 deletes packs that are condemned and unreferenced
- *   creates its manifest                         condemns packs that are unreferenced
+ *   writes packs                                 deletes packs that are marked and unreferenced
+ *   creates its manifest                         marks unreferenced packs for deletion
  *   removes its marker
  * </pre>
  *
- * <p>A pack may be deleted only if every writer that could use it either knows that it is condemned or has finished, in
+ * <p>A pack may be deleted only if every writer that could use it either knows that it is marked or has finished, in
  * which case its manifest is listed and references its packs. A writer that does not know created its marker before the
- * pack was condemned, so the marker appears in every later listing, and one such listing is enough. A writer that
+ * pack was marked, so its marker appears in every later listing, and one such listing is enough. A writer that
  * starts later does not use the pack.
  *
  * <p>A writer that is inactive for too long is abandoned: the collection takes its manifest's name, so it can no longer
@@ -83,7 +83,7 @@ public final class PackCollector {
     private final Set<String> resumableFiles;
 
     /**
-     * @param gracePeriod how long condemned packs are kept, and how long writers may be inactive
+     * @param gracePeriod how long packs marked for deletion are kept, and how long writers may be inactive
      */
     public PackCollector(
             BlobStore blobStore,

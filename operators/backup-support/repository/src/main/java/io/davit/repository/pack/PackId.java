@@ -16,7 +16,7 @@ public record PackId(long writerId, int number) {
 
     private static final Pattern FILE_NAME_PATTERN = Pattern.compile(FOLDER + "[0-9a-f]{16}-[0-9]{1,9}");
 
-    /** Returns whether a file is a pack. The folder may also contain foreign files. */
+    /** Returns whether a file is a pack. The folder may also contain unrelated files. */
     public static boolean isPack(String file) {
         return FILE_NAME_PATTERN.matcher(file).matches();
     }

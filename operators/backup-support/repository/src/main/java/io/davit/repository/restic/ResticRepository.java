@@ -176,7 +176,7 @@ final class ResticRepository {
         list(IN_PROGRESS_MARKER_PREFIX).keySet().forEach(this::deleteMarker);
     }
 
-    /** Gives access to a file. If it is missing, a read throws a {@link FormatException}, as for other damage. */
+    /** Gives access to a file. If it is missing, a read throws a {@link FormatException}, as for other corruption. */
     PackFile.RangeReader rangeReader(String file) {
         return (from, length) -> {
             try {

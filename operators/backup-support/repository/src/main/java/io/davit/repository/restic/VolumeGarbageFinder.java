@@ -46,8 +46,8 @@ public final class VolumeGarbageFinder {
 
     /**
      * @param volumes those of all committed runs
-     * @param writers the slot name prefix of each writer in progress, by its ID
-     * @param resumableSince interrupted backups that began earlier are given up
+     * @param writers the storage ID prefix of each writer in progress, by its ID
+     * @param resumableSince interrupted backups that began earlier are abandoned
      */
     public UnreferencedFiles findUnreferenced(
             Collection<StoredVolume> volumes, Map<Long, String> writers, Instant resumableSince) {

@@ -34,7 +34,7 @@ public final class VolumeRepositories {
     /**
      * Returns the folder of a volume's repository.
      *
-     * @param series the prefix of the slot names of its series
+     * @param series the storage ID prefix of its series
      */
     public String folderFor(String series, String cluster, String volume) {
         return FOLDER + series + derivedKeys.obfuscateName("volume " + cluster + " " + volume, 16);

@@ -39,7 +39,7 @@ public final class IntegrityChecker {
         return problems;
     }
 
-    /** Returns the first lost or truncated pack of each run whose storage ID name has this prefix. */
+    /** Returns the first lost or truncated pack of each run whose storage ID has this prefix. */
     public Map<RunStorageId, RepositoryException> findLostPacks(String prefix) {
         List<RunStorageId> storageIds = catalog.listStorageIds(prefix);
         Map<String, Long> packs = storageIds.isEmpty() ? Map.of() : listPackSizes(blobStore);

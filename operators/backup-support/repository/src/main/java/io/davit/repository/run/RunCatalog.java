@@ -48,7 +48,7 @@ public final class RunCatalog {
      */
     public record Listing(List<Run> runs, List<Run> runsWithCorruptVerification, List<RepositoryException> problems) {
 
-        /** Returns both the intact and the doubtful runs, newest first. */
+        /** Returns the intact runs and those with a corrupt verification record, newest first. */
         public List<Run> readableRuns() {
             return Stream.concat(runs.stream(), runsWithCorruptVerification.stream())
                     .sorted(NEWEST_FIRST)
@@ -62,13 +62,13 @@ public final class RunCatalog {
     }
 
     /**
-     * @param prefix the prefix of the slot names
+     * @param prefix the prefix of the storage IDs
      */
     public List<RunStorageId> listStorageIds(String prefix) {
         return committedStorageIds(blobStore.list(RunStorageId.MANIFESTS_FOLDER + prefix));
     }
 
-    /** Returns the storage IDs that hold a committed run. */
+    /** Returns the storage IDs of the committed runs. */
     public static List<RunStorageId> committedStorageIds(List<BlobInfo> manifests) {
         return manifests.stream()
                 .filter(file -> file.size() != RunStorageId.ABANDONED_MANIFEST_CONTENT.length)

@@ -20,7 +20,7 @@ public record RunStorageId(String name) {
     private static final char SUFFIX_SEPARATOR = '.';
 
     /**
-     * @param file any file of the slot
+     * @param file the name of any file that is named after the storage ID
      */
     public static RunStorageId fromFileName(String file) {
         String name = file.substring(file.indexOf('/') + 1);

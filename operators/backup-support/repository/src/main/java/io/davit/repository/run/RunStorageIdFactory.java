@@ -3,7 +3,7 @@ package io.davit.repository.run;
 import io.davit.repository.crypto.DerivedKeys;
 import java.util.HexFormat;
 
-/** Names storage IDs so that they can be listed by series, without revealing anything else to readers who lack the key. */
+/** Creates storage IDs that can be listed by series, without revealing anything else to readers who lack the key. */
 public final class RunStorageIdFactory {
 
     private static final int SHORT_HASH_BYTES = 8;

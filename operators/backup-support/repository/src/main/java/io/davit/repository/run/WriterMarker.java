@@ -36,7 +36,7 @@ public final class WriterMarker {
         return new WriterMarker(blobStore, storageId, clock);
     }
 
-    /** Returns whether the storage ID's mark exists and records a cluster other than the given one. */
+    /** Returns whether the writer's marker exists and records a cluster other than the given one. */
     public static boolean belongsToOtherCluster(BlobStore blobStore, RunStorageId storageId, String cluster) {
         try {
             String writer =

@@ -141,7 +141,7 @@ final class AttachDetachReconciler implements Reconciler {
                         .orElse(true));
     }
 
-    /** Synchronized, so that two nodes cannot both find an exclusive volume unattached. */
+    /** Synchronized, so that two nodes cannot both find a volume unattached if it forbids multi-attach. */
     private synchronized void attach(String node, PersistentVolume volume, List<Pod> pods) {
         String name = volume.getMetadata().getName();
         CsiVolume csi = CsiVolume.of(volume).orElseThrow();

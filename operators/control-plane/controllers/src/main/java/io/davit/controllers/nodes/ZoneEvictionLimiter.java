@@ -15,8 +15,8 @@ final class ZoneEvictionLimiter {
     private record LastEviction(String node, Instant time) {}
 
     /**
-     * Returns how long a node must wait for its turn. If there is no wait, the node takes the turn and keeps it until
-     * another node does.
+     * Returns how long a node must wait before it may be evicted. If there is no wait, the node takes the zone's
+     * reservation and keeps it until another node does.
      *
      * @param rate the nodes per second, greater than 0
      */

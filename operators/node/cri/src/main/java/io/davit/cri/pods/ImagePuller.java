@@ -54,8 +54,8 @@ final class ImagePuller {
     }
 
     /**
-     * Calls {@code then} once the image is present; until then, returns why the container is waiting. {@code events}
-     * receives a reason and a message.
+     * Calls {@code onImagePresent} once the image is present; until then, returns why the container is waiting.
+     * {@code events} receives a reason and a message.
      */
     StartResult ensureImage(
             Pod pod,

@@ -270,7 +270,7 @@ public final class OperatorCluster implements AutoCloseable {
                 .explanations();
     }
 
-    /** Lets running reconciles finish, then gives up the leadership. */
+    /** Lets running reconciles finish, then releases the leadership. */
     @Override
     public void close() {
         started = false;

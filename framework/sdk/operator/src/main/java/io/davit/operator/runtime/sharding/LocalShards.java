@@ -9,9 +9,9 @@ import java.util.function.BooleanSupplier;
 /**
  * The state of each shard in this replica, and the gate through which reconciliations start.
  *
- * <p>A shard is <em>held</em> once the Lease assigns it to this replica, <em>cached</em> while the informers keep its
- * objects, and <em>open</em> once they have been listed after the assignment. Only the resources of open shards are
- * reconciled, and a shard is given up only while none of them is.
+ * <p>A shard is <em>owned</em> once the Lease assigns it to this replica, <em>cached</em> while the informers keep its
+ * objects, and <em>active</em> once they have been listed after the assignment. Only the resources of active shards
+ * are reconciled, and a shard is released only while none of them is.
  */
 public final class LocalShards {
 
@@ -30,7 +30,7 @@ public final class LocalShards {
         this.activeShards = initial;
     }
 
-    /** Returns the state of a replica that is not sharded: every shard is always open. */
+    /** Returns the state of a replica that is not sharded: every shard is always active. */
     public static LocalShards unsharded() {
         return new LocalShards(Shards.ALL, () -> true);
     }
@@ -51,9 +51,9 @@ public final class LocalShards {
     }
 
     /**
-     * Runs a reconciliation if the resource's shard is open, and keeps the shard in this replica until it returns.
+     * Runs a reconciliation if the resource's shard is active, and keeps the shard in this replica until it returns.
      *
-     * @return false if the shard is not open. Its resources are enqueued again if it opens.
+     * @return false if the shard is not active. Its resources are enqueued again if it becomes active.
      * @throws NotLeadingException if the renew deadline has passed, as after a pause of the process
      */
     public boolean runIfActive(Key resource, Runnable reconciliation) {
@@ -95,12 +95,12 @@ public final class LocalShards {
         return Arrays.stream(reconcileCountByShard).allMatch(count -> count == 0);
     }
 
-    /** Returns whether exactly the held shards are cached and open. */
+    /** Returns whether exactly the owned shards are cached and active. */
     synchronized boolean isInSyncWithAssignment() {
         return activeShards.equals(ownedShards) && cachedShards.equals(ownedShards);
     }
 
-    /** Sets the held shards, and closes all others immediately. */
+    /** Sets the owned shards, and deactivates all others immediately. */
     synchronized void setOwnedShards(Shards shards) {
         ownedShards = shards;
         activeShards = activeShards.intersect(shards);
@@ -109,8 +109,8 @@ public final class LocalShards {
     }
 
     /**
-     * Gives up as many as {@code count} of the candidates in which no reconciliation is running, and returns them.
-     * Shards that are not open go first, and those in {@code lastResort} last.
+     * Releases as many as {@code count} of the candidates in which no reconciliation is running, and returns them.
+     * Inactive shards are released first, and those in {@code releaseLast} last.
      */
     synchronized Shards releaseIdleShards(Shards candidates, int count, Shards releaseLast) {
         Shards closed = Shards.of(candidates.stream()
@@ -125,7 +125,7 @@ public final class LocalShards {
         return closed;
     }
 
-    /** Blocks until the caches need to change and no reconciliation is running in a closed shard. */
+    /** Blocks until the caches need to change and no reconciliation is running in an inactive shard. */
     synchronized void awaitAssignmentChange() throws InterruptedException {
         while (isInSyncWithAssignment()
                 || Shards.ALL.minus(activeShards).stream().anyMatch(shard -> reconcileCountByShard[shard] > 0)) {
@@ -133,19 +133,19 @@ public final class LocalShards {
         }
     }
 
-    /** Stops caching the shards that are not open, because another replica may have changed their resources. */
+    /** Stops caching the inactive shards, because another replica may have changed their resources. */
     synchronized void stopCachingInactiveShards() {
         cachedShards = activeShards;
     }
 
-    /** Starts caching the held shards that are not cached, and returns whether there are any. */
+    /** Starts caching the owned shards that are not cached, and returns whether there are any. */
     synchronized boolean startLoading() {
         loadingShards = ownedShards.minus(cachedShards);
         cachedShards = cachedShards.plus(loadingShards);
         return !loadingShards.isEmpty();
     }
 
-    /** Opens and returns the shards that have been held without interruption since {@link #startLoading}. */
+    /** Activates and returns the shards that have been owned without interruption since {@link #startLoading}. */
     synchronized Shards finishLoading() {
         Shards loaded = loadingShards;
         activeShards = activeShards.plus(loaded);

@@ -3,7 +3,10 @@ package io.davit.operator.runtime.sharding;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the caches follow the held shards. It has its own thread, so that a slow list never delays a Lease renewal. */
+/**
+ * Keeps the caches in sync with the owned shards. It has its own thread, so that a slow list never delays a Lease
+ * renewal.
+ */
 record ShardLoader(LocalShards shards, ShardedWork work) implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShardLoader.class);
@@ -22,7 +25,7 @@ record ShardLoader(LocalShards shards, ShardedWork work) implements Runnable {
         }
     }
 
-    /** Evicts the shards that were closed, then loads and opens the newly held ones. */
+    /** Evicts the inactive shards, then loads and activates the newly owned ones. */
     void syncCaches() throws InterruptedException {
         shards.stopCachingInactiveShards();
         work.evictUncachedResources();

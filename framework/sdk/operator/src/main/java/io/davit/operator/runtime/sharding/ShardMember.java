@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 /**
  * Maintains this replica's entry in the {@link ShardTable} with each renewal of the Lease.
  *
- * <p>A replica gives up a shard locally before it writes that to the table, and uses a shard only after the API server
- * has accepted its claim. It claims only free shards, and removes another replica only after that replica's entry has
- * been unchanged for its lease duration. The group holds the Lease under one identity, which excludes a replica that
- * uses leader election for the same Lease.
+ * <p>A replica releases a shard locally before it writes that to the table, and uses a shard only after the API server
+ * has accepted its claim. It claims only unassigned shards, and removes another replica only after that replica's entry
+ * has been unchanged for its lease duration. The group holds the Lease under one identity, which excludes a replica
+ * that uses leader election for the same Lease.
  */
 final class ShardMember implements LeaseHolder {
 

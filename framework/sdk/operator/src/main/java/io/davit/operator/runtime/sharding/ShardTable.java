@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The replicas of a sharded operator and the shards that each holds. The table is an annotation of the operator's Lease,
+ * The replicas of a sharded operator and the shards that each owns. The table is an annotation of the operator's Lease,
  * so optimistic concurrency serializes all changes to it.
  *
  * @param replicas by identity
@@ -90,7 +90,7 @@ record ShardTable(SortedMap<String, Replica> replicas) {
         return new ShardTable(next);
     }
 
-    /** Returns the shards that no replica holds. */
+    /** Returns the shards that no replica owns. */
     Shards unassignedShards() {
         return replicas.values().stream().map(Replica::shards).reduce(Shards.ALL, Shards::minus);
     }
@@ -99,7 +99,10 @@ record ShardTable(SortedMap<String, Replica> replicas) {
         return replicas.values().stream().anyMatch(Replica::leader);
     }
 
-    /** Returns how many shards a replica in the table should hold. The quotas add up to all shards and differ by at most one. */
+    /**
+     * Returns how many shards a replica in the table should own. The quotas add up to all shards and differ by at most
+     * one.
+     */
     int shardQuota(String identity) {
         int rank = replicas.headMap(identity).size();
         return Shards.SHARD_COUNT / replicas.size() + (rank < Shards.SHARD_COUNT % replicas.size() ? 1 : 0);

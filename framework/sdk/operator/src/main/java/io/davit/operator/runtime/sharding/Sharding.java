@@ -77,12 +77,12 @@ public final class Sharding implements Leadership {
         return replicaCount;
     }
 
-    /** Returns whether this replica reconciles all the shards that it holds, and has evicted the others. */
+    /** Returns whether this replica reconciles all the shards that it owns, and has evicted the others. */
     public boolean isInSyncWithAssignment() {
         return localShards.isInSyncWithAssignment();
     }
 
-    /** Gives up the shards, and releases the Lease if this is the last replica. */
+    /** Releases the shards, and also the Lease if this is the last replica. */
     @Override
     public void close() {
         loaderThread.interrupt();

@@ -150,7 +150,7 @@ public final class StateRecord {
         methods.forEach(json.withObjectProperty(FINISHED_CLEANUPS_FIELD).putArray(cleanup)::add);
     }
 
-    /** Forgets the work that was cleaned up, so that it starts over with new idempotency keys. */
+    /** Resets the state of the methods that were cleaned up, so that they start over with new idempotency keys. */
     public void resetFinishedCleanups() {
         JsonNode cleaned = json.remove(FINISHED_CLEANUPS_FIELD);
         if (cleaned != null) {

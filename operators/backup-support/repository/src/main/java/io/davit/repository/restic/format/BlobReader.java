@@ -22,7 +22,7 @@ public final class BlobReader {
     private final Consumer<ContentHash> onCorruption;
     private final LinkedHashMap<Block, byte[]> cache = new LinkedHashMap<>(MAX_CACHED_BLOCKS, 1, true);
 
-    /** @param onCorruption receives the ID of a pack before a {@link FormatException} reports its damage */
+    /** @param onCorruption receives the ID of a pack before a {@link FormatException} reports its corruption */
     public BlobReader(
             ResticKey key,
             BlobIndex index,

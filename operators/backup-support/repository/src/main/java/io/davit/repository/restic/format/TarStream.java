@@ -9,12 +9,15 @@ import java.util.function.BiConsumer;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a snapshot as a tar archive. A damaged chunk is reported and replaced by zeros, so that the other files follow. */
+/**
+ * The files of a snapshot as a tar archive. A corrupt chunk is reported and replaced by zeros, so that the other files
+ * follow.
+ */
 public final class TarStream extends PartsInputStream {
 
     private static final int READ_AHEAD_CHUNKS = 3;
 
-    /** @param content null if the chunk is damaged or has only zeros */
+    /** @param content null if the chunk is corrupt or has only zeros */
     @SuppressWarnings("ArrayRecordComponent")
     private record Chunk(
             Blob blob, byte @Nullable [] content, @Nullable FormatException damage) {}

@@ -34,8 +34,8 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
     private static final int BURST_REPLICAS = 500;
 
     /*
-     * Each change of a pod has all its siblings counted again. After counting a large set the controller rests, so that the next count takes in many
-     * changes: otherwise it would keep a processor busy while the pods start.
+     * Each pod change causes a sync that counts all pods of the ReplicaSet. Syncs of a large ReplicaSet are throttled,
+     * so that each covers many changes. Otherwise the controller would keep a CPU busy while the pods start.
      */
     private static final int SYNC_THROTTLE_POD_THRESHOLD = 500;
     private static final Duration SYNC_DELAY_PER_POD = Duration.ofNanos(50_000);
