@@ -53,13 +53,17 @@ public final class Connections {
     /** Returns the application's own HTTP client factory, or else one that prefers HTTP/2. */
     public static HttpClient.Factory httpClientFactory(Config config) {
         HttpClient.Factory factory = HttpClientUtils.getHttpClientFactory();
-        boolean isDefault = factory.getClass().getName().equals(DEFAULT_FACTORY_CLASS_NAME);
-        HttpClient.Factory http =
-                isDefault && !config.isHttp2Disable() && config.getMasterUrl().startsWith("https:")
-                        ? new Http2(IDLE_TIMEOUT)
-                        : factory;
-        return isDefault && Utils.isNotNullOrEmpty(config.getTlsServerName())
-                ? new TlsServerNameClientFactory(http)
-                : http;
+        if (!factory.getClass().getName().equals(DEFAULT_FACTORY_CLASS_NAME)) {
+            return factory;
+        }
+        return !config.isHttp2Disable() && config.getMasterUrl().startsWith("https:")
+                ? SharedConnectionClient.factory(withTlsServerName(new Http2(IDLE_TIMEOUT), config))
+                : withTlsServerName(factory, config);
+    }
+
+    private static HttpClient.Factory withTlsServerName(HttpClient.Factory vertxFactory, Config config) {
+        return Utils.isNotNullOrEmpty(config.getTlsServerName())
+                ? new TlsServerNameClientFactory(vertxFactory)
+                : vertxFactory;
     }
 }

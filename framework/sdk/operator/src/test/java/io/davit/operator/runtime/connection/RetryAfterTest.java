@@ -29,7 +29,7 @@ class RetryAfterTest {
     void retriesAfterTheDelay() {
         server.retryAfterHeaders.add("1");
 
-        api.tell("PATCH", "/version", "application/json", null);
+        api.sendIgnoringResponse("PATCH", "/version", "application/json", null);
 
         assertThat(server.requestTimesNanos).hasSize(2);
         assertThat(Duration.ofNanos(server.requestTimesNanos.get(1) - server.requestTimesNanos.get(0)))
