@@ -67,6 +67,12 @@ final class EventCorrelator {
         return Optional.of(counted);
     }
 
+    /** Discards the series and rate limits of a deleted object. */
+    synchronized void forget(String uid) {
+        seriesByKey.keySet().removeIf(key -> key.startsWith(uid));
+        tokenBuckets.keySet().removeIf(key -> key.startsWith(uid));
+    }
+
     /** Returns a strictly increasing timestamp, so that Event names are unique and sort by time. */
     private Instant nextUniqueTimestamp(Instant now) {
         lastTimestamp = now.isAfter(lastTimestamp) ? now : lastTimestamp.plusNanos(1);

@@ -112,6 +112,11 @@ public final class EventRecorder {
                 .ifPresent(dropped -> LOG.debug("Dropped an Event: {}", dropped.getMessage()));
     }
 
+    /** Frees what is remembered about the Events of a deleted object. */
+    public void forget(HasMetadata object) {
+        correlator.forget(object.getMetadata().getUid());
+    }
+
     private Event newEvent(
             HasMetadata object,
             String component,
@@ -167,7 +172,7 @@ public final class EventRecorder {
         try {
             if (event.getCount() == 1 || !tryPatchCount(event)) {
                 String path = EVENT_KIND.path(namespace) + "?fieldManager=" + fieldManager(event);
-                api.tell("POST", path, "application/json", event);
+                api.sendIgnoringResponse("POST", path, "application/json", event);
             }
         } catch (RuntimeException e) {
             LOG.debug("Failed to record an Event: {}", e.getMessage());

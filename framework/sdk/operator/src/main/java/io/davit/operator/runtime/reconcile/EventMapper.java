@@ -30,6 +30,9 @@ final class EventMapper<P extends HasMetadata> {
     }
 
     private void onResourceChange(ObjectChange<P> change) {
+        if (change.after() == null) {
+            operator.eventRecorder().forget(change.object());
+        }
         if (triggersReconcile(change)) {
             enqueue.accept(Key.of(change.object()), operator.kind().name() + " " + change.verb());
         }
