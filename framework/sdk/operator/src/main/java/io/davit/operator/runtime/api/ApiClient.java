@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -52,7 +53,7 @@ public final class ApiClient {
     private final KubernetesJson kubernetesJson;
     private final AppliedFields appliedFields;
     private final Reachability reachabilityProbe;
-    private final Map<CacheId, EchoDecoder<?>> writeResponseDecoders;
+    private final Map<CacheId, WriteResponseDecoder<?>> writeResponseDecoders;
     private final @Nullable String cacheFieldManager;
 
     private record CacheId(Class<?> type, String manager) {}
@@ -73,7 +74,7 @@ public final class ApiClient {
             RequestSender requestSender,
             KubernetesJson kubernetesJson,
             Reachability reachabilityProbe,
-            Map<CacheId, EchoDecoder<?>> writeResponseDecoders,
+            Map<CacheId, WriteResponseDecoder<?>> writeResponseDecoders,
             @Nullable String cacheFieldManager) {
         this.requestSender = requestSender;
         this.kubernetesJson = kubernetesJson;
@@ -110,7 +111,7 @@ public final class ApiClient {
 
     /**
      * Returns a copy for the caches that track this field manager's applied fields, and for writes to their objects. The
-     * response to a patch and its watch event {@linkplain EchoDecoder may be one instance}, which must not be modified.
+     * response to a patch and its watch event {@linkplain WriteResponseDecoder may be one instance}, which must not be modified.
      */
     public ApiClient withCacheFieldManager(String manager) {
         return new ApiClient(requestSender, kubernetesJson, reachabilityProbe, writeResponseDecoders, manager);
@@ -129,6 +130,10 @@ public final class ApiClient {
 
     public JsonNode valueTree(@Nullable Object value) {
         return kubernetesJson.mapper().valueToTree(value);
+    }
+
+    public ObjectMapper mapper() {
+        return kubernetesJson.mapper();
     }
 
     <T> T copy(T object, Class<T> type) {
@@ -166,22 +171,23 @@ public final class ApiClient {
     }
 
     private <T extends HasMetadata> T patch(String path, String contentType, ObjectNode body, Kind<T> kind) {
-        EchoDecoder<T> echoDecoder = writeResponseDecoder(kind.type());
-        RequestSender.BodyParser<T> bodyParser =
-                echoDecoder == null ? bodyDecoder(kind) : response -> echoDecoder.decode(response, 0, response.length);
+        WriteResponseDecoder<T> sharedDecoder = writeResponseDecoder(kind.type());
+        RequestSender.BodyParser<T> bodyParser = sharedDecoder == null
+                ? bodyDecoder(kind)
+                : response -> sharedDecoder.decode(response, 0, response.length);
         Supplier<T> request = () -> requestSender.parseResponse(
                 "PATCH", path, requestSender.sendForBytes("PATCH", path, contentType, body), bodyParser);
-        return echoDecoder == null ? request.get() : echoDecoder.trackWrite(request);
+        return sharedDecoder == null ? request.get() : sharedDecoder.trackWrite(request);
     }
 
     @SuppressWarnings("unchecked")
-    private <T extends HasMetadata> @Nullable EchoDecoder<T> writeResponseDecoder(Class<T> type) {
+    private <T extends HasMetadata> @Nullable WriteResponseDecoder<T> writeResponseDecoder(Class<T> type) {
         if (cacheFieldManager == null) {
             return null;
         }
-        return (EchoDecoder<T>) writeResponseDecoders.computeIfAbsent(
+        return (WriteResponseDecoder<T>) writeResponseDecoders.computeIfAbsent(
                 new CacheId(type, cacheFieldManager),
-                id -> new EchoDecoder<T>((source, offset, length) ->
+                id -> new WriteResponseDecoder<T>((source, offset, length) ->
                         observed(decoder(type).decodeForCache(source, offset, length), id.manager())));
     }
 
@@ -224,7 +230,8 @@ public final class ApiClient {
         options.setPropagationPolicy(propagation.toString());
         options.setPreconditions(new Preconditions(meta.getResourceVersion(), meta.getUid()));
         try {
-            tell("DELETE", Kind.of(object).path(meta.getNamespace(), meta.getName()), JSON_MEDIA_TYPE, options);
+            sendIgnoringResponse(
+                    "DELETE", Kind.of(object).path(meta.getNamespace(), meta.getName()), JSON_MEDIA_TYPE, options);
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404 && e.getCode() != 409) {
@@ -388,8 +395,15 @@ public final class ApiClient {
     }
 
     /** Blocks until the API server has responded to any request since the given {@link System#nanoTime()}. */
-    public void awaitAnswer(long sinceNanos) throws InterruptedException {
+    public void awaitReachable(long sinceNanos) throws InterruptedException {
         reachabilityProbe.awaitResponse(sinceNanos, () -> readBytes("/version", JSON_MEDIA_TYPE));
+    }
+
+    /** @deprecated use {@link #awaitReachable} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void awaitAnswer(long sinceNanos) throws InterruptedException {
+        awaitReachable(sinceNanos);
     }
 
     /** Replaces the object's managed fields with a digest of the fields that the manager applied. */
@@ -428,8 +442,15 @@ public final class ApiClient {
     }
 
     /** Sends a mutating request without parsing the response. */
-    public void tell(String method, String path, String contentType, @Nullable Object body) {
+    public void sendIgnoringResponse(String method, String path, String contentType, @Nullable Object body) {
         requestSender.sendForBytes(method, path, contentType, body);
+    }
+
+    /** @deprecated use {@link #sendIgnoringResponse} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void tell(String method, String path, String contentType, @Nullable Object body) {
+        sendIgnoringResponse(method, path, contentType, body);
     }
 
     private static String urlEncode(String text) {

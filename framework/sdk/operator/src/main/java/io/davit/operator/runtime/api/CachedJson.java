@@ -2,6 +2,7 @@ package io.davit.operator.runtime.api;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,11 +16,11 @@ public final class CachedJson {
 
     private CachedJson() {}
 
-    /** Returns a copy of an object's JSON in which {@code metadata.managedFields} is an empty list. */
-    public static byte[] withoutManagedFields(ByteBuffer json) {
+    /** Returns a copy of a readable object's JSON in which {@code metadata.managedFields} is an empty list. */
+    public static byte[] withoutManagedFields(ObjectMapper mapper, ByteBuffer json) {
         byte[] source = new byte[json.remaining()];
         json.get(json.position(), source);
-        try (JsonParser parser = ObjectDecoder.newParser(source, source.length)) {
+        try (JsonParser parser = mapper.createParser(source)) {
             parser.nextToken();
             if (!moveToField(parser, "metadata")
                     || !moveToField(parser, "managedFields")

@@ -79,11 +79,15 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     private final LineReader lineReader;
     private final ObjectMapper json;
     private final Supplier<ObjectReader> objectReader;
-    private final @Nullable EchoDecoder<T> writeResponseDecoder;
+    private final @Nullable WriteResponseDecoder<T> writeResponseDecoder;
     private final ObjectDecoder<T> decoder;
     private boolean truncated;
 
-    WatchStream(InputStream source, ObjectMapper json, Class<T> kind, @Nullable EchoDecoder<T> writeResponseDecoder) {
+    WatchStream(
+            InputStream source,
+            ObjectMapper json,
+            Class<T> kind,
+            @Nullable WriteResponseDecoder<T> writeResponseDecoder) {
         this.source = source;
         this.lineReader = new LineReader(source);
         this.json = json;
@@ -124,11 +128,11 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
 
     private @Nullable Event<T> decode(byte[] line) {
         try (JsonParser parser = json.createParser(line)) {
-            Event<T> echo = writeResponseDecoder != null && writeResponseDecoder.expectsOwnWriteEvent()
+            Event<T> ownWrite = writeResponseDecoder != null && writeResponseDecoder.expectsOwnWriteEvent()
                     ? tryDecodeOwnWriteEvent(line, writeResponseDecoder)
                     : null;
-            return echo != null
-                    ? echo
+            return ownWrite != null
+                    ? ownWrite
                     : readEvent(parser, line, () -> objectReader.get().readValue(parser));
         } catch (IOException | RuntimeException | StackOverflowError first) {
             try (JsonParser parser = ObjectDecoder.newParser(line, line.length)) {
@@ -140,7 +144,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     }
 
     /** Finds the object without parsing the line. Returns null for any other type of event or format. */
-    private @Nullable Event<T> tryDecodeOwnWriteEvent(byte[] line, EchoDecoder<T> shared) throws IOException {
+    private @Nullable Event<T> tryDecodeOwnWriteEvent(byte[] line, WriteResponseDecoder<T> shared) throws IOException {
         int end = line.length - EVENT_SUFFIX.length;
         for (byte[] prefix : EVENT_PREFIXES) {
             int start = prefix.length;

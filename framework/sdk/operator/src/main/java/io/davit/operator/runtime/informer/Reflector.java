@@ -280,7 +280,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             try {
                 // The first watch that ends early without an error is resumed immediately.
                 sleepBeforeRetry(staleReason == null ? consecutiveFailureCount - 1 : consecutiveFailureCount);
-                api.awaitAnswer(connectionLostNanos);
+                api.awaitReachable(connectionLostNanos);
                 if (!resumes) {
                     list();
                 }

@@ -98,7 +98,8 @@ class CompactStorageTest {
         String json = "xx{'spec':{'metadata':{'managedFields':[1]}},'metadata':{'managedFields': [%s],'name':'ä'}}"
                 .replace('\'', '"');
         byte[] source = json.formatted("{\"a\":[\"]\"]}").getBytes(UTF_8);
-        assertThat(CachedJson.withoutManagedFields(ByteBuffer.wrap(source, 2, source.length - 2)))
+        assertThat(CachedJson.withoutManagedFields(
+                        new KubernetesJson().mapper(), ByteBuffer.wrap(source, 2, source.length - 2)))
                 .asString(UTF_8)
                 .isEqualTo(json.formatted("").substring(2));
     }

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * Decodes a written object once, although it arrives twice: in the response and in a watch event, in either order. Only
  * identical bytes yield the same instance, so a match is never wrong, and a miss costs only time.
  */
-final class EchoDecoder<T> {
+final class WriteResponseDecoder<T> {
 
     /** Bounds the objects that never arrive again, such as the response to a write that changed nothing. */
     static final int MAX_CACHED_BYTES = 128 << 10;
@@ -32,7 +32,7 @@ final class EchoDecoder<T> {
     private final Deque<Decoded<T>> recentlyDecoded = new ArrayDeque<>();
     private final AtomicInteger cachedBytes = new AtomicInteger();
 
-    EchoDecoder(Decoder<T> decoder) {
+    WriteResponseDecoder(Decoder<T> decoder) {
         this.decoder = decoder;
     }
 

@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.junit.jupiter.api.Test;
 
-class EchoDecoderTest {
+class WriteResponseDecoderTest {
 
-    private final EchoDecoder<String> decoder =
-            new EchoDecoder<>((source, offset, length) -> new String(source, offset, length, UTF_8));
+    private final WriteResponseDecoder<String> decoder =
+            new WriteResponseDecoder<>((source, offset, length) -> new String(source, offset, length, UTF_8));
 
     private String decode(String json) {
         try {
@@ -43,7 +43,7 @@ class EchoDecoderTest {
     @Test
     void evictsUnmatchedWriteResponsesAtSizeLimit() {
         String response = decoder.trackWrite(() -> decode("[1]"));
-        decoder.trackWrite(() -> decode("1".repeat(EchoDecoder.MAX_CACHED_BYTES)));
+        decoder.trackWrite(() -> decode("1".repeat(WriteResponseDecoder.MAX_CACHED_BYTES)));
 
         assertThat(decode("[1]")).isNotSameAs(response);
     }
