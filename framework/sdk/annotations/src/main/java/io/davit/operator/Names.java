@@ -18,6 +18,14 @@ final class Names {
     /** The controllers of StatefulSets and CronJobs append up to 11 characters, and use the result as a label value. */
     private static final int MAX_WORKLOAD_NAME_LENGTH = 52;
 
+    /** Cached, because fabric8 derives the plural with regular expressions. */
+    private static final ClassValue<String> RESOURCE_NAMES = new ClassValue<>() {
+        @Override
+        protected String computeValue(Class<?> kind) {
+            return HasMetadata.getFullResourceName(kind);
+        }
+    };
+
     private Names() {}
 
     /** Returns the string unchanged if it fits, otherwise a prefix followed by a hash of the full string. */
@@ -30,7 +38,7 @@ final class Names {
      * full name.
      */
     static String toValidName(String name, Class<? extends HasMetadata> kind) {
-        return switch (HasMetadata.getFullResourceName(kind)) {
+        return switch (RESOURCE_NAMES.get(kind)) {
             case "services", "namespaces" -> toDnsLabel(name, MAX_LENGTH);
             case "statefulsets.apps" -> toDnsLabel(name, MAX_WORKLOAD_NAME_LENGTH);
             case "cronjobs.batch" ->
