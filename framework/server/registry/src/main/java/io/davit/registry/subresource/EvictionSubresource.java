@@ -9,7 +9,6 @@ import io.davit.model.error.Details;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.error.Reason;
-import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.model.selector.LabelSelector;
 import io.davit.registry.admission.AdmissionChain;
@@ -213,13 +212,16 @@ public final class EvictionSubresource {
         ObjectNode status = pod.get("status") instanceof ObjectNode existing ? existing : pod.putObject("status");
         ArrayNode conditions =
                 status.get("conditions") instanceof ArrayNode current ? current : status.putArray("conditions");
-        ObjectNode condition = Json.object()
-                .put("type", "DisruptionTarget")
-                .put("status", "True")
-                .put("lastTransitionTime", currentTimestamp())
-                .put("reason", "EvictionByEvictionAPI")
-                .put("message", "Eviction API: evicting");
-        conditions.add(condition);
+        ObjectNode condition = conditions
+                .valueStream()
+                .filter(each -> each.path("type").asString("").equals("DisruptionTarget"))
+                .map(ObjectNode.class::cast)
+                .findFirst()
+                .orElseGet(() -> conditions.addObject().put("type", "DisruptionTarget"));
+        if (!condition.path("status").asString("").equals("True")) {
+            condition.put("status", "True").put("lastTransitionTime", currentTimestamp());
+        }
+        condition.put("reason", "EvictionByEvictionAPI").put("message", "Eviction API: evicting");
         return pod;
     }
 

@@ -53,17 +53,28 @@ class PodSubresourcesTest {
 
     @Test
     void evictionSetsDisruptionTargetWithoutABudget() {
-        ResourceTarget eviction = new ResourceTarget(podTarget("p").servedVersion(), "default", "p", "eviction");
-        localRegistry
-                .registry()
-                .eviction()
-                .evict(eviction, Body.of(TestRegistry.parse("""
-                {'apiVersion':'policy/v1','kind':'Eviction','metadata':{'name':'p'}}""")), localRegistry.writeOptions(""));
+        evict();
         assertThat(Meta.of(livePod()).isTerminating()).isTrue();
         assertThat(livePod().path("status").path("conditions")).anySatisfy(condition -> {
             assertThat(condition.path("type").asString()).isEqualTo("DisruptionTarget");
             assertThat(condition.path("reason").asString()).isEqualTo("EvictionByEvictionAPI");
         });
+    }
+
+    @Test
+    void repeatedEvictionKeepsOneDisruptionTargetCondition() {
+        evict();
+        evict();
+
+        assertThat(livePod().path("status").path("conditions"))
+                .filteredOn(condition -> condition.path("type").asString().equals("DisruptionTarget"))
+                .hasSize(1);
+    }
+
+    private void evict() {
+        ResourceTarget eviction = new ResourceTarget(podTarget("p").servedVersion(), "default", "p", "eviction");
+        Body body = Body.of(TestRegistry.parse("{'apiVersion':'policy/v1','kind':'Eviction','metadata':{'name':'p'}}"));
+        localRegistry.registry().eviction().evict(eviction, body, localRegistry.writeOptions(""));
     }
 
     private ObjectNode livePod() {
