@@ -115,9 +115,10 @@ final class SchedulingQueue {
         requeueMatching(pod -> true);
     }
 
-    /** Requeues pods with pod affinity, because another pod was scheduled. */
+    /** Requeues pods with pod affinity or topology spread constraints, because another pod was scheduled. */
     void onPodAssigned() {
-        requeueMatching(pod -> !AffinityTerms.of(pod.getSpec()).affinity().isEmpty());
+        requeueMatching(pod -> !AffinityTerms.of(pod.getSpec()).affinity().isEmpty()
+                || !pod.getSpec().getTopologySpreadConstraints().isEmpty());
     }
 
     /** Requeues the pods of a PVC that may now be bound. Only they wait for it, so no backoff applies. */

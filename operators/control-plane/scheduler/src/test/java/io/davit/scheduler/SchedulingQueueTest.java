@@ -38,6 +38,27 @@ class SchedulingQueueTest {
     }
 
     @Test
+    void requeuesPodWithTopologySpreadConstraintsWhenAnotherIsAssigned() {
+        Pod spread = pod("spread", "data")
+                .edit()
+                .editSpec()
+                .addNewTopologySpreadConstraint()
+                .withTopologyKey("zone")
+                .endTopologySpreadConstraint()
+                .endSpec()
+                .build();
+        for (Pod pod : List.of(WEB_POD, spread)) {
+            queue.markInFlight(pod);
+            queue.recordFailure(pod, false);
+            queue.markDone(pod);
+        }
+
+        queue.onPodAssigned();
+
+        assertThat(requeuedKeys).containsExactly(Key.of(spread));
+    }
+
+    @Test
     void aChangeDuringASchedulingCycleRequeuesThePod() {
         queue.markInFlight(WEB_POD);
         queue.onCapacityChange();
