@@ -1,5 +1,6 @@
 package io.davit.repository;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,6 +18,7 @@ import io.davit.repository.run.RunReader;
 import io.davit.repository.run.RunWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +84,24 @@ class RepositoryTest {
                         .path("revision")
                         .asString())
                 .isEqualTo("17");
+    }
+
+    @Test
+    void storesNoPlaintext() throws IOException {
+        byte[] incompressible = new byte[4096];
+        new Random(1).nextBytes(incompressible);
+        try (RunWriter writer = repository.beginRun(MONDAY_RUN)) {
+            writer.add("secrets/database-password", incompressible);
+            writer.commit(Json.object());
+        }
+
+        try (Stream<Path> files = Files.walk(directory)) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .anyMatch(file -> file.toFile().length() >= incompressible.length)
+                    .allSatisfy(file -> assertThat(file)
+                            .content(ISO_8859_1)
+                            .doesNotContain("database-password", new String(incompressible, 1000, 32, ISO_8859_1)));
+        }
     }
 
     @Test
