@@ -3,12 +3,14 @@ package io.davit.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -103,6 +105,7 @@ class AdmissionPolicyTest {
                 metadata: {name: seats}
                 spec: {policyName: seats}
                 """);
+        Await.atMost(Duration.ofMinutes(1)).until(() -> client.getApiResources("policies.example.com/v1") != null);
         GenericKubernetesResource boat = create("""
                 apiVersion: policies.example.com/v1
                 kind: Boat

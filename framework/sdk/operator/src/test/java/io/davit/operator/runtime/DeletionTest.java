@@ -322,14 +322,16 @@ class DeletionTest {
 
     @Test
     void doesNotRewriteOwnedObjectWithoutOriginAnnotation() {
-        Item owner = items.apply("nobody", "old", "x");
+        application.close();
+        Item owner = items.apply("logins", "old", "x");
         Secret before = applyAs(
                 "logins",
                 secret(Items.metadataBuilder("old-admin")
                         .addToLabels("logins/part", "admin")
                         .withOwnerReferences(ownerReference(owner))));
 
-        items.applyAndAwaitReconciled("logins", "old", "x");
+        application = startApplication();
+        items.awaitReadyReason(owner, "Reconciled");
 
         assertThat(items.get(Secret.class, "old-admin")).isEqualTo(before);
     }
