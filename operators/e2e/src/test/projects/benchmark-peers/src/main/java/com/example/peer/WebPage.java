@@ -1,6 +1,7 @@
 package com.example.peer;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -13,6 +14,7 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.List;
 import java.util.Map;
 
 /** The resource of {@code davit new}, and its three dependents. */
@@ -25,7 +27,7 @@ public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implem
 
     /** The CRD's default is a status with an observedGeneration of -1. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Status(String url, Long observedGeneration) {}
+    public record Status(String url, Long observedGeneration, List<Condition> conditions) {}
 
     ConfigMap html() {
         return new ConfigMapBuilder().withMetadata(part("html")).addToData("index.html", getSpec().html()).build();
@@ -49,7 +51,7 @@ public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implem
     WebPage statusPatch() {
         WebPage patch = new WebPage();
         patch.setMetadata(new ObjectMetaBuilder().withName(getMetadata().getName()).withNamespace(getMetadata().getNamespace()).build());
-        patch.setStatus(new Status("http://" + getMetadata().getName(), null));
+        patch.setStatus(new Status("http://" + getMetadata().getName(), null, null));
         return patch;
     }
 
