@@ -55,7 +55,7 @@ final class InterleavedLoadScheduler {
         long count = serverCount == 1 ? 1 : Math.max(1, time.dividedBy(TIME_SLICE));
         List<LoadResult> results = new ArrayList<>();
         Duration cpuBefore = runExclusively(usage::cpuTime);
-        for (int turn = 0; turn < count; turn++) {
+        for (int slice = 0; slice < count; slice++) {
             results.add(runExclusively(() -> ClosedLoopLoad.run(usage, clients, time.dividedBy(count), request)));
         }
         return LoadResult.sum(results, usage.cpuTime().minus(cpuBefore));

@@ -84,7 +84,7 @@ public final class BenchCommand implements Callable<Integer> {
     /** The number of objects that are deleted with their namespace. */
     private static final int NAMESPACE_OBJECT_COUNT = 5_000;
 
-    private static final int AUTOSCALERS = 10_000;
+    private static final int AUTOSCALER_COUNT = 10_000;
 
     private static final int CRD_COUNT = 490;
     private static final int SHORT_RUN_CRD_COUNT = 20;
@@ -182,8 +182,8 @@ public final class BenchCommand implements Callable<Integer> {
             case WEBHOOKS -> "webhooks\n" + WebhookBench.run(roundDuration, progress);
             case SCHEDULER -> "scheduler\n" + SchedulingBench.run(roundDuration, progress);
             case AUTOSCALERS ->
-                String.format(Locale.ROOT, "%,d autoscalers, with a stub API server%n", AUTOSCALERS)
-                        + AutoscalingBench.run(AUTOSCALERS, progress);
+                String.format(Locale.ROOT, "%,d autoscalers, with a stub API server%n", AUTOSCALER_COUNT)
+                        + AutoscalingBench.run(AUTOSCALER_COUNT, progress);
             case WORKLOADS ->
                 String.format(Locale.ROOT, "workloads on %,d simulated nodes%n", scale.nodeCount())
                         + measureAgainstServer(

@@ -277,7 +277,7 @@ public final class ClusterClient {
 
     /** Sends a mutating request and discards the response. */
     public void send(String method, String path, String contentType, @Nullable Object body) {
-        apiClient.tell(method, path, contentType, body);
+        apiClient.sendIgnoringResponse(method, path, contentType, body);
     }
 
     /** Returns a value as it would be sent to the API server. */

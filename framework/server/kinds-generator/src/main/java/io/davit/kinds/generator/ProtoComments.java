@@ -24,7 +24,7 @@ final class ProtoComments {
             Map.of("&lt;", "<", "&gt;", ">", "&#64;", "@", "&#42;", "*", "&#47;", "/", "&#92;", "\\", "&quot;", "\"");
 
     /** Matches to-do notes and markers, which the API's descriptions also omit. */
-    private static final Pattern TODO_OR_MARKER_PATTERN = Pattern.compile("[T]ODO|\\+");
+    private static final Pattern OMITTED_LINE_PATTERN = Pattern.compile("[T]ODO|\\+");
 
     private static final List<String> CUSTOM_TYPES =
             List.of("io.k8s.apimachinery.pkg.util.intstr.IntOrString", "io.k8s.apimachinery.pkg.api.resource.Quantity");
@@ -122,7 +122,7 @@ final class ProtoComments {
             if (stripped.equals("---")) {
                 break;
             }
-            if (TODO_OR_MARKER_PATTERN.matcher(stripped).lookingAt()) {
+            if (OMITTED_LINE_PATTERN.matcher(stripped).lookingAt()) {
                 continue;
             }
             if (stripped.isEmpty()) {

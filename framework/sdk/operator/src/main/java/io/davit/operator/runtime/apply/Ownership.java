@@ -59,7 +59,7 @@ public final class Ownership {
     }
 
     /**
-     * Gives an object that the resource {@linkplain OwnershipMetadata#canAdopt may claim} the label, annotations and owner reference of its part.
+     * Gives an object that the resource {@linkplain OwnershipMetadata#canAdopt may adopt} the label, annotations and owner reference of its part.
      * An object of a {@link FormerController} has that controller's fields transferred in the same request.
      *
      * @return whether the object was changed

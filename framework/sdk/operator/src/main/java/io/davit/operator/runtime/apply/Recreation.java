@@ -51,7 +51,7 @@ final class Recreation {
     static void dryRunCreate(ApiClient api, Kind<?> kind, Manifest replacement) {
         try {
             String path = kind.path(replacement.key().namespace()) + "?dryRun=All&fieldValidation=Strict";
-            api.tell("POST", path, "application/json", replacement.tree());
+            api.sendIgnoringResponse("POST", path, "application/json", replacement.tree());
         } catch (KubernetesClientException e) {
             if (e.getStatus() == null || !"AlreadyExists".equals(e.getStatus().getReason())) {
                 throw e;

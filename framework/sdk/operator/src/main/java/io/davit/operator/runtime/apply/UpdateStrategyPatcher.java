@@ -75,7 +75,7 @@ final class UpdateStrategyPatcher {
                         .put("path", entry + "/manager")
                         .put("value", manager);
                 patch.addObject().put("op", "remove").put("path", entry);
-                api.tell("PATCH", path, "application/json-patch+json", patch);
+                api.sendIgnoringResponse("PATCH", path, "application/json-patch+json", patch);
             }
         }
     }

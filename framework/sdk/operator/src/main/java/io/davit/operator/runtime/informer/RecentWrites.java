@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks a controller's own writes until the watch reports them, which gives its cache read-your-writes consistency.
  *
- * <p>A write is pending until the watch reaches its {@code resourceVersion}, and a deletion until the watch reports it.
+ * <p>A write is unobserved until the watch reaches its {@code resourceVersion}, and a deletion until the watch reports it.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions">Resource versions</a>
  */
@@ -42,18 +42,18 @@ final class RecentWrites<T extends HasMetadata> {
         writtenObjects.addIndex(name, keys);
     }
 
-    /** Marks a write as in flight. Watch events for the object are held until the response arrives. */
+    /** Marks a write as in flight. Watch events for the object are deferred until the response arrives. */
     void beginWrite(Key key) {
         deferredChanges.put(key, new ConcurrentLinkedQueue<>());
     }
 
-    /** Ends a write and returns the events that were held. */
+    /** Ends a write and returns the events that were deferred. */
     Collection<ObjectChange<T>> endWrite(Key key) {
         Queue<ObjectChange<T>> deferred = deferredChanges.remove(key);
         return deferred == null ? List.of() : deferred;
     }
 
-    /** Holds the event if a write to its object is in flight. */
+    /** Defers the event if a write to its object is in flight. */
     boolean deferIfWriteInFlight(ObjectChange<T> change) {
         boolean[] deferred = {false};
         deferredChanges.computeIfPresent(Key.of(change.object()), (key, changes) -> {
@@ -119,7 +119,7 @@ final class RecentWrites<T extends HasMetadata> {
         return writtenVersion != null && resourceVersion <= writtenVersion;
     }
 
-    /** Returns the newer of the pending write and the cached object. */
+    /** Returns the newer of the unobserved write and the cached object. */
     Optional<T> getLatest(Key key, @Nullable T observed) {
         T ownWrite = unobservedWrite(key);
         if (ownWrite != null && (observed == null || parseResourceVersion(ownWrite) > parseResourceVersion(observed))) {
@@ -136,7 +136,7 @@ final class RecentWrites<T extends HasMetadata> {
         return writtenObjects.keys().stream().flatMap(key -> Stream.ofNullable(unobservedWrite(key)));
     }
 
-    /** Returns the pending objects with the given index key. */
+    /** Returns the unobserved writes with the given index key. */
     Stream<T> unobservedWrites(String index, String indexKey) {
         return writtenObjects.keys(index, indexKey).stream().flatMap(key -> Stream.ofNullable(unobservedWrite(key)));
     }

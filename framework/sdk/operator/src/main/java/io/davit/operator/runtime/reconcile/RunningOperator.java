@@ -199,7 +199,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         }
         try {
             new UnwatchedResources<>(operator, operator.finalizer()).forEachKey(key -> {
-                if (shards.isOpen(key) && operator.resourceCache().get(key).isEmpty()) {
+                if (shards.isActive(key) && operator.resourceCache().get(key).isEmpty()) {
                     loop.addToBacklog(key);
                 }
             });

@@ -93,7 +93,7 @@ final class TaskAttempt implements TaskContext<Object> {
         Key key = Key.of(started);
         try {
             operator.api()
-                    .tell(
+                    .sendIgnoringResponse(
                             "PATCH",
                             operator.kind().path(key.namespace(), key.name()) + "/status?fieldManager="
                                     + operator.plan().name(),

@@ -41,7 +41,7 @@ public final class LocalShards {
     }
 
     /** Returns whether this replica reconciles the resource. */
-    public boolean isOpen(Key resource) {
+    public boolean isActive(Key resource) {
         return activeShards.contains(resource);
     }
 

@@ -105,7 +105,7 @@ public final class StateKeys {
                 .withData(data)
                 .build();
         try {
-            api.tell("POST", SECRET_KIND.path(api.namespace()), "application/json", secret);
+            api.sendIgnoringResponse("POST", SECRET_KIND.path(api.namespace()), "application/json", secret);
             encodedKeysByName = new TreeMap<>(data);
             LOG.info("Created {}, which encrypts the external state; include it in your backups", describeSecret());
         } catch (KubernetesClientException e) {

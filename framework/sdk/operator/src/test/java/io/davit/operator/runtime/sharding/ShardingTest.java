@@ -110,7 +110,7 @@ class ShardingTest {
 
         List<Key> reconciledKeys() {
             return sharding.hasLease()
-                    ? KEYS_BY_SHARD.stream().filter(sharding.shards()::isOpen).toList()
+                    ? KEYS_BY_SHARD.stream().filter(sharding.shards()::isActive).toList()
                     : List.of();
         }
 
