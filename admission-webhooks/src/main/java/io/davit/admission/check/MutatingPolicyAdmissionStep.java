@@ -65,7 +65,7 @@ final class MutatingPolicyAdmissionStep implements AdmissionStep {
         for (Result result :
                 MutatingPolicyChain.apply(current.policies(), request, current.knownObjects(), current.types())) {
             if (result.outcome() == Result.Outcome.DENY) {
-                throw admissionRequest.refusal(String.join("; ", result.messages()) + " (" + result.policy() + ")");
+                throw admissionRequest.forbidden(String.join("; ", result.messages()) + " (" + result.policy() + ")");
             }
         }
         admissionRequest.object().removeAll().setAll(Objects.requireNonNull(request.object(request.objectVersion())));
