@@ -18,6 +18,8 @@ POPULATION = 120
 STEP_SECONDS = 0.6
 RESTART_SECONDS = 180
 WARM_UP_SECONDS = 90
+# Requests to a slowly starting API server open spare connections, which the client closes after a minute without use.
+CONNECTION_IDLE_SECONDS = 70
 
 
 class Load:
@@ -43,6 +45,7 @@ class Load:
         self._operator.wait_for(self._has_converged)
         self._collect_garbage()
         self._operator.wait_until_idle()
+        time.sleep(CONNECTION_IDLE_SECONDS)
 
     def _step(self) -> None:
         while len(self._plans) < POPULATION:
