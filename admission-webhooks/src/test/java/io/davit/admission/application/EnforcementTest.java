@@ -11,6 +11,8 @@ import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.KubernetesClients;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,8 +175,10 @@ class EnforcementTest extends KubernetesTestBase {
         secrets.forEach(cluster::createOrFail);
         AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
         InstantSource clock = () -> Objects.requireNonNull(now.get());
-        try (WatchedObjects watched =
-                new WatchedObjects(ClusterClient.of(cluster.client()), 10_000, clock.withZone(ZoneOffset.UTC))) {
+        // With HTTP/1.1, aborting a list closes a pooled connection, which the deletions must not share.
+        try (KubernetesClient client = KubernetesClients.create(cluster.config("platform"));
+                WatchedObjects watched =
+                        new WatchedObjects(ClusterClient.of(client), 10_000, clock.withZone(ZoneOffset.UTC))) {
             watched.watch(required);
             secrets.stream().skip(1).forEach(cluster::delete);
             watched.refresh(required);
