@@ -67,6 +67,8 @@ class NodeStartupIT {
                         .toList()
                         .getLast()
                         .replace("sudo ./davit", Checkout.DAVIT_COMMAND);
+                // The running agent's lock on the runtime would stop the second one before it checks the network.
+                Files.delete(temp.resolve("containerd/containerd.sock.davit.lock"));
                 assertThat(node.run("! " + join + runtime + " --data " + quote(temp.resolve("other"))))
                         .contains("network 10.244.200.0/24 on eth0");
 
