@@ -132,7 +132,7 @@ public final class ApiClient {
         return kubernetesJson.mapper().valueToTree(value);
     }
 
-    public ObjectMapper mapper() {
+    ObjectMapper mapper() {
         return kubernetesJson.mapper();
     }
 

@@ -2,7 +2,6 @@ package io.davit.operator.runtime.api;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,10 +16,10 @@ public final class CachedJson {
     private CachedJson() {}
 
     /** Returns a copy of a readable object's JSON in which {@code metadata.managedFields} is an empty list. */
-    public static byte[] withoutManagedFields(ObjectMapper mapper, ByteBuffer json) {
+    public static byte[] withoutManagedFields(ApiClient api, ByteBuffer json) {
         byte[] source = new byte[json.remaining()];
         json.get(json.position(), source);
-        try (JsonParser parser = mapper.createParser(source)) {
+        try (JsonParser parser = api.mapper().createParser(source)) {
             parser.nextToken();
             if (!moveToField(parser, "metadata")
                     || !moveToField(parser, "managedFields")

@@ -35,6 +35,7 @@ final class ConnectionGate {
         CompletableFuture<Boolean> finished = new CompletableFuture<>();
         CompletableFuture<?> other = connectingRequest.compareAndExchange(null, finished);
         if (other != null) {
+            // The timeout is set on a dependent future, so that it releases only this request.
             return other.thenApply(any -> true)
                     .completeOnTimeout(false, remainingNanos, TimeUnit.NANOSECONDS)
                     .thenComposeAsync(any -> send(request, deadlineNanos));

@@ -30,19 +30,20 @@ final class SharedConnectionClient
 
     private static final Duration MAX_WAIT_FOR_CONNECTION = Duration.ofSeconds(1);
 
-    private final Shared shared;
+    private final Transport transport;
 
     /**
      * What a client shares with those that are derived from it.
      *
-     * @param context that of the first response; Vert.x would assign the event loops to the calling threads round-robin
+     * @param context the Vert.x context for all requests, taken from the first response. Otherwise each calling
+     *     thread would get another event loop.
      */
-    private record Shared(
+    private record Transport(
             StandardHttpClient<?, ?, ?> delegate, ConnectionGate gate, AtomicReference<@Nullable Context> context) {}
 
-    private SharedConnectionClient(Builder builder, AtomicBoolean closed, Shared shared) {
+    private SharedConnectionClient(Builder builder, AtomicBoolean closed, Transport transport) {
         super(builder, closed);
-        this.shared = shared;
+        this.transport = transport;
     }
 
     /** @param delegate creates Vert.x clients */
@@ -53,20 +54,20 @@ final class SharedConnectionClient
     @Override
     public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
             StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-        return shared.gate().send(() -> sendOnSharedContext(request, consumer));
+        return transport.gate().send(() -> sendOnSharedContext(request, consumer));
     }
 
     private CompletableFuture<HttpResponse<AsyncBody>> sendOnSharedContext(
             StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-        Context context = shared.context().get();
+        Context context = transport.context().get();
         if (context == null || isClosed()) {
-            return shared.delegate().consumeBytesDirect(request, (bytes, body) -> {
-                shared.context().compareAndSet(null, Vertx.currentContext());
+            return transport.delegate().consumeBytesDirect(request, (bytes, body) -> {
+                transport.context().compareAndSet(null, Vertx.currentContext());
                 consumer.consume(bytes, body);
             });
         }
         return CompletableFuture.supplyAsync(
-                        () -> shared.delegate().consumeBytesDirect(request, consumer),
+                        () -> transport.delegate().consumeBytesDirect(request, consumer),
                         task -> context.runOnContext(any -> task.run()))
                 .thenCompose(Function.identity());
     }
@@ -74,12 +75,12 @@ final class SharedConnectionClient
     @Override
     public CompletableFuture<WebSocketResponse> buildWebSocketDirect(
             StandardWebSocketBuilder webSocket, WebSocket.Listener listener) {
-        return shared.delegate().buildWebSocketDirect(webSocket, listener);
+        return transport.delegate().buildWebSocketDirect(webSocket, listener);
     }
 
     @Override
     protected void doClose() {
-        shared.delegate().close();
+        transport.delegate().close();
     }
 
     static final class Builder extends StandardHttpClientBuilder<SharedConnectionClient, HttpClient.Factory, Builder> {
@@ -96,11 +97,11 @@ final class SharedConnectionClient
         @Override
         public SharedConnectionClient build() {
             if (client != null) {
-                return new SharedConnectionClient(this, client.getClosed(), client.shared);
+                return new SharedConnectionClient(this, client.getClosed(), client.transport);
             }
             ConnectionGate gate = new ConnectionGate(MAX_WAIT_FOR_CONNECTION);
             return new SharedConnectionClient(
-                    this, new AtomicBoolean(), new Shared(buildDelegate(), gate, new AtomicReference<>()));
+                    this, new AtomicBoolean(), new Transport(buildDelegate(), gate, new AtomicReference<>()));
         }
 
         private StandardHttpClient<?, ?, ?> buildDelegate() {

@@ -112,7 +112,7 @@ public final class EventRecorder {
                 .ifPresent(dropped -> LOG.debug("Dropped an Event: {}", dropped.getMessage()));
     }
 
-    /** Frees what is remembered about the Events of a deleted object. */
+    /** Discards the Event series and rate limits of a deleted object. */
     public void forget(HasMetadata object) {
         correlator.forget(object.getMetadata().getUid());
     }

@@ -43,7 +43,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         if (shouldStoreUncompressed(object, cachedCount)) {
             return () -> object;
         }
-        return new Entry(object, compressor.compress(CachedJson.withoutManagedFields(api.mapper(), json)));
+        return new Entry(object, compressor.compress(CachedJson.withoutManagedFields(api, json)));
     }
 
     @Override

@@ -43,7 +43,7 @@ final class DesiredObjects<P extends HasMetadata> {
     private final OperatorContext<P> operator;
     private final Key resourceKey;
     private final List<Action> actions;
-    private final Map<Step, List<HasMetadata>> returnedObjects = new IdentityHashMap<>();
+    private final Map<Step, List<HasMetadata>> returnedObjects = new HashMap<>();
 
     /** The method that returned each object, both by their display names. */
     private final Map<String, String> methodNameByObject = new HashMap<>();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
+import io.davit.operator.client.KubernetesClients;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.CachedJson;
@@ -14,6 +15,8 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -98,10 +101,12 @@ class CompactStorageTest {
         String json = "xx{'spec':{'metadata':{'managedFields':[1]}},'metadata':{'managedFields': [%s],'name':'ä'}}"
                 .replace('\'', '"');
         byte[] source = json.formatted("{\"a\":[\"]\"]}").getBytes(UTF_8);
-        assertThat(CachedJson.withoutManagedFields(
-                        new KubernetesJson().mapper(), ByteBuffer.wrap(source, 2, source.length - 2)))
-                .asString(UTF_8)
-                .isEqualTo(json.formatted("").substring(2));
+        try (KubernetesClient client = KubernetesClients.create(Config.empty())) {
+            ApiClient api = new ApiClient(client, new KubernetesJson(), Duration.ZERO);
+            assertThat(CachedJson.withoutManagedFields(api, ByteBuffer.wrap(source, 2, source.length - 2)))
+                    .asString(UTF_8)
+                    .isEqualTo(json.formatted("").substring(2));
+        }
     }
 
     @Test
