@@ -18,12 +18,10 @@ spec:
     - description: 'The name of the run''s Backup, or namespace/name for a Backup of another namespace. The Backup object does not have to exist.'
       jsonPath: .spec.backup
       name: BACKUP
-      priority: 0
       type: string
     - description: 'The name of the run in the location, including the suffix after @ if it has one.'
       jsonPath: .spec.run
       name: RUN
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age

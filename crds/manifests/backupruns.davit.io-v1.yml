@@ -18,27 +18,22 @@ spec:
     - description: The number of objects backed up.
       jsonPath: .status.objects
       name: OBJECTS
-      priority: 0
       type: integer
     - description: A human-readable description of the current step or the result.
       jsonPath: .status.progress
       name: Progress
-      priority: 0
       type: string
     - description: The estimated remaining time in human-readable form, such as 3m20s.
       jsonPath: .status.transfer.timeLeft
       name: Time Left
-      priority: 0
       type: string
     - description: The number of PersistentVolumeClaims whose data was backed up.
       jsonPath: .status.volumes
       name: VOLUMES
-      priority: 0
       type: integer
     - description: The number of warnings.
       jsonPath: .status.warningCount
       name: Warnings
-      priority: 0
       type: integer
     - jsonPath: .metadata.creationTimestamp
       name: Age

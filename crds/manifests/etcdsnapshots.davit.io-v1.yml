@@ -18,12 +18,10 @@ spec:
     - description: A human-readable description of the current step or the result.
       jsonPath: .status.progress
       name: Progress
-      priority: 0
       type: string
     - description: The last etcd revision in the snapshot.
       jsonPath: .status.revision
       name: REVISION
-      priority: 0
       type: integer
     - jsonPath: .metadata.creationTimestamp
       name: Age

@@ -18,17 +18,14 @@ spec:
     - description: 'The schedule in cron format, such as "0 * * * *".'
       jsonPath: .spec.schedule
       name: SCHEDULE
-      priority: 0
       type: string
     - description: The start time of the latest verified snapshot.
       jsonPath: .status.lastVerifiedTime
       name: Last Verified
-      priority: 0
       type: string
     - description: The latest etcd revision known to be restorable.
       jsonPath: .status.restorableRevision
       name: Restorable
-      priority: 0
       type: integer
     - jsonPath: .metadata.creationTimestamp
       name: Age

@@ -18,17 +18,14 @@ spec:
     - description: The name of the Backup to restore from, or namespace/name for a Backup of another namespace. The Backup object does not have to exist.
       jsonPath: .spec.backup
       name: BACKUP
-      priority: 0
       type: string
     - description: A human-readable description of the current step or the result.
       jsonPath: .status.progress
       name: Progress
-      priority: 0
       type: string
     - description: The estimated remaining time in human-readable form, such as 3m20s.
       jsonPath: .status.transfer.timeLeft
       name: Time Left
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age

@@ -21,7 +21,6 @@ spec:
     - description: The URL of the S3 server. Defaults to the Amazon S3 endpoint of the region.
       jsonPath: .spec.s3.endpoint
       name: ENDPOINT
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age

@@ -21,7 +21,6 @@ spec:
     - description: A human-readable description of the current step or the state of the etcd cluster.
       jsonPath: .status.state
       name: State
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age

@@ -21,12 +21,10 @@ spec:
     - description: The name of the EtcdSnapshotSchedule to restore from. The object does not have to exist.
       jsonPath: .spec.schedule
       name: SCHEDULE
-      priority: 0
       type: string
     - description: A human-readable description of the current step or the result.
       jsonPath: .status.progress
       name: Progress
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age

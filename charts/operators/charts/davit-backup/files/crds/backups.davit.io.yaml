@@ -23,22 +23,18 @@ spec:
     - description: The number of most recent verified runs to keep. Without retention, retentionDays and gfs, all runs are kept.
       jsonPath: .spec.retention
       name: RETENTION
-      priority: 0
       type: integer
     - description: 'The schedule in cron format, such as "0 3 * * *". If omitted, create BackupRuns manually.'
       jsonPath: .spec.schedule
       name: SCHEDULE
-      priority: 0
       type: string
     - description: The namespace whose objects to back up. Shorthand for an entry in sources with that namespace.
       jsonPath: .spec.source
       name: SOURCE
-      priority: 0
       type: string
     - description: The start time of the latest verified run. For a Git location, where runs are not verified, that of the latest run.
       jsonPath: .status.lastVerifiedTime
       name: Last Verified
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age

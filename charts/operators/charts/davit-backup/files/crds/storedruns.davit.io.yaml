@@ -23,12 +23,10 @@ spec:
     - description: The namespace and name of the Backup, as in spec.backup of a Restore.
       jsonPath: .spec.backup
       name: BACKUP
-      priority: 0
       type: string
     - description: The ID of the cluster that wrote the run, or unknown if it was not recorded.
       jsonPath: .spec.cluster
       name: CLUSTER
-      priority: 0
       type: string
     - jsonPath: .spec.locationRef.name
       name: Location
@@ -42,22 +40,18 @@ spec:
     - description: The name of the run, as in spec.run of a Restore.
       jsonPath: .spec.run
       name: RUN
-      priority: 0
       type: string
     - description: The size of the backed-up data before deduplication and compression, as a quantity that is rounded up, such as 120Mi.
       jsonPath: .spec.size
       name: SIZE
-      priority: 0
       type: string
     - description: The time the run started.
       jsonPath: .spec.startTime
       name: Started
-      priority: 0
       type: string
     - description: Whether the run passed its latest verification.
       jsonPath: .spec.verified
       name: VERIFIED
-      priority: 0
       type: boolean
     - jsonPath: '.status.conditions[?(@.type=="Ready")].status'
       name: Ready

@@ -21,31 +21,25 @@ spec:
     - description: The maximum replica count.
       jsonPath: .spec.maxReplicas
       name: Max
-      priority: 0
       type: integer
     - description: The minimum replica count. With 0, an inactive workload is scaled to zero.
       jsonPath: .spec.minReplicas
       name: Min
-      priority: 0
       type: integer
     - description: The name of the workload.
       jsonPath: .spec.scaleTargetRef.name
       name: Target
-      priority: 0
       type: string
     - jsonPath: '.status.conditions[?(@.type=="Active")].status'
       name: Active
-      priority: 0
       type: string
     - description: The replica count of the workload after the last evaluation.
       jsonPath: .status.currentReplicas
       name: Replicas
-      priority: 0
       type: integer
     - description: The replica count that the last evaluation chose or recommended.
       jsonPath: .status.desiredReplicas
       name: Desired
-      priority: 0
       type: integer
     - jsonPath: .metadata.creationTimestamp
       name: Age

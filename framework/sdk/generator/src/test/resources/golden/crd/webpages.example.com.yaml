@@ -16,7 +16,6 @@ spec:
       type: string
     - jsonPath: .status.url
       name: URL
-      priority: 0
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age

@@ -52,7 +52,7 @@ final class PrinterColumns {
                 formatOrNull(column.format()),
                 column.jsonPath(),
                 column.name().isEmpty() ? defaultName(column.jsonPath()) : column.name(),
-                column.priority(),
+                priorityOrNull(column.priority()),
                 column.type().getValue());
     }
 
@@ -62,12 +62,17 @@ final class PrinterColumns {
                 formatOrNull(column.format()),
                 path,
                 column.name().isEmpty() ? defaultName(path) : column.name(),
-                column.priority(),
+                priorityOrNull(column.priority()),
                 schema.getType() != null && SCALAR_TYPES.contains(schema.getType()) ? schema.getType() : "string");
     }
 
     private static String defaultName(String path) {
         return path.substring(path.lastIndexOf('.') + 1).toUpperCase(Locale.ROOT);
+    }
+
+    /** The API server does not store the default, so a GitOps tool would report it as a difference. */
+    private static @Nullable Integer priorityOrNull(int priority) {
+        return priority == 0 ? null : priority;
     }
 
     private static @Nullable String formatOrNull(PrinterColumnFormat format) {
