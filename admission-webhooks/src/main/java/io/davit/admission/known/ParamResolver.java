@@ -17,7 +17,17 @@ import tools.jackson.databind.node.ObjectNode;
  * @param suppliedParams the parameters supplied with the policies
  * @param clusterObjects the cluster's objects, used as a fallback
  */
-public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObjects) implements ParamSource {
+public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObjects, EvictedReads evictedReads)
+        implements ParamSource {
+
+    public ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObjects) {
+        this(suppliedParams, clusterObjects, new EvictedReads());
+    }
+
+    /** Returns a resolver for the same objects that has recorded no reads. */
+    public ParamResolver forNewEvaluation() {
+        return new ParamResolver(suppliedParams, clusterObjects);
+    }
 
     @Override
     public ParamLister listerFor(ParamKind paramKind) {
@@ -31,6 +41,7 @@ public record ParamResolver(KnownObjects suppliedParams, KnownObjects clusterObj
             Optional<String> unavailable =
                     clusterObjects.unavailable(new RequiredObjects(kind, location.isEmpty() ? namespace : location));
             if (unavailable.isPresent()) {
+                evictedReads.recordParam(reference);
                 throw new MisconfiguredPolicyException(unavailable.get());
             }
             return reference.applyNotFoundAction(findParams(clusterObjects, kind, reference, location));

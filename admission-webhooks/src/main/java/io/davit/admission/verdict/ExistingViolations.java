@@ -1,6 +1,5 @@
 package io.davit.admission.verdict;
 
-import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.ParamResolver;
 import io.davit.admission.verdict.Result.Violation;
 import io.davit.admission.verdict.WorkloadOwnerResolver.Owner;
@@ -23,13 +22,12 @@ record ExistingViolations(Validator validator, PolicyRequest request, ParamResol
         List<Violation> existing = toleratedViolations();
         // That the policy cannot be evaluated says nothing about the old object.
         boolean anyMessage = !validator.options().comparesMessages()
-                && existing.stream().anyMatch(each -> !each.message().endsWith(KnownObjects.OVER_BUDGET));
+                && existing.stream().anyMatch(each -> each.cause() == Result.Cause.POLICY);
         return violations.stream()
                 .map(each -> each.action() == Action.Deny
                                 && (anyMessage || existing.contains(each))
-                                && (!each.message().endsWith(KnownObjects.OVER_BUDGET)
-                                        || CleanupUpdates.isCleanupUpdate(request))
-                        ? new Violation(Action.Warn, each.message(), each.reason())
+                                && (each.cause() == Result.Cause.POLICY || CleanupUpdates.isCleanupUpdate(request))
+                        ? new Violation(Action.Warn, each.message(), each.reason(), each.cause())
                         : each)
                 .toList();
     }

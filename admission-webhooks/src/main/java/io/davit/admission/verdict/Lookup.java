@@ -33,9 +33,11 @@ record Lookup(GroupVersionKind kind, String namespace) {
         String location = namespace.isEmpty() ? requestNamespace : namespace;
         Optional<String> unavailable =
                 resolver.clusterObjects().unavailable(new Lookup(kind, location).requiredObjects());
-        return unavailable.isPresent()
-                ? new Outcome.Failed(unavailable.get())
-                : new ObjectsByName(kind, location, List.of(resolver.suppliedParams(), resolver.clusterObjects()));
+        if (unavailable.isPresent()) {
+            resolver.evictedReads().recordLookup();
+            return new Outcome.Failed(unavailable.get());
+        }
+        return new ObjectsByName(kind, location, List.of(resolver.suppliedParams(), resolver.clusterObjects()));
     }
 
     /** A view of the caches. Reading one entry does not visit the others. */

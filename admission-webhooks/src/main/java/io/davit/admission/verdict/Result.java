@@ -20,7 +20,20 @@ public record Result(
         long durationNanos) {
 
     /** A failed validation. */
-    public record Violation(Action action, String message, Reason reason) {}
+    public record Violation(Action action, String message, Reason reason, Cause cause) {
+
+        public Violation(Action action, String message, Reason reason) {
+            this(action, message, reason, Cause.POLICY);
+        }
+    }
+
+    /** What a violation results from. */
+    public enum Cause {
+        /** The policy's verdict on the request, or an error in the policy. */
+        POLICY,
+        /** The policy reads objects that were evicted from the cache, so its verdict is unknown. */
+        EVICTED_OBJECTS
+    }
 
     /** The outcome, as labeled in metrics. */
     public enum Outcome {

@@ -1,8 +1,9 @@
 package io.davit.admission.verdict;
 
-import io.davit.admission.known.KnownObjects;
+import io.davit.admission.known.EvictedReads;
 import io.davit.admission.known.ParamResolver;
 import io.davit.admission.known.RequiredObjects;
+import io.davit.admission.verdict.Result.Cause;
 import io.davit.admission.verdict.Result.Violation;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.Reason;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -80,22 +82,19 @@ sealed interface Validator {
 
         @Override
         public @Nullable ResultBeforeExceptions evaluate(PolicyRequest request, ParamResolver resolver) {
+            ParamResolver reads = resolver.forNewEvaluation();
             ValidationResults results = ValidationResults.evaluateWithLazyMessages(
-                    List.of(boundPolicy), options.withVariables(request, resolver), resolver);
+                    List.of(boundPolicy), options.withVariables(request, reads), reads);
             if (results.rejections().isEmpty()
                     && results.warnings().isEmpty()
                     && results.annotations().isEmpty()) {
                 return results.evaluatedPolicies().isEmpty() ? null : ResultBeforeExceptions.EMPTY;
             }
             List<Violation> violations = new ArrayList<>();
-            results.rejections()
-                    .forEach(each -> actionsFor(each)
-                            .forEach(action ->
-                                    violations.add(new Violation(action, each.explanation(), each.reason()))));
-            results.warnings()
-                    .forEach(each -> violations.add(new Violation(Action.Warn, each.reason(), Reason.INVALID)));
+            results.rejections().forEach(each -> violations.addAll(toViolations(each, reads.evictedReads())));
+            results.warnings().forEach(each -> violations.add(toViolation(Action.Warn, each, reads.evictedReads())));
             results.auditFailures()
-                    .forEach(each -> violations.add(new Violation(Action.Audit, each.reason(), Reason.INVALID)));
+                    .forEach(each -> violations.add(toViolation(Action.Audit, each, reads.evictedReads())));
             Map<String, String> annotations = new LinkedHashMap<>();
             results.annotations().forEach(each -> annotations.put(each.key(), each.value()));
             annotations.remove(ValidationResults.VALIDATION_FAILURE_ANNOTATION);
@@ -103,15 +102,31 @@ sealed interface Validator {
         }
 
         /** A misconfigured binding denies regardless of its actions, but evicted parameters must not make an Audit policy deny. */
-        private List<Action> actionsFor(ValidationResults.Rejection rejection) {
-            if (!rejection.explanation().endsWith(KnownObjects.OVER_BUDGET)) {
-                return List.of(Action.Deny);
-            }
-            return boundPolicy.bindings().stream()
-                    .filter(binding -> binding.name().equals(rejection.binding()))
-                    .flatMap(binding -> binding.validationActions().stream())
-                    .map(Action::valueOf)
-                    .toList();
+        private List<Violation> toViolations(ValidationResults.Rejection rejection, EvictedReads reads) {
+            return findUnevaluatedBinding(rejection.binding(), reads)
+                    .map(binding -> binding.validationActions().stream()
+                            .map(action -> new Violation(
+                                    Action.valueOf(action),
+                                    rejection.explanation(),
+                                    rejection.reason(),
+                                    Cause.EVICTED_OBJECTS))
+                            .toList())
+                    .orElseGet(() -> List.of(new Violation(Action.Deny, rejection.explanation(), rejection.reason())));
+        }
+
+        private Violation toViolation(Action action, ValidationResults.Warning failure, EvictedReads reads) {
+            Cause cause =
+                    findUnevaluatedBinding(failure.binding(), reads).isPresent() ? Cause.EVICTED_OBJECTS : Cause.POLICY;
+            return new Violation(action, failure.reason(), Reason.INVALID, cause);
+        }
+
+        /** A policy that ignores failures reports only the validations that it could evaluate. */
+        private Optional<PolicyBinding> findUnevaluatedBinding(String name, EvictedReads reads) {
+            return boundPolicy.policy().ignoresFailures()
+                    ? Optional.empty()
+                    : boundPolicy.bindings().stream()
+                            .filter(binding -> binding.name().equals(name) && reads.affects(binding))
+                            .findFirst();
         }
     }
 
@@ -163,10 +178,11 @@ sealed interface Validator {
             List<String> messages = unavailable.isEmpty()
                     ? policy.violations(object, request.oldObject(matchedVersion), resolver.clusterObjects())
                     : unavailable;
+            Cause cause = unavailable.isEmpty() ? Cause.POLICY : Cause.EVICTED_OBJECTS;
             return new ResultBeforeExceptions(
                     messages.stream()
-                            .flatMap(message ->
-                                    actions.stream().map(action -> new Violation(action, message, Reason.INVALID)))
+                            .flatMap(message -> actions.stream()
+                                    .map(action -> new Violation(action, message, Reason.INVALID, cause)))
                             .toList(),
                     Map.of());
         }
