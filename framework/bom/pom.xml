@@ -60,7 +60,7 @@
     <google-api-client.version>2.9.4</google-api-client.version>
     <google-auth.version>1.61.0</google-auth.version>
     <zstd.version>1.6.0-3</zstd.version>
-    <scram.version>3.2</scram.version>
+    <scram.version>3.4</scram.version>
   </properties>
 
   <dependencyManagement>
