@@ -56,7 +56,9 @@ record AutoscalerEvaluator(
         Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
         if (annotations != null && "true".equals(annotations.get(PAUSED_ANNOTATION))) {
             return unableToScale(
-                    before, "Paused", "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION);
+                    before,
+                    Evaluation.RECONCILIATION_PAUSED_REASON,
+                    "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION);
         }
         if (cluster.isNamespaceForbidden(autoscaler)) {
             return unableToScale(

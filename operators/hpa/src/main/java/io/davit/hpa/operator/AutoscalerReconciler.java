@@ -118,7 +118,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
             Evaluation evaluation = evaluator.evaluate(autoscaler, state.statusBuffer.latestStatus(autoscaler), now);
             state.meters.record(autoscaler, evaluation, Duration.ofNanos(System.nanoTime() - startTime));
             state.statusBuffer.update(autoscaler, evaluation, now);
-            if (!evaluation.isStalled()) {
+            if (!evaluation.hasUnusableSpec()) {
                 Instant next = AutoscalerSpecs.nextEvaluationTime(autoscaler.getSpec(), now);
                 state.nextEvaluation = evaluation.findFailedCondition().isEmpty() || next.isBefore(state.nextEvaluation)
                         ? next

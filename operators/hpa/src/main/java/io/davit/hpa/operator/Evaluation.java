@@ -7,10 +7,13 @@ import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The status and conditions that result from one evaluation of an Autoscaler. */
 record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
@@ -21,6 +24,10 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
     static final String INVALID_SPEC_REASON = "InvalidSpec";
     static final String UNREADABLE_REASON = "Unreadable";
     static final String PAUSED_REASON = "ScalingPaused";
+    static final String RECONCILIATION_PAUSED_REASON = "Paused";
+
+    /** Lets a target or a metric appear, and a server restart, without failing a deployment. */
+    private static final Duration STALL_DELAY = Duration.ofMinutes(1);
 
     static Condition condition(String type, boolean status, String reason, String message) {
         return new ConditionBuilder()
@@ -74,17 +81,34 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
     }
 
     /** Returns whether the spec is unusable. */
-    boolean isStalled() {
+    boolean hasUnusableSpec() {
         return findFailedCondition()
                 .map(Condition::getReason)
                 .filter(Set.of(INVALID_SPEC_REASON, UNREADABLE_REASON)::contains)
                 .isPresent();
     }
 
-    /** Returns the cause for the {@code Ready} condition. */
-    Optional<RuntimeException> notReadyCause() {
+    /** Returns whether something other than a pause keeps the Autoscaler from scaling its target. */
+    boolean isUnableToScale() {
         return findFailedCondition()
-                .map(problem -> isStalled()
+                .filter(each -> each.getType().equals(ABLE_TO_SCALE_CONDITION)
+                        && !each.getReason().equals(RECONCILIATION_PAUSED_REASON))
+                .isPresent();
+    }
+
+    /** Returns whether the Autoscaler needs attention, because its spec is unusable or a failure has lasted. */
+    boolean isStalled(@Nullable Instant unableToScaleSince, Instant now) {
+        return hasUnusableSpec() || hasLasted(unableToScaleSince, now) || hasLasted(status.failingSince(), now);
+    }
+
+    private static boolean hasLasted(@Nullable Instant since, Instant now) {
+        return since != null && !now.isBefore(since.plus(STALL_DELAY));
+    }
+
+    /** Returns the cause for the {@code Ready} condition. */
+    Optional<RuntimeException> notReadyCause(boolean isStalled) {
+        return findFailedCondition()
+                .map(problem -> isStalled
                         ? new Stalled(problem.getReason(), problem.getMessage())
                         : new Waiting(problem.getReason(), problem.getMessage()));
     }

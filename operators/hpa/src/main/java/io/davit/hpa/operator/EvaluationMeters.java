@@ -46,7 +46,7 @@ final class EvaluationMeters implements AutoCloseable {
                 .register(registry)
                 .record(duration);
         status = evaluation.status();
-        maxReplicas = evaluation.isStalled() ? null : autoscaler.getSpec().maxReplicas();
+        maxReplicas = evaluation.hasUnusableSpec() ? null : autoscaler.getSpec().maxReplicas();
         isReady = evaluation.findFailedCondition().isEmpty();
         isFallback =
                 evaluation.conditions().stream().anyMatch(each -> each.getType().equals(Evaluation.FALLBACK_CONDITION));

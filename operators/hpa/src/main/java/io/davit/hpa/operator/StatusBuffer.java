@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Holds the latest status of one Autoscaler, and writes it only when that matters to a user or to the next leader. */
 final class StatusBuffer {
@@ -23,6 +24,8 @@ final class StatusBuffer {
     private Autoscaler.Status storedStatus = AutoscalerStatuses.NONE;
     private List<Condition> storedConditions = List.of();
     private Instant storedAt = Instant.EPOCH;
+    private boolean isStoredAsStalled;
+    private @Nullable Instant unableToScaleSince;
 
     StatusBuffer(ClusterView cluster) {
         this.cluster = cluster;
@@ -45,7 +48,9 @@ final class StatusBuffer {
 
     void update(Autoscaler autoscaler, Evaluation evaluation, Instant now) {
         latestStatus = evaluation.status();
-        if (!isWriteDue(autoscaler, evaluation, now)) {
+        unableToScaleSince = evaluation.isUnableToScale() ? Objects.requireNonNullElse(unableToScaleSince, now) : null;
+        boolean isStalled = evaluation.isStalled(unableToScaleSince, now);
+        if (isStalled == isStoredAsStalled && !isWriteDue(autoscaler, evaluation, now)) {
             return;
         }
         forceNextWrite(); // in case the write fails
@@ -59,12 +64,13 @@ final class StatusBuffer {
                                         autoscaler,
                                         latestStatus,
                                         evaluation.conditions(),
-                                        evaluation.notReadyCause().orElse(null),
+                                        evaluation.notReadyCause(isStalled).orElse(null),
                                         AutoscalerController.NAME,
                                         now)));
         written.ifPresent(cluster.autoscalers()::wrote);
         storedStatus = statusOf(written.orElse(autoscaler));
         storedConditions = evaluation.conditions();
+        isStoredAsStalled = isStalled;
         storedAt = now;
     }
 
@@ -73,7 +79,7 @@ final class StatusBuffer {
                 || !summarizeConditions(evaluation.conditions()).equals(summarizeConditions(storedConditions))) {
             return true;
         }
-        if (evaluation.isStalled()) {
+        if (evaluation.hasUnusableSpec()) {
             return false;
         }
         Autoscaler.Spec spec = autoscaler.getSpec();

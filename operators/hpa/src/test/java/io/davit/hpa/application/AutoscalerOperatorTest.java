@@ -657,6 +657,27 @@ class AutoscalerOperatorTest {
         }
     }
 
+    @Test
+    void isStalledWhileATriggerFailsOrTheTargetIsMissing() {
+        applyAutoscaler(stubQueueTrigger("null"));
+        eventually(() -> assertThat(trueConditions()).contains("Stalled"));
+
+        stubQueueTrigger(1);
+        eventually(() -> assertThat(trueConditions()).contains("Ready").doesNotContain("Stalled"));
+
+        client.apps().deployments().withName(name).delete();
+        eventually(() -> assertThat(trueConditions()).contains("Stalled"));
+    }
+
+    private List<String> trueConditions() {
+        return status(name)
+                .path("conditions")
+                .valueStream()
+                .filter(each -> each.path("status").asText().equals("True"))
+                .map(each -> each.path("type").asText())
+                .toList();
+    }
+
     private static Prometheus prometheus(HttpsServer secure, @Nullable Path caFile) {
         String url = "https://127.0.0.1:" + secure.getAddress().getPort() + "/own";
         return Objects.requireNonNull(
