@@ -130,7 +130,7 @@ spec:
             properties:
               observedGeneration: {type: integer, format: int64, description: The generation that the status describes.}
               conditions:
-                description: Ready is true if the current spec is in effect.
+                description: Ready is true if the current spec is in effect. Stalled is true if it does not work.
                 type: array
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys: [type]

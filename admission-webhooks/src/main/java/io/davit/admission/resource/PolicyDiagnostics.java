@@ -70,6 +70,8 @@ public final class PolicyDiagnostics {
                     .map(reason -> new Readiness(Reason.NeverMatches, "Matches nothing: " + reason))
                     .or(() -> checkObjectsReadable(compiled.referencedObjects()))
                     .or(() -> checkParameter(resource.path("spec"), configured))
+                    .or(() -> compiled.findRegistryProblem()
+                            .map(reason -> activeButDegraded(Reason.RegistryNotAllowed, reason)))
                     .or(() -> undefinedFieldCache
                             .computeIfAbsent(
                                     compiled, any -> UndefinedFields.find(resource, scope.policyConstraints(), matched))

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -296,6 +297,14 @@ public final class PolicySet {
                 .filter(each -> each.options().signatures() != null)
                 .map(Validator::name)
                 .toList();
+    }
+
+    /** Returns the reason why the images of a registry that a policy names cannot be verified. */
+    public Optional<String> findRegistryProblem() {
+        return validators.stream()
+                .flatMap(each -> Stream.ofNullable(each.options().signatures()))
+                .flatMap(each -> each.findRegistryWarning().stream())
+                .findFirst();
     }
 
     /** Returns the names of the validating and mutating policies. */
