@@ -482,8 +482,7 @@ spec:
                       pattern: '\S'
                       type: string
                     timeZone:
-                      default: UTC
-                      description: The time zone of the window, such as Europe/Berlin.
+                      description: The time zone of the window, such as Europe/Berlin. Defaults to UTC.
                       type: string
                   required:
                   - end
@@ -539,7 +538,6 @@ spec:
                       description: Reads the lag of a Kafka consumer group.
                       properties:
                         allowIdleConsumers:
-                          default: false
                           description: If true, the trigger may recommend more replicas than there are partitions.
                           type: boolean
                         bootstrapServers:
@@ -555,8 +553,7 @@ spec:
                           pattern: '\S'
                           type: string
                         offsetResetPolicy:
-                          default: earliest
-                          description: 'The consumers'' auto.offset.reset. Without a committed offset, the lag of a partition is its length with earliest, and 1 with latest.'
+                          description: 'The consumers'' auto.offset.reset: earliest (the default) or latest. Without a committed offset, the lag of a partition is its length with earliest, and 1 with latest.'
                           pattern: '^(?:earliest|latest)$'
                           type: string
                         sasl:
@@ -564,8 +561,7 @@ spec:
                           pattern: '^(?:PLAIN|SCRAM-SHA-256|SCRAM-SHA-512)$'
                           type: string
                         tls:
-                          default: true
-                          description: Whether the brokers use TLS.
+                          description: Whether the brokers use TLS. Defaults to true.
                           type: boolean
                         topics:
                           description: The topics. Defaults to those for which the group has committed offsets.

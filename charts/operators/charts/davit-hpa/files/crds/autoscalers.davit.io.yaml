@@ -485,8 +485,7 @@ spec:
                       pattern: '\S'
                       type: string
                     timeZone:
-                      default: UTC
-                      description: The time zone of the window, such as Europe/Berlin.
+                      description: The time zone of the window, such as Europe/Berlin. Defaults to UTC.
                       type: string
                   required:
                   - end
@@ -542,7 +541,6 @@ spec:
                       description: Reads the lag of a Kafka consumer group.
                       properties:
                         allowIdleConsumers:
-                          default: false
                           description: If true, the trigger may recommend more replicas than there are partitions.
                           type: boolean
                         bootstrapServers:
@@ -558,8 +556,7 @@ spec:
                           pattern: '\S'
                           type: string
                         offsetResetPolicy:
-                          default: earliest
-                          description: 'The consumers'' auto.offset.reset. Without a committed offset, the lag of a partition is its length with earliest, and 1 with latest.'
+                          description: 'The consumers'' auto.offset.reset: earliest (the default) or latest. Without a committed offset, the lag of a partition is its length with earliest, and 1 with latest.'
                           pattern: '^(?:earliest|latest)$'
                           type: string
                         sasl:
@@ -567,8 +564,7 @@ spec:
                           pattern: '^(?:PLAIN|SCRAM-SHA-256|SCRAM-SHA-512)$'
                           type: string
                         tls:
-                          default: true
-                          description: Whether the brokers use TLS.
+                          description: Whether the brokers use TLS. Defaults to true.
                           type: boolean
                         topics:
                           description: The topics. Defaults to those for which the group has committed offsets.

@@ -29,6 +29,7 @@ import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 @JsonClassDescription(
@@ -217,11 +218,17 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
             @JsonPropertyDescription("When the window closes, in cron format, such as \"0 18 * * 1-5\".")
             String end,
 
-            @Default("UTC") @JsonPropertyDescription("The time zone of the window, such as Europe/Berlin.")
+            @JsonPropertyDescription("The time zone of the window, such as Europe/Berlin. Defaults to UTC.")
             String timeZone,
 
             @NotNull @Positive @JsonPropertyDescription("The minimum replica count while the window is open.")
-            int replicas) {}
+            int replicas) {
+
+        /** Applies the default here, because one in the schema would change an atomic list, which GitOps tools report as drift. */
+        public Schedule {
+            timeZone = Objects.requireNonNullElse(timeZone, "UTC");
+        }
+    }
 
     public record Fallback(
             @NotNull

@@ -1,7 +1,8 @@
 package io.davit.crds.autoscaling;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -11,6 +12,7 @@ import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A metric of an {@link Autoscaler} that the operator reads from its source, without a metrics API. */
@@ -114,7 +116,7 @@ public record Trigger(
             @Nullable
             List<String> topics,
 
-            @Default("true") @JsonPropertyDescription("Whether the brokers use TLS.")
+            @JsonPropertyDescription("Whether the brokers use TLS. Defaults to true.")
             boolean tls,
 
             @Pattern(regexp = "PLAIN|SCRAM-SHA-256|SCRAM-SHA-512")
@@ -123,15 +125,34 @@ public record Trigger(
             @Nullable
             String sasl,
 
-            @Default("earliest")
             @Pattern(regexp = "earliest|latest")
             @JsonPropertyDescription(
-                    "The consumers' auto.offset.reset. Without a committed offset, the lag of a partition is its length with earliest, and 1 with latest.")
+                    "The consumers' auto.offset.reset: earliest (the default) or latest. Without a committed offset, the lag of a partition is its length with earliest, and 1 with latest.")
             String offsetResetPolicy,
 
-            @Default("false")
             @JsonPropertyDescription("If true, the trigger may recommend more replicas than there are partitions.")
-            boolean allowIdleConsumers) {}
+            boolean allowIdleConsumers) {
+
+        /** Applies the defaults here, because those in the schema would change an atomic list, which GitOps tools report as drift. */
+        @JsonCreator
+        static Kafka withDefaults(
+                @JsonProperty("bootstrapServers") List<String> bootstrapServers,
+                @JsonProperty("consumerGroup") String consumerGroup,
+                @JsonProperty("topics") @Nullable List<String> topics,
+                @JsonProperty("tls") @Nullable Boolean tls,
+                @JsonProperty("sasl") @Nullable String sasl,
+                @JsonProperty("offsetResetPolicy") @Nullable String offsetResetPolicy,
+                @JsonProperty("allowIdleConsumers") @Nullable Boolean allowIdleConsumers) {
+            return new Kafka(
+                    bootstrapServers,
+                    consumerGroup,
+                    topics,
+                    Objects.requireNonNullElse(tls, true),
+                    sasl,
+                    Objects.requireNonNullElse(offsetResetPolicy, "earliest"),
+                    Objects.requireNonNullElse(allowIdleConsumers, false));
+        }
+    }
 
     public record Custom(
             @NotBlank @JsonPropertyDescription("The type of the TriggerSource.")
