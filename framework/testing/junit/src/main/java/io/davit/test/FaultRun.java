@@ -2,7 +2,7 @@ package io.davit.test;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.operator.runtime.explain.Explanation;
-import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
+import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.test.OperatorProcess.ProcessEnvironment;
 import io.davit.test.ending.ClusterObject;
 import io.davit.test.ending.Ending;

@@ -3,7 +3,7 @@ package io.davit.test;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.OperatorCluster;
-import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
+import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.test.fault.ApiProxy;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;

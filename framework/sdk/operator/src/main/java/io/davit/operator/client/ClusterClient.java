@@ -223,7 +223,8 @@ public final class ClusterClient {
             Instant now) {
         List<Problem> problems = unready == null ? List.of() : List.of(toProblem(unready));
         return new StatusWriter<>(apiClient, Kind.of(resource), fieldManager)
-                .write(resource, status, conditions, problems, now);
+                .write(resource, status, conditions, problems, now)
+                .updated();
     }
 
     private static Problem toProblem(RuntimeException cause) {

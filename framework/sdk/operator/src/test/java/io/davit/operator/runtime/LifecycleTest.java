@@ -335,7 +335,8 @@ class LifecycleTest {
         ApiClient api = new ApiClient(server.client(), new KubernetesJson(), Duration.ofSeconds(30));
         StatusWriter<Tool> writer = new StatusWriter<>(api, Kind.of(Tool.class), "test");
         Tool deletedTool = newTool("gone", "lost", "b");
-        assertThat(writer.write(deletedTool, new Tool.Status("nowhere"), List.of(), List.of(), Instant.EPOCH))
+        assertThat(writer.write(deletedTool, new Tool.Status("nowhere"), List.of(), List.of(), Instant.EPOCH)
+                        .updated())
                 .isEmpty();
     }
 

@@ -65,10 +65,7 @@ class ShardedOperatorTest {
     }
 
     private static List<Integer> cachedCounts(ConfigurableApplicationContext replica) {
-        return clusterOf(replica)
-                .operators()
-                .getFirst()
-                .informerCaches()
+        return clusterOf(replica).operators().getFirst().discoverCaches().stream()
                 .map(InformerCache::size)
                 .toList();
     }

@@ -6,7 +6,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.plan.WebhookPlan;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.reconcile.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

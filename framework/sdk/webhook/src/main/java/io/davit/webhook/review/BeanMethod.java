@@ -2,8 +2,8 @@ package io.davit.webhook.review;
 
 import io.davit.operator.Admission;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.reconcile.MethodInvoker;
-import io.davit.operator.runtime.reconcile.Specs;
+import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.Specs;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /** A {@code @Check} or {@code @Defaults} method of a bean. */

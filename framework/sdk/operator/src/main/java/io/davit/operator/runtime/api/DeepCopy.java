@@ -45,4 +45,13 @@ public final class DeepCopy {
         }
         return copy;
     }
+
+    /** Returns true only if a copy of a custom resource certainly still has the content of the original. */
+    public static boolean isUnmodified(HasMetadata copy, HasMetadata original) {
+        return copy instanceof CustomResource<?, ?> one
+                && original instanceof CustomResource<?, ?> other
+                && one.getMetadata().equals(other.getMetadata())
+                && Objects.equals(one.getSpec(), other.getSpec())
+                && Objects.equals(one.getStatus(), other.getStatus());
+    }
 }

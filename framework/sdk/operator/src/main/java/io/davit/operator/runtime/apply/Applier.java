@@ -44,24 +44,34 @@ public final class Applier {
         this.manifestWriter = new ManifestWriter(api, ownershipMetadata);
     }
 
-    /**
-     * Reconciles one object to its desired state.
-     *
-     * @param previousResult the previous result that was passed to the method, if the desired state depends on it
-     * @param methodName the method's name for messages
-     */
-    public <T extends HasMetadata> ApplyResult<T> apply(
-            T desired,
-            Key key,
-            HasMetadata resource,
-            ComponentSettings settings,
-            @Nullable List<T> previousResult,
-            String methodName,
-            InformerCache<T> informerCache) {
-        Kind<T> kind = Kind.of(desired);
-        T live = informerCache.get(key).orElse(null);
-        Manifest manifest = manifestWriter.buildManifest(desired, key, resource, settings, live, methodName);
-        String cacheKey = kind.plural() + "/" + key;
+    /** Compares a desired object with the cached one. */
+    public <T extends HasMetadata> ApplyPlan<T> plan(DesiredObject<T> desired) {
+        T live = desired.cache().get(desired.key()).orElse(null);
+        Manifest manifest = buildManifest(desired, live);
+        boolean upToDate = live != null
+                && !live.isMarkedForDeletion()
+                && ownershipMetadata.canAdopt(live, desired.resource(), desired.settings())
+                && !ownershipMetadata.isOwnedByDeletedResource(live, desired.resource())
+                && isUpToDate(Kind.of(live).plural() + "/" + desired.key(), manifest, live);
+        return new ApplyPlan<>(desired, manifest, live, upToDate);
+    }
+
+    private Manifest buildManifest(DesiredObject<?> desired, @Nullable HasMetadata live) {
+        return manifestWriter.buildManifest(
+                desired.object(), desired.key(), desired.resource(), desired.settings(), live, desired.methodName());
+    }
+
+    /** Reconciles one object to its desired state. */
+    public <T extends HasMetadata> ApplyResult<T> apply(ApplyPlan<T> plan) {
+        DesiredObject<T> desired = plan.desired;
+        Manifest manifest = plan.manifest;
+        T live = plan.live;
+        HasMetadata resource = desired.resource();
+        ComponentSettings settings = desired.settings();
+        InformerCache<T> informerCache = desired.cache();
+        List<? extends HasMetadata> previousResult = desired.previousResult();
+        Kind<T> kind = Kind.of(desired.object());
+        String cacheKey = kind.plural() + "/" + desired.key();
         if (live == null) {
             T created;
             try {
@@ -69,8 +79,8 @@ public final class Applier {
             } catch (StaleObjectException e) {
                 if (e.isCausedByAdoption()
                         && previousResult == null
-                        && informerCache.get(key).isPresent()) {
-                    return apply(desired, key, resource, settings, null, methodName, informerCache);
+                        && informerCache.get(desired.key()).isPresent()) {
+                    return apply(plan(desired));
                 }
                 throw e;
             }
@@ -79,7 +89,7 @@ public final class Applier {
         }
         requireAdoptable(live, resource, settings, informerCache);
 
-        if (isUpToDate(cacheKey, manifest, live)) {
+        if (plan.isUpToDate()) {
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         ApplyHistory previousHistory = historyByObject.get(cacheKey);
@@ -89,7 +99,8 @@ public final class Applier {
         }
         List<String> fields = FieldDiff.findChangedPaths(manifest.tree(), api.tree(live));
         if (previousHistory != null && previousHistory.exceedsWriteLimit(MAX_WRITES_PER_MINUTE, System.nanoTime())) {
-            throw new WriteLoopException(describeWriteLoop(kind, manifest, previousHistory, fields, methodName));
+            throw new WriteLoopException(
+                    describeWriteLoop(kind, manifest, previousHistory, fields, desired.methodName()));
         }
         ObjectNode body = previousResult == null
                 ? manifest.withUidPrecondition(live)
@@ -104,7 +115,7 @@ public final class Applier {
                         api, live, strategy.get(), manifest, ownershipMetadata.operatorName());
                 response = update(kind, manifest.withUidPrecondition(live), live, informerCache);
             } else if (settings.recreate() && Recreation.isImmutableFieldError(e)) {
-                Manifest replacement = manifestWriter.buildManifest(desired, key, resource, settings, null, methodName);
+                Manifest replacement = buildManifest(desired, null);
                 T created = recreate(kind, replacement, live, resource, settings, informerCache);
                 recordApply(cacheKey, replacement.digest(), appliedDigestOf(created), true);
                 return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, fields);
@@ -134,9 +145,10 @@ public final class Applier {
     /**
      * Returns the {@code resourceVersion} on which the desired state is based, so that a newer one is not overwritten.
      */
-    private static <T extends HasMetadata> String baseResourceVersion(List<T> previousResult, T live) {
+    private static String baseResourceVersion(List<? extends HasMetadata> previousResult, HasMetadata live) {
         return previousResult.stream()
-                .filter(object -> Key.of(object).equals(Key.of(live)))
+                .filter(object ->
+                        live.getClass().isInstance(object) && Key.of(object).equals(Key.of(live)))
                 .map(object -> object.getMetadata().getResourceVersion())
                 .findFirst()
                 .orElseThrow(() -> new StaleObjectException(Kind.describe(live)));

@@ -8,4 +8,8 @@ public final class InvalidResultException extends RuntimeException {
     public InvalidResultException(String message) {
         super(message);
     }
+
+    public static InvalidResultException forNull(String method) {
+        return new InvalidResultException(method + " returned null; return an Optional");
+    }
 }

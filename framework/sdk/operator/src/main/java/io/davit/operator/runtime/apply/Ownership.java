@@ -58,6 +58,13 @@ public final class Ownership {
                 && Objects.equals(live.getAnnotations(), ownerMetadata.getAnnotations());
     }
 
+    /** Returns whether {@link #adopt} would change the object. */
+    public boolean needsAdoption(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
+        return !object.isMarkedForDeletion()
+                && !ownershipMetadata.isOwnedByDeletedResource(object, resource)
+                && !buildMetadataPatch(object, resource, settings).isEmpty();
+    }
+
     /**
      * Gives an object that the resource {@linkplain OwnershipMetadata#canAdopt may adopt} the label, annotations and owner reference of its part.
      * An object of a {@link FormerController} has that controller's fields transferred in the same request.
@@ -66,13 +73,10 @@ public final class Ownership {
      */
     public <T extends HasMetadata> boolean adopt(
             T object, HasMetadata resource, ComponentSettings settings, InformerCache<T> informerCache) {
-        if (object.isMarkedForDeletion() || ownershipMetadata.isOwnedByDeletedResource(object, resource)) {
+        if (!needsAdoption(object, resource, settings)) {
             return false;
         }
         ObjectNode metadata = buildMetadataPatch(object, resource, settings);
-        if (metadata.isEmpty()) {
-            return false;
-        }
         if (settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
             // If the resource is being deleted with --cascade=orphan, garbage collection would delete what it adopts
             // now.

@@ -1,8 +1,10 @@
 package io.davit.operator.runtime.boot;
 
 import io.davit.operator.Events;
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.cluster.OperatorCluster;
+import io.davit.operator.runtime.reconcile.RunningOperator;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.function.Supplier;
@@ -34,8 +36,7 @@ record ApplicationEvents(Supplier<Operators> operators, String component, UnaryO
         List<OperatorCluster> clusters = running.clusters();
         boolean single = clusters.size() == 1 && running.isStarted();
         clusters.stream()
-                .filter(cluster ->
-                        single || cluster.operators().stream().anyMatch(each -> each.watchesResource(object)))
+                .filter(cluster -> single || cluster.operators().stream().anyMatch(each -> watches(each, object)))
                 .findFirst()
                 .ifPresentOrElse(
                         cluster -> rateLimiter
@@ -56,5 +57,14 @@ record ApplicationEvents(Supplier<Operators> operators, String component, UnaryO
     @Override
     public Events rateLimitedBy(String key) {
         return new ApplicationEvents(operators, component, events -> events.rateLimitedBy(key));
+    }
+
+    private static boolean watches(RunningOperator operator, HasMetadata object) {
+        return operator.resources()
+                .get(Key.of(object))
+                .filter(cached -> cached.getMetadata()
+                        .getUid()
+                        .equals(object.getMetadata().getUid()))
+                .isPresent();
     }
 }

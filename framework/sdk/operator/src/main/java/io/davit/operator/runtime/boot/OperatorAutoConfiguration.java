@@ -20,7 +20,7 @@ import io.davit.operator.runtime.metrics.ApiMetrics;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.migration.StorageVersionMigrator;
 import io.davit.operator.runtime.preview.ReadOnlyInterceptor;
-import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
+import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -59,7 +59,7 @@ public final class OperatorsEndpoint {
                 cluster.operators().stream().map(OperatorsEndpoint::toView).toList());
     }
 
-    private static OperatorView toView(RunningOperator<?> operator) {
+    private static OperatorView toView(RunningOperator operator) {
         return new OperatorView(
                 operator.plan().name(),
                 operator.plan().type().getName(),

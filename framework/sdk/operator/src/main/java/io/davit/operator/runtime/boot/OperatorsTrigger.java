@@ -26,19 +26,19 @@ record OperatorsTrigger(Supplier<Operators> operators) implements ReconcileTrigg
                     "%s is namespaced; give the namespace of '%s'".formatted(kind.getSimpleName(), name));
         }
         Key key = new Key(OperatorPlan.isNamespaced(kind) ? namespace : null, name);
-        requireOperatorsFor(kind).forEach(operator -> operator.trigger(key));
+        requireOperatorsFor(kind).forEach(operator -> operator.queue().trigger(key));
     }
 
     @Override
     public void reconcileAll(Class<? extends HasMetadata> kind) {
-        requireOperatorsFor(kind).forEach(RunningOperator::triggerAll);
+        requireOperatorsFor(kind).forEach(operator -> operator.queue().triggerAll());
     }
 
-    private List<RunningOperator<?>> requireOperatorsFor(Class<? extends HasMetadata> kind) {
+    private List<RunningOperator> requireOperatorsFor(Class<? extends HasMetadata> kind) {
         String resource = HasMetadata.getFullResourceName(kind);
         List<OperatorCluster> clusters = operators.get().clusters();
-        List<RunningOperator<?>> found = clusters.stream()
-                .<RunningOperator<?>>flatMap(cluster -> cluster.operators().stream())
+        List<RunningOperator> found = clusters.stream()
+                .flatMap(cluster -> cluster.operators().stream())
                 .filter(each -> resource.equals(
                         HasMetadata.getFullResourceName(each.plan().resource())))
                 .toList();

@@ -19,13 +19,12 @@ record CacheSync(InformerFactory informerFactory, Duration timeout) {
      *
      * @throws IllegalStateException if a cache does not sync, or the thread is interrupted
      */
-    void forEachWhenSynced(List<RunningOperator<?>> operators, Consumer<RunningOperator<?>> action) {
+    void forEachWhenSynced(List<RunningOperator> operators, Consumer<RunningOperator> action) {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            CompletionService<RunningOperator<?>> synced = new ExecutorCompletionService<>(threads);
-            for (RunningOperator<?> operator : operators) {
-                var unused = synced.submit(
-                        () -> informerFactory.start(operator.informerCaches().toList(), timeout), operator);
+            CompletionService<RunningOperator> synced = new ExecutorCompletionService<>(threads);
+            for (RunningOperator operator : operators) {
+                var unused = synced.submit(() -> informerFactory.start(operator.discoverCaches(), timeout), operator);
             }
             for (int i = 0; i < operators.size(); i++) {
                 action.accept(synced.take().get());

@@ -47,7 +47,7 @@ public final class OperatorCluster implements AutoCloseable {
     private final InformerFactory informerFactory;
     private final JosdkReconcilers josdkReconcilers;
     private final SharedRuntime operatorRuntime;
-    private final List<RunningOperator<?>> operators;
+    private final List<RunningOperator> operators;
     private final List<RunningController> controllers;
     private final Gauges gauges;
     private volatile boolean started;
@@ -111,7 +111,7 @@ public final class OperatorCluster implements AutoCloseable {
                 : shared.withLeadershipCheck(
                         sharding::hasLease, client, new WorkerPool(settings.maxConcurrentReconciles()));
         operators = beans.operators().entrySet().stream()
-                .<RunningOperator<?>>map(each ->
+                .map(each ->
                         operatorRuntime.newOperator(each.getKey(), each.getValue(), beans.externalCallInterceptor()))
                 .toList();
         controllers = beans.controllers().stream()
@@ -173,7 +173,7 @@ public final class OperatorCluster implements AutoCloseable {
      * this replica is the leader. With sharding it waits for the others, because a shard is acquired for all of them.
      */
     public void start() {
-        operators.forEach(RunningOperator::discoverOptionalKinds);
+
         new CacheSync(informerFactory, settings.cacheSyncTimeout()).forEachWhenSynced(operators, operator -> {
             operator.start();
             if (sharding == null) {
@@ -250,7 +250,7 @@ public final class OperatorCluster implements AutoCloseable {
     }
 
     /** The annotated operators by name. */
-    public List<RunningOperator<?>> operators() {
+    public List<RunningOperator> operators() {
         return operators;
     }
 
@@ -277,7 +277,7 @@ public final class OperatorCluster implements AutoCloseable {
         workerPools().forEach(pool -> pool.stop(Duration.ZERO));
         long deadline = System.nanoTime() + settings.shutdownTimeout().toNanos();
         workerPools().forEach(pool -> pool.stop(Duration.ofNanos(deadline - System.nanoTime())));
-        operators.forEach(operator -> operator.drainExternalCalls(deadline));
+        operators.forEach(operator -> operator.calls().drain(deadline));
         operators.forEach(RunningOperator::close);
         controllers.forEach(RunningController::close);
         josdkReconcilers.close();
@@ -290,11 +290,11 @@ public final class OperatorCluster implements AutoCloseable {
     }
 
     private void startLeading() {
-        operators.forEach(RunningOperator::startLeading);
+        operators.forEach(operator -> operator.calls().acceptCalls());
         startLeadingControllers();
         Thread.ofVirtual()
                 .name("strays")
-                .start(() -> operators.forEach(RunningOperator::enqueueUnwatchedForFinalization));
+                .start(() -> operators.forEach(operator -> operator.queue().enqueueUnwatched()));
     }
 
     private void startLeadingControllers() {
@@ -304,7 +304,7 @@ public final class OperatorCluster implements AutoCloseable {
 
     private void stopLeading() {
         workerPool.pause();
-        operators.forEach(RunningOperator::stopLeading);
+        operators.forEach(operator -> operator.calls().interruptAll());
         stopLeadingControllers();
     }
 

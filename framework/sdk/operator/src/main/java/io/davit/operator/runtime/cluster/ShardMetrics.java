@@ -10,7 +10,7 @@ final class ShardMetrics {
 
     private ShardMetrics() {}
 
-    static void register(Gauges gauges, String lease, Sharding sharding, List<RunningOperator<?>> operators) {
+    static void register(Gauges gauges, String lease, Sharding sharding, List<RunningOperator> operators) {
         gauges.register(
                 "davit.sharding.shards",
                 "The number of shards that this replica reconciles, out of 256",
@@ -25,14 +25,14 @@ final class ShardMetrics {
                 lease,
                 sharding,
                 Sharding::replicaCount);
-        for (RunningOperator<?> operator : operators) {
+        for (RunningOperator operator : operators) {
             gauges.register(
                     "davit.sharding.resources",
                     "The number of resources in this replica's shards",
                     "controller",
                     operator.plan().name(),
                     operator,
-                    RunningOperator::cachedResourceCount);
+                    each -> each.resources().size());
         }
     }
 }

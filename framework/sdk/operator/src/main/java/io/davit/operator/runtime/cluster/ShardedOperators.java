@@ -14,19 +14,19 @@ import java.util.stream.Stream;
  * Makes the annotated operators of a cluster follow this replica's shards. The operators and their runtime are supplied
  * late, because they are created with the sharding that calls this class.
  */
-record ShardedOperators(Supplier<List<RunningOperator<?>>> operators, Supplier<SharedRuntime> runtime)
+record ShardedOperators(Supplier<List<RunningOperator>> operators, Supplier<SharedRuntime> runtime)
         implements ShardedWork {
 
     @Override
     public void resume() {
-        operators.get().forEach(RunningOperator::startLeading);
+        operators.get().forEach(operator -> operator.calls().acceptCalls());
         runtime.get().workerPool().resume();
     }
 
     @Override
     public void suspend() {
         runtime.get().workerPool().pause();
-        operators.get().forEach(RunningOperator::stopLeading);
+        operators.get().forEach(operator -> operator.calls().interruptAll());
         runtime.get().leaderGuard().interruptAll();
     }
 
@@ -42,24 +42,24 @@ record ShardedOperators(Supplier<List<RunningOperator<?>>> operators, Supplier<S
 
     @Override
     public void enqueue(Predicate<Key> resources) {
-        operators.get().forEach(operator -> operator.enqueueAcquiredShardResources(resources));
+        operators.get().forEach(operator -> operator.queue().enqueueAcquired(resources));
     }
 
     @Override
     public Stream<Key> resourcesWithBackgroundTasks() {
-        return operators.get().stream().flatMap(RunningOperator::resourcesWithBackgroundTasks);
+        return operators.get().stream().flatMap(operator -> operator.calls().resourcesWithCalls());
     }
 
     @Override
     public Stream<Key> resourcesBlockingHandoff() {
-        return operators.get().stream().flatMap(RunningOperator::resourcesBlockingHandoff);
+        return operators.get().stream().flatMap(operator -> operator.calls().resourcesBlockingHandoff());
     }
 
     @Override
     public void interruptBackgroundTasks(Predicate<Key> resources, Duration timeout) {
         operators
                 .get()
-                .forEach(operator -> operator.cancelBackgroundTasks(
-                        resources, timeout.dividedBy(operators.get().size())));
+                .forEach(operator -> operator.calls()
+                        .cancelAll(resources, timeout.dividedBy(operators.get().size())));
     }
 }

@@ -32,6 +32,10 @@ public record WatchScope<T extends HasMetadata>(
         return new WatchScope<>(kind, "", "", namespaces, "");
     }
 
+    public boolean coversNamespaceOf(Key key) {
+        return key.namespace() == null || namespaces.isEmpty() || namespaces.contains(key.namespace());
+    }
+
     /** Returns the scope of the same objects' metadata. */
     WatchScope<PartialObjectMetadata> metadataOnly() {
         return new WatchScope<>(

@@ -4,46 +4,31 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.apply.Applier;
+import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.event.EventRecorder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /** Maps watch events to the resources to enqueue, with the reason. */
-final class EventMapper<P extends HasMetadata> {
+record EventMapper(OwnershipMetadata metadata, Applier applier, EventRecorder events, BiConsumer<Key, String> enqueue) {
 
-    private final OperatorContext<P> operator;
-    private final BiConsumer<Key, String> enqueue;
-
-    /**
-     * @param enqueue receives the key of the resource to enqueue, and the reason
-     */
-    EventMapper(OperatorContext<P> operator, BiConsumer<Key, String> enqueue) {
-        this.operator = operator;
-        this.enqueue = enqueue;
-        operator.resourceCache().onChange(this::onResourceChange);
-        operator.dependentCaches().caches().forEach(informerCache -> informerCache.onChange(this::onDependentChange));
-        operator.dependentCaches()
-                .caches()
-                .forEach(informerCache -> informerCache.onEviction(operator.applier()::forget));
-        operator.relatedObjects().onChange(enqueue);
-    }
-
-    private void onResourceChange(ObjectChange<P> change) {
+    void onResourceChange(ObjectChange<HasMetadata> change) {
         if (change.after() == null) {
-            operator.eventRecorder().forget(change.object());
+            events.forget(change.object());
         }
         if (triggersReconcile(change)) {
-            enqueue.accept(Key.of(change.object()), operator.kind().name() + " " + change.verb());
+            enqueue.accept(Key.of(change.object()), metadata.resourceKind().name() + " " + change.verb());
         }
     }
 
-    private void onDependentChange(ObjectChange<? extends HasMetadata> change) {
+    void onDependentChange(ObjectChange<? extends HasMetadata> change) {
         if (change.after() == null) {
-            operator.applier().forget(change.object());
+            applier.forget(change.object());
         }
-        operator.ownershipMetadata()
-                .findPrimaryKey(change.object())
+        metadata.findPrimaryKey(change.object())
                 .ifPresent(resource -> enqueue.accept(resource, Kind.describe(change.object()) + " " + change.verb()));
     }
 

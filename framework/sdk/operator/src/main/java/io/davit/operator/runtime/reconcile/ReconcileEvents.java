@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanation;
+import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;

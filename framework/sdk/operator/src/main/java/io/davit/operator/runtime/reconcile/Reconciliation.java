@@ -1,319 +1,199 @@
 package io.davit.operator.runtime.reconcile;
 
-import io.davit.operator.Now;
 import io.davit.operator.cache.Key;
-import io.davit.operator.plan.Role;
+import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.apply.StaleObjectException;
-import io.davit.operator.runtime.explain.Explanation.Action;
-import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.step.Annotations;
+import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
+import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.CurrentResource;
+import io.davit.operator.runtime.reconcile.step.Failure;
+import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.ReadinessRules;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.SpecChecks;
+import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.davit.operator.runtime.reconcile.task.Tasks;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
-import io.fabric8.kubernetes.api.model.Condition;
+import io.davit.operator.runtime.status.StatusWrite;
+import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.CustomResource;
-import java.util.ArrayList;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * One reconciliation of an existing resource: applies defaults, runs checks, calls each method, prunes undesired
- * objects and writes the status.
- *
- * <p>A method that fails or waits leaves its objects unchanged and does not block independent methods.
+ * Reconciles an existing resource: prepares it, runs each method's step, prunes undesired objects and writes the status.
+ * A method that fails or waits leaves its objects unchanged and does not block independent methods.
  */
-final class Reconciliation<P extends HasMetadata> {
-
+record Reconciliation(
+        OperatorPlan plan,
+        Preparation preparation,
+        ArgumentResolver resolver,
+        MethodInvoker invoker,
+        ObjectSteps objects,
+        ReadinessRules readiness,
+        BackgroundWork backgroundWork,
+        StatusWriter<HasMetadata> statusWriter,
+        ObservationRegistry tracing) {
     static final String PAUSED_ANNOTATION = "davit.io/paused";
 
-    private final OperatorContext<P> operator;
-    private final Key key;
-    private final ExternalState externalState;
-    private final Tasks<P> tasks;
-    private final boolean treatConflictsAsFailures;
-    private final Now now;
-    private final Problems problems;
-    private final DesiredObjects<P> desiredObjects;
-    private final Map<String, StepResult> resultsByMethod = new HashMap<>();
-    private final Map<String, String> argumentDescriptions = new LinkedHashMap<>();
-    private final List<Action> actions = new ArrayList<>();
-    private final List<Condition> conditions = new ArrayList<>();
-    private P resource;
-    private @Nullable Object status;
-    private boolean statusIsComplete;
+    /** @param updated the response to the status write, if there was one */
+    record Result(Optional<HasMetadata> updated, Map<String, String> observedArguments, Report report) {}
 
-    /**
-     * @param treatConflictsAsFailures whether a conflict is reported as the method's failure instead of restarting the
-     *     reconciliation
-     */
-    Reconciliation(
-            OperatorContext<P> operator, P resource, ExternalState externalState, boolean treatConflictsAsFailures) {
-        this.externalState = externalState;
-        this.treatConflictsAsFailures = treatConflictsAsFailures;
-        this.operator = operator;
-        this.key = Key.of(resource);
-        this.resource = resource;
-        this.now = Now.at(operator.clock().now());
-        this.problems = new Problems(Kind.describe(resource));
-        this.desiredObjects = new DesiredObjects<>(operator, key, actions);
-        this.tasks = new Tasks<>(operator, externalState, resource, now, problems);
+    /** @param reportConflicts whether a conflict is reported as a failure instead of restarting the reconciliation */
+    Result run(CurrentResource resource, MethodStates states, Instant now, boolean reportConflicts) {
+        return new Run(resource, states, now, reportConflicts).run();
     }
 
-    ReconcileResult<P> run() {
-        operator.backgroundWork().activeCallsFor(key).forEach(call -> call.enforceTimeout(now));
-        if (Annotations.isTrue(resource, PAUSED_ANNOTATION)) {
-            operator.backgroundWork().interruptLongRunningCalls(key);
-            problems.add(new Problem(
-                    null,
-                    Severity.WAITING,
-                    "Paused",
-                    "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION));
-        } else {
-            reconcile();
+    /** Combines the outcomes of one reconciliation's steps. */
+    private final class Run {
+        private final CurrentResource resource;
+        private final MethodStates states;
+        private final Instant now;
+        private final boolean reportConflicts;
+        private final Tasks tasks;
+        private final Map<String, String> observedArguments = new LinkedHashMap<>();
+        private final Map<String, String> claims = new HashMap<>();
+        private Report report = Report.EMPTY;
+
+        Run(CurrentResource resource, MethodStates states, Instant now, boolean reportConflicts) {
+            this.resource = resource;
+            this.states = states;
+            this.now = now;
+            this.reportConflicts = reportConflicts;
+            this.tasks = new Tasks(states.tasks(), resource.get());
         }
-        boolean awaitingFirstCalls = isOnlyAwaitingCallsAfterRestart();
-        if (awaitingFirstCalls) {
-            problems.list().clear();
-        }
-        P written = awaitingFirstCalls && !statusIsComplete
-                ? null
-                : tasks.writeStatus(externalState.withLatestState(resource), status, conditions)
-                        .orElse(null);
-        return ReconcileResult.of(written, argumentDescriptions, actions, problems, now);
-    }
 
-    /**
-     * Returns whether the resource is ready, and waits only for the calls that follow a restart. It stays ready, and a status that depends on these calls is left as it is.
-     */
-    private boolean isOnlyAwaitingCallsAfterRestart() {
-        List<Problem> firstCalls = operator.plan()
-                .steps(Role.EXTERNAL)
-                .filter(step -> externalState.externalMethodFor(step).isFirstCallRunning())
-                .map(ExternalMethod::inProgressProblem)
-                .toList();
-        return !problems.list().isEmpty()
-                && firstCalls.containsAll(problems.list())
-                && operator.statusWriter().isReady(resource);
-    }
-
-    private void reconcile() {
-        UnreadableObjects.findProblem(null, resource).ifPresent(problems::add);
-        runAndRecordFailure("state", () -> externalState.load(resource));
-        P defaulted = problems.list().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
-        boolean valid = defaulted != null
-                && Specs.runChecks(operator, defaulted, problems)
-                && persistStateAndFinalizers(defaulted);
-        runAndRecordFailure(
-                "adoption", () -> desiredObjects.adoptExisting(externalState.withLatestState(resource), problems));
-        if (defaulted != null && valid) {
-            // The methods see the resourceVersion and the finalizers that were just written.
-            defaulted = defaulted instanceof CustomResource<?, ?> custom
-                            && operator.plan().steps(Role.DEFAULTS).findAny().isPresent()
-                    ? Specs.withSpec(resource, custom.getSpec(), "defaults")
-                    : resource;
-            runSteps(defaulted);
-        }
-    }
-
-    private void runSteps(P defaulted) {
-        ArgumentResolver arguments =
-                new ArgumentResolver(operator, defaulted, now, resultsByMethod, this::previousResult);
-        for (Step step : operator.plan().steps()) {
-            if (step.role() == Role.TASK) {
-                resultsByMethod.put(step.name(), tasks.resolveResult(step, resource, () -> arguments.resolve(step)));
-            } else if (step.role().hasObjects() || step.role() == Role.EXTERNAL || step.role() == Role.REPORTED) {
-                runStepWithTracing(step, arguments);
+        Result run() {
+            Key key = Key.of(resource.get());
+            add(tasks.advance(now).and(backgroundWork.enforceTimeouts(key, now)));
+            if (Annotations.isTrue(resource.get(), PAUSED_ANNOTATION)) {
+                backgroundWork.interruptLongRunningCalls(key);
+                add(Report.of(new Problem(
+                        null,
+                        Severity.WAITING,
+                        "Paused",
+                        "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION)));
+                return writeStatus(newScope(resource.get()));
             }
+            SpecChecks.Verdict verdict = preparation.run(resource, states.external(), now);
+            if (verdict instanceof SpecChecks.Rejected rejected) {
+                add(rejected.report());
+            }
+            attempt("adoption", () -> objects.adoptExisting(resource.get()));
+            return writeStatus(
+                    verdict instanceof SpecChecks.Accepted accepted
+                            ? runSteps(accepted.resource())
+                            : newScope(resource.get()));
         }
-        runAndRecordFailure("state", () -> saveCleanupCopies(defaulted));
-        runAndRecordFailure("deletion", () -> desiredObjects.prune(externalState.withLatestState(resource), problems));
-        problems.list()
-                .removeAll(operator.plan()
-                        .steps(Role.EXTERNAL)
-                        .filter(step -> !step.externalAnnotation().awaited())
-                        .map(ExternalMethod::inProgressProblem)
-                        .toList());
-        addReadinessProblems(new ReadinessRules(operator, defaulted));
-    }
 
-    /** Adds the problems of returned objects that are unreadable, or awaited and not ready. */
-    private void addReadinessProblems(ReadinessRules readiness) {
-        for (Step step : operator.plan().steps()) {
-            if (step.role() != Role.RELATED
-                    && resultsByMethod.get(step.name()) instanceof StepResult.Objects(var objects)) {
-                for (Object each : objects) {
-                    HasMetadata object = (HasMetadata) each;
-                    Optional<Problem> unreadable = UnreadableObjects.findProblem(step.name(), object);
-                    try {
-                        (unreadable.isEmpty() && step.desiredAnnotation().awaited()
-                                        ? readiness.findResultProblem(step, object)
-                                        : unreadable)
-                                .ifPresent(problems::add);
-                    } catch (Exception e) {
-                        recordProblem(step.name(), e);
-                    }
+        private StepScope runSteps(HasMetadata defaulted) {
+            StepScope scope = newScope(defaulted);
+            for (Step step : plan.steps()) {
+                switch (step.role()) {
+                    case RELATED, DESIRED, PARTIAL ->
+                        runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), claims));
+                    case EXTERNAL ->
+                        runStep(step, scope, arguments -> states.external().run(arguments, scope));
+                    case REPORTED ->
+                        runStep(
+                                step,
+                                scope,
+                                arguments -> Outcome.of(new StepResult.Value(
+                                        invoker.callForValue(arguments, scope), arguments.complete())));
+                    case TASK -> add(step, scope, tasks.run(step, scope, resolver));
+                    default -> {} // called by other steps
                 }
             }
+            attempt("state", () -> {
+                states.external().copies().save(scope);
+                return Report.EMPTY;
+            });
+            attempt("deletion", () -> objects.prune(resource.get(), scope));
+            add(readiness.check(scope));
+            return scope;
         }
-    }
 
-    private void runAndRecordFailure(String activity, Runnable action) {
-        try {
-            action.run();
-        } catch (RuntimeException e) {
-            recordProblem(activity, e);
+        private void runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
+            Observation.createNotStarted("controller.runtime.reconcile.method", tracing)
+                    .contextualName(plan.name() + " " + step.name())
+                    .lowCardinalityKeyValue("controller", plan.name())
+                    .lowCardinalityKeyValue("method", step.name())
+                    .observe(() -> add(step, scope, resolver.withArguments(step, scope, arguments -> {
+                        arguments.describe().forEach(observedArguments::putIfAbsent);
+                        return body.run(arguments);
+                    })));
         }
-    }
 
-    private Problem recordProblem(String method, Exception thrown) {
-        if (thrown instanceof NotLeadingException
-                || (thrown instanceof StaleObjectException && !treatConflictsAsFailures)) {
-            throw (RuntimeException) thrown;
-        }
-        return problems.addException(method, thrown);
-    }
-
-    /** Stores what must precede any work on a valid resource, and returns whether that succeeded. */
-    private boolean persistStateAndFinalizers(P defaulted) {
-        runAndRecordFailure("state", () -> {
-            if (!operator.externalSupport().plan().cleanupSteps().isEmpty()) {
-                DeletionPolicy.isRetain(resource); // reports an invalid value before it blocks the deletion
-            }
-            externalState.abortCleanup();
-            externalState.recordChecksPassed(resource);
-            saveCleanupCopies(defaulted);
-        });
-        if (!problems.list().isEmpty()) {
-            return false;
-        }
-        if (operator.plan().needsFinalizer()) {
-            addFinalizer(operator.finalizer());
-        }
-        if (operator.plan().hasOrderedTeardown()) {
-            addFinalizer(operator.finalizer().teardownFinalizer());
-        }
-        return true;
-    }
-
-    private void addFinalizer(Finalizer finalizer) {
-        if (!finalizer.isPresentOn(resource)) {
-            resource = finalizer.addTo(externalState.withLatestState(resource));
-            operator.resourceCache().wrote(resource);
-            externalState.load(resource);
-        }
-    }
-
-    private void saveCleanupCopies(P defaulted) {
-        new CleanupCopies<>(operator, externalState.store()).save(defaulted, resultsByMethod);
-    }
-
-    private void runStepWithTracing(Step step, ArgumentResolver resolver) {
-        operator.observeStep(step, () -> resolveAndRunStep(step, resolver));
-    }
-
-    private void resolveAndRunStep(Step step, ArgumentResolver resolver) {
-        try {
-            Object[] arguments = resolver.resolve(step);
-            recordArguments(step, arguments);
-            resultsByMethod.put(step.name(), runStep(step, arguments, resolver.allArgumentsResolved(step, arguments)));
-        } catch (Exception e) {
-            resultsByMethod.put(step.name(), new StepResult.Unavailable(recordProblem(step.name(), e)));
-        }
-    }
-
-    private StepResult runStep(Step step, Object[] arguments, boolean argumentsResolved) throws Exception {
-
-        return switch (step.role()) {
-            case RELATED -> resolveRelated(operator, key, step, arguments, problems);
-            case DESIRED ->
-                new StepResult.Objects(desiredObjects.apply(
-                        step, externalState.withLatestState(resource), arguments, argumentsResolved));
-            case PARTIAL ->
-                new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, resultsByMethod, actions));
-            case EXTERNAL -> new StepResult.Value(callExternal(step, arguments));
-            case REPORTED -> {
-                collectStatus(operator.invoker().callForValue(step, arguments));
-                statusIsComplete |= argumentsResolved
-                        && status != null
-                        && step.resultShape().type() != Condition.class;
-                yield new StepResult.Value(null);
-            }
-            case DEFAULTS, CHECK, TASK, READY, CLEANUP ->
-                throw new IllegalStateException(step + " is invoked separately");
-        };
-    }
-
-    static StepResult resolveRelated(
-            OperatorContext<?> operator, Key key, Step step, Object[] arguments, Problems problems) throws Exception {
-        String method = operator.invoker().qualifiedName(step);
-        return switch (operator.relatedObjects()
-                .resolveReferences(key, step, operator.invoker().callForValue(step, arguments), method)) {
-            case RelatedObjects.Resolution.Objects(var objects) -> new StepResult.Objects(objects);
-            case RelatedObjects.Resolution.Missing(var object, var ignored) -> {
-                Problem missing = new Problem(step.name(), Severity.WAITING, "Missing", object + " does not exist");
-                if (step.relatedAnnotation().required()) {
-                    problems.add(missing);
+        private Result writeStatus(StepScope scope) {
+            ReportedStatus reported = ReportedStatus.of(plan, scope);
+            // A resource stays ready during the calls that follow a restart, and keeps a status that depends on them.
+            if (scope.waitsOnlyForFirstCalls(report) && statusWriter.isReady(resource.get())) {
+                report = report.withoutProblems();
+                if (!reported.complete()) {
+                    return new Result(Optional.empty(), observedArguments, report);
                 }
-                yield new StepResult.Unavailable(missing);
             }
-        };
-    }
-
-    private Object callExternal(Step step, Object[] arguments) throws Exception {
-        saveCleanupCopies(operator.kind().type().cast(arguments[0]));
-        Object value = externalState.externalMethodFor(step).callIfDue(arguments, now, problems, actions);
-        externalState.store().flush(); // nothing may depend on a result that a crash would lose
-        return value;
-    }
-
-    private void collectStatus(Object returned) {
-        switch (returned) {
-            case Condition condition -> conditions.add(condition);
-            case Optional<?> optional -> optional.ifPresent(this::collectStatus);
-            case List<?> list -> list.forEach(this::collectStatus);
-            default -> status = returned;
+            add(tasks.validateStatus(reported.status()));
+            StatusWrite<HasMetadata> write = statusWriter.write(
+                    resource.get(),
+                    reported.status() != null
+                            ? reported.status()
+                            : tasks.reportedStatus().orElse(null),
+                    Stream.concat(tasks.conditions().stream(), reported.conditions().stream())
+                            .toList(),
+                    report.problems(),
+                    now);
+            add(Report.retrying(write.rejections()));
+            add(tasks.onStatusWritten(write));
+            return new Result(write.updated(), observedArguments, report);
         }
-    }
 
-    /** Returns a method's previous result: its live objects, or its cached return value. */
-    private List<?> previousResult(String method) {
-        Step step = operator.plan().step(method);
-        return switch (step.role()) {
-            case DESIRED -> operator.dependentCaches().listDependents(key, step);
-            case EXTERNAL ->
-                externalState
-                        .externalMethodFor(step)
-                        .latestResult()
-                        .<List<?>>map(DesiredObjects::asList)
-                        .orElse(List.of());
-            case TASK ->
-                externalState.taskMethodFor(step).latestResult(resource).stream()
-                        .toList();
-            default -> List.of();
-        };
-    }
+        private StepScope newScope(HasMetadata defaulted) {
+            return new StepScope(defaulted, now, step -> switch (step.role()) {
+                case EXTERNAL ->
+                    states.external()
+                            .methodFor(step)
+                            .latestResult()
+                            .<List<?>>map(Arguments::asList)
+                            .orElse(List.of());
+                case TASK ->
+                    Objects.requireNonNull(states.tasks().get(step.name())).latestResult(defaulted).stream()
+                            .toList();
+                default -> objects.previousResult(defaulted, step);
+            });
+        }
 
-    private void recordArguments(Step step, Object[] arguments) {
-        for (int i = 1; i < arguments.length; i++) {
-            String description = ArgumentResolver.describe(arguments[i]);
-            if (description != null) {
-                argumentDescriptions.putIfAbsent(
-                        step.method().getParameters()[i].getName(), description);
+        private void attempt(String activity, Supplier<Report> action) {
+            Report result;
+            try {
+                result = action.get();
+            } catch (RuntimeException e) {
+                result = Failure.of(resource.get(), activity, e).report();
             }
+            add(result);
         }
-    }
 
-    /** Summarizes the actions in one line. */
-    static String summarizeActions(List<Action> actions) {
-        return actions.stream()
-                .map(action -> action.verb() + " " + action.object()
-                        + (action.fields().isEmpty() ? "" : " (" + String.join(", ", action.fields()) + ")"))
-                .collect(Collectors.joining(", "));
+        private void add(Step step, StepScope scope, Outcome outcome) {
+            scope.put(step, outcome.result());
+            add(outcome.report());
+        }
+
+        private void add(Report next) {
+            report = report.and(reportConflicts ? next : next.requireNoConflict());
+        }
     }
 }

@@ -1,8 +1,9 @@
 package io.davit.operator.runtime.reconcile;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.davit.operator.plan.OperatorPlan;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What an operator keeps in memory about one resource. It is thread-safe. */
@@ -15,7 +16,7 @@ final class ResourceState {
     private @Nullable String enqueueReason;
     private boolean triggered;
     private int conflictCount;
-    private @Nullable ExternalState externalState;
+    private @Nullable MethodStates methodStates;
     private Instant rateWindowEnd = Instant.MIN;
     private int reconcileCountInWindow;
 
@@ -39,14 +40,14 @@ final class ResourceState {
         triggered |= trigger;
     }
 
-    /** Returns the state of the external work, which takes no memory for an operator that has none. */
-    synchronized ExternalState getOrCreateExternalState(OperatorContext<?> operator, HasMetadata resource) {
-        ExternalState state = externalState != null ? externalState : new ExternalState(operator, resource);
-        if (operator.plan().steps().stream().anyMatch(step -> step.role().hasSideEffects())) {
-            externalState = state;
+    /** Returns the state of the methods, which takes no memory for an operator without side effects. */
+    synchronized MethodStates getOrCreateMethodStates(OperatorPlan plan, Supplier<MethodStates> factory) {
+        MethodStates state = methodStates != null ? methodStates : factory.get();
+        if (plan.steps().stream().anyMatch(step -> step.role().hasSideEffects())) {
+            methodStates = state;
         }
         if (consumeTrigger()) {
-            state.triggerExternalMethods();
+            state.external().triggerExternalMethods();
         }
         return state;
     }

@@ -9,6 +9,8 @@ import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
 import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
+import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.sharding.LocalShards;
 import io.davit.operator.runtime.workqueue.Backoff;
@@ -79,20 +81,9 @@ public record SharedRuntime(
     }
 
     /** Creates the running operator for a bean. */
-    public RunningOperator<?> newOperator(OperatorPlan plan, Object bean, ExternalCallInterceptor externalCalls) {
-        return new RunningOperator<>(
-                OperatorContext.of(
-                        plan,
-                        bean,
-                        api,
-                        leaderGuard,
-                        externalCalls,
-                        informerFactory.newView(),
-                        namespaces,
-                        eventRecorder,
-                        clock,
-                        backoffFactory.get(),
-                        telemetry.observations()),
-                this);
+    public RunningOperator newOperator(OperatorPlan plan, Object bean, ExternalCallInterceptor externalCalls) {
+        MethodInvoker invoker = OperatorFactory.newInvoker(plan, bean, api, leaderGuard, externalCalls);
+        return new OperatorFactory(plan, invoker, api, informerFactory.newView(), namespaces, eventRecorder, clock)
+                .newOperator(this);
     }
 }

@@ -38,7 +38,7 @@ public final class StateRecord {
         this.json = json;
     }
 
-    static StateRecord empty() {
+    public static StateRecord empty() {
         return new StateRecord(JsonNodeFactory.instance.objectNode());
     }
 
@@ -58,7 +58,7 @@ public final class StateRecord {
         return utf8Length(json.path(CALLS_FIELD).toString()) > MAX_CALL_RESULTS_BYTES;
     }
 
-    StateRecord copy() {
+    public StateRecord copy() {
         return new StateRecord(json.deepCopy());
     }
 

@@ -70,7 +70,11 @@ public final class StatusWriter<P extends HasMetadata> {
 
     /** Returns the resource's stored conditions. */
     public List<Condition> storedConditions(HasMetadata resource) {
-        return storedConditions(currentStatus(resource));
+        return resource.getMetadata() instanceof ObservedMeta meta
+                        && !meta.conditions().isEmpty()
+                        && Unreadable.findMarker(resource).isEmpty()
+                ? meta.conditions()
+                : storedConditions(currentStatus(resource));
     }
 
     /** Returns whether the resource's status is that of its current generation. */
@@ -107,23 +111,19 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     /**
-     * Writes the result of a reconciliation.
-     *
-     * @param status the reported status, or null to keep the current one
-     * @return the updated resource, or empty if no write was needed
-     */
-    public Optional<P> write(
-            P resource, @Nullable Object status, List<Condition> reported, List<Problem> problems, Instant now) {
-        return write(resource, status, reported, problems, now, problem -> {});
-    }
-
-    /**
      * Writes the result of a reconciliation. If the API server rejects the reported status, the previous one is kept
      * and {@code Ready} gives the cause.
      *
-     * @param failures receives errors from writing the status
+     * @param status the reported status, or null to keep the current one
      */
-    public Optional<P> write(
+    public StatusWrite<P> write(
+            P resource, @Nullable Object status, List<Condition> reported, List<Problem> problems, Instant now) {
+        List<Problem> rejections = new ArrayList<>();
+        Optional<P> updated = writeAcceptedParts(resource, status, reported, problems, now, rejections::add);
+        return new StatusWrite<>(updated, rejections);
+    }
+
+    private Optional<P> writeAcceptedParts(
             P resource,
             @Nullable Object status,
             List<Condition> reported,
@@ -215,7 +215,7 @@ public final class StatusWriter<P extends HasMetadata> {
         desired.set(
                 UndeclaredFields.CONDITIONS_FIELD,
                 api.valueTree(
-                        ResourceConditions.compute(problems, reported, storedConditions(existing), generation, now)));
+                        ResourceConditions.compute(problems, reported, storedConditions(resource), generation, now)));
         for (int attempt = 1; ; attempt++) {
             undeclaredFields.removeFrom(desired, now);
             if (!desired.has(UndeclaredFields.CONDITIONS_FIELD)) {

@@ -1,0 +1,52 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
+import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
+import io.davit.operator.runtime.reconcile.dependent.Pruner;
+import io.davit.operator.runtime.reconcile.related.RelatedObjects;
+import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.Map;
+
+/** Runs the steps that determine Kubernetes objects. A reconciliation and an upgrade preview share them. */
+record ObjectSteps(
+        MethodInvoker invoker, RelatedObjects related, DesiredObjects desired, PartialObjects partial, Pruner pruner) {
+
+    /** @param claims the method that has returned each object so far */
+    Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims) throws Exception {
+        Step step = arguments.step();
+        return switch (step.role()) {
+            case RELATED ->
+                related.resolve(arguments, invoker.callForValue(arguments, scope), invoker.qualifiedName(step));
+            case DESIRED -> desired.run(arguments, scope, owner, claims);
+            case PARTIAL -> partial.run(arguments, scope);
+            default -> throw new IllegalArgumentException(step + " has no objects");
+        };
+    }
+
+    Report adoptExisting(HasMetadata owner) {
+        return desired.adoptExisting(owner);
+    }
+
+    List<?> previousResult(HasMetadata owner, Step step) {
+        return step.role() == Role.DESIRED ? desired.liveObjects(owner, step) : List.of();
+    }
+
+    Report prune(HasMetadata owner, StepScope scope) {
+        return pruner.prune(owner, scope);
+    }
+
+    /** Discards what is cached for a resource. */
+    void forget(Key resource) {
+        related.releaseReferences(resource);
+        partial.forget(resource);
+    }
+}

@@ -1,0 +1,239 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.Events;
+import io.davit.operator.plan.ExternalPlan;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.DeepCopy;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.Applier;
+import io.davit.operator.runtime.apply.Ownership;
+import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.apply.PartialApplier;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.explain.Explanations;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.WatchScope;
+import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
+import io.davit.operator.runtime.preview.DryRunWrites;
+import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.dependent.ChangeExecutor;
+import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
+import io.davit.operator.runtime.reconcile.dependent.DeletionPlanner;
+import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
+import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
+import io.davit.operator.runtime.reconcile.dependent.OptionalKinds;
+import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
+import io.davit.operator.runtime.reconcile.dependent.Pruner;
+import io.davit.operator.runtime.reconcile.external.ExternalCalls;
+import io.davit.operator.runtime.reconcile.external.ExternalStates;
+import io.davit.operator.runtime.reconcile.finalization.CleanupArguments;
+import io.davit.operator.runtime.reconcile.finalization.CleanupRules;
+import io.davit.operator.runtime.reconcile.finalization.ExternalCleanup;
+import io.davit.operator.runtime.reconcile.finalization.Finalization;
+import io.davit.operator.runtime.reconcile.finalization.Finalizer;
+import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
+import io.davit.operator.runtime.reconcile.related.RelatedObjects;
+import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
+import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
+import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.ReadinessRules;
+import io.davit.operator.runtime.reconcile.step.SpecChecks;
+import io.davit.operator.runtime.reconcile.task.TaskCalls;
+import io.davit.operator.runtime.reconcile.task.TaskCondition;
+import io.davit.operator.runtime.reconcile.task.TaskMethod;
+import io.davit.operator.runtime.reconcile.task.TaskTransitions;
+import io.davit.operator.runtime.state.StateAnnotation;
+import io.davit.operator.runtime.state.StateKeys;
+import io.davit.operator.runtime.status.StatusWriter;
+import io.davit.operator.runtime.workqueue.Backoff;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.micrometer.observation.ObservationRegistry;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Wires the parts of one operator. No part depends on this class, and none of them starts work when it is created. */
+final class OperatorFactory {
+    private final OperatorPlan plan;
+    private final ExternalPlan externalPlan;
+    private final ApiClient api;
+    private final MethodInvoker invoker;
+    private final Events events;
+    private final OwnershipMetadata metadata;
+    private final Ownership ownership;
+    private final Applier applier;
+    private final DependentCaches dependents;
+    private final RelatedObjects related;
+    private final OperatorCaches caches;
+    private final ReadinessRules readiness;
+    private final ArgumentResolver resolver;
+    private final SpecChecks checks;
+    private final StatusWriter<HasMetadata> statusWriter;
+    private final StateAnnotation stateAnnotation;
+    private final Finalizer finalizer;
+    private final BackgroundWork calls;
+
+    /** @param namespaces the namespaces to watch, or empty for all */
+    @SuppressWarnings("unchecked") // the caches and writers only ever see instances of the resource's class
+    OperatorFactory(
+            OperatorPlan plan,
+            MethodInvoker invoker,
+            ApiClient api,
+            InformerFactory informers,
+            Set<String> namespaces,
+            EventRecorder recorder,
+            InstantSource clock) {
+        Kind<HasMetadata> kind = Kind.of((Class<HasMetadata>) plan.resource());
+        UnaryOperator<HasMetadata> copier = object -> DeepCopy.copy(api, object);
+        this.plan = plan;
+        this.externalPlan = new ExternalPlan(plan);
+        this.api = api;
+        this.invoker = invoker;
+        this.events = recorder.from(plan.name());
+        this.metadata = new OwnershipMetadata(plan.name(), kind);
+        this.ownership = new Ownership(api, metadata, plan.formerFieldManagers());
+        this.applier = new Applier(api.withCacheFieldManager(plan.name()), metadata, ownership);
+        this.dependents = new DependentCaches(plan, metadata, informers, namespaces);
+        this.related = new RelatedObjects(plan, informers, namespaces);
+        List<InformerCache<?>> others = new ArrayList<>(dependents.caches());
+        others.addAll(related.informerCaches());
+        this.caches = new OperatorCaches(
+                informers.resourceCache(new WatchScope<>(kind, plan.selector(), "", namespaces, "")),
+                others,
+                new OptionalKinds(plan, api, informers, others.stream()));
+        this.readiness = new ReadinessRules(plan, invoker, copier);
+        this.resolver = new ArgumentResolver(plan, readiness, copier, events);
+        this.checks = new SpecChecks(plan, invoker);
+        this.statusWriter = new StatusWriter<>(
+                api.withCacheFieldManager(""),
+                kind,
+                plan.name(),
+                ownership::takeOverStatusFields,
+                plan.steps(Role.TASK).flatMap(TaskCondition::conditionTypes).collect(Collectors.toSet()));
+        this.stateAnnotation = new StateAnnotation(
+                plan.name(), plan.resource(), new StateKeys(api, externalPlan.encryptionKeySecretName(), clock));
+        this.finalizer = new Finalizer(api, plan.name(), plan.formerFinalizers());
+        this.calls = new BackgroundWork(clock);
+    }
+
+    static MethodInvoker newInvoker(
+            OperatorPlan plan, Object bean, ApiClient api, LeaderCallGuard guard, ExternalCallInterceptor interceptor) {
+        return new MethodInvoker(
+                plan.type(), plan.steps(), bean, resource -> DeepCopy.copyResource(api, resource), guard, interceptor);
+    }
+
+    RunningOperator newOperator(SharedRuntime shared) {
+        ObservationRegistry tracing = shared.telemetry().observations();
+        ObjectSteps objects = newObjectSteps();
+        ResourceStates states = new ResourceStates();
+        ResultReporter reporter =
+                new ResultReporter(plan.name(), new Explanations(), shared.eventRecorder(), statusWriter);
+        Reconciliation reconciliation = new Reconciliation(
+                plan,
+                new Preparation(plan, checks, finalizer, calls),
+                resolver,
+                invoker,
+                objects,
+                readiness,
+                calls,
+                statusWriter,
+                tracing);
+        ResourceReconciler reconciler = new ResourceReconciler(
+                plan,
+                api,
+                caches.resources(),
+                states,
+                newMethodStates(shared.backoffFactory().get(), tracing),
+                reconciliation,
+                newFinalization(objects.pruner()),
+                objects,
+                calls,
+                statusWriter,
+                reporter);
+        ResourceQueue queue =
+                new ResourceQueue(plan.name(), caches, states, reconciler, reporter, newUnwatchedResources(), shared);
+        subscribe(queue, shared.eventRecorder());
+        return new RunningOperator(plan, caches, queue, calls, reporter.explanations());
+    }
+
+    OperatorPreview newPreview(DryRunWrites writes, InformerFactory informers, InstantSource clock) {
+        ObjectSteps objects = newObjectSteps();
+        return new OperatorPreview(
+                api,
+                writes,
+                informers,
+                caches,
+                newUnwatchedResources(),
+                new PreviewReconciliation(plan, checks, resolver, objects, newFinalization(objects.pruner()), clock));
+    }
+
+    private void subscribe(ResourceQueue queue, EventRecorder recorder) {
+        EventMapper mapper = new EventMapper(metadata, applier, recorder, queue::enqueue);
+        queue.subscribe();
+        caches.resources().onChange(mapper::onResourceChange);
+        for (InformerCache<?> cache : dependents.caches()) {
+            cache.onChange(mapper::onDependentChange);
+            cache.onEviction(applier::forget);
+        }
+        related.onChange(queue::enqueue);
+        calls.setEnqueueListener(queue::enqueue);
+    }
+
+    private ObjectSteps newObjectSteps() {
+        ChangePlanner planner =
+                new ChangePlanner(plan, invoker, api, metadata, ownership, applier, dependents, caches.optionalKinds());
+        return new ObjectSteps(
+                invoker,
+                related,
+                new DesiredObjects(
+                        plan, metadata, dependents, planner, new ChangeExecutor(applier, ownership, dependents)),
+                new PartialObjects(plan, invoker, api, new PartialApplier(api, plan.name())),
+                new Pruner(
+                        new DeletionPlanner(plan, metadata),
+                        metadata.resourceKind(),
+                        api,
+                        applier,
+                        ownership,
+                        dependents,
+                        caches.optionalKinds()));
+    }
+
+    private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff, ObservationRegistry tracing) {
+        ExternalStates external = new ExternalStates(
+                plan, api, stateAnnotation, new ExternalCalls(invoker, calls, api, tracing), events, backoff);
+        TaskCalls taskCalls = new TaskCalls(plan, invoker, calls, api, statusWriter, caches.resources());
+        Map<Step, TaskTransitions> transitions = new LinkedHashMap<>();
+        plan.steps(Role.TASK).forEach(step -> transitions.put(step, new TaskTransitions(step, backoff)));
+        return resource -> {
+            Map<String, TaskMethod> tasks = new LinkedHashMap<>();
+            transitions.forEach((step, each) -> tasks.put(step.name(), new TaskMethod(step, each, taskCalls)));
+            return new MethodStates(external.create(resource), tasks);
+        };
+    }
+
+    private Finalization newFinalization(Pruner pruner) {
+        CleanupRules rules = new CleanupRules(plan, externalPlan);
+        CleanupArguments inputs = new CleanupArguments(plan, rules, resolver, invoker, dependents, related, events);
+        return new Finalization(
+                plan.name(),
+                finalizer,
+                stateAnnotation,
+                calls,
+                new ExternalCleanup(externalPlan, rules, inputs, resolver, checks, statusWriter, events),
+                pruner);
+    }
+
+    private UnwatchedResources newUnwatchedResources() {
+        return new UnwatchedResources(plan, api, caches.resources(), dependents, finalizer);
+    }
+}

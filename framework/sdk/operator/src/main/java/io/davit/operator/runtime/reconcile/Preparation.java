@@ -1,0 +1,68 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.external.ExternalState;
+import io.davit.operator.runtime.reconcile.finalization.DeletionPolicy;
+import io.davit.operator.runtime.reconcile.finalization.Finalizer;
+import io.davit.operator.runtime.reconcile.step.CurrentResource;
+import io.davit.operator.runtime.reconcile.step.Failure;
+import io.davit.operator.runtime.reconcile.step.SpecChecks;
+import io.davit.operator.runtime.reconcile.step.Specs;
+import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.time.Instant;
+import java.util.List;
+
+/** What precedes the methods of a reconciliation: the stored state, the defaults, the checks and the finalizers. */
+record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, BackgroundWork backgroundWork) {
+
+    /** Returns the resource that the methods receive, after storing what must precede any work on it. */
+    SpecChecks.Verdict run(CurrentResource resource, ExternalState state, Instant now) {
+        HasMetadata defaulted;
+        try {
+            state.load(resource.get());
+            SpecChecks.Verdict verdict = checks.evaluate(resource.get());
+            if (!(verdict instanceof SpecChecks.Accepted accepted)) {
+                return verdict;
+            }
+            defaulted = accepted.resource();
+            storeState(defaulted, state, now);
+        } catch (RuntimeException e) {
+            return new SpecChecks.Rejected(
+                    Failure.of(resource.get(), "state", e).report());
+        }
+        if (plan.needsFinalizer()) {
+            add(finalizer, resource, state);
+        }
+        if (plan.hasOrderedTeardown()) {
+            add(finalizer.teardownFinalizer(), resource, state);
+        }
+        // The methods see the resourceVersion and the finalizers that were just written.
+        return new SpecChecks.Accepted(
+                defaulted instanceof CustomResource<?, ?> custom
+                                && plan.steps(Role.DEFAULTS).findAny().isPresent()
+                        ? Specs.withSpec(resource.get(), custom.getSpec(), "defaults")
+                        : resource.get());
+    }
+
+    private void storeState(HasMetadata resource, ExternalState state, Instant now) {
+        if (plan.steps(Role.CLEANUP).findAny().isPresent()) {
+            DeletionPolicy.validate(resource); // before an invalid value blocks the deletion
+            state.abortCleanup(
+                    backgroundWork.activeCallsFor(Key.of(resource)).findAny().isPresent());
+        }
+        state.recordChecksPassed(resource, finalizer.isPresentOn(resource));
+        state.copies().save(new StepScope(resource, now, step -> List.of()));
+    }
+
+    private static void add(Finalizer finalizer, CurrentResource resource, ExternalState state) {
+        if (!finalizer.isPresentOn(resource.get())) {
+            resource.wrote(finalizer.addTo(resource.get()));
+            state.load(resource.get());
+        }
+    }
+}

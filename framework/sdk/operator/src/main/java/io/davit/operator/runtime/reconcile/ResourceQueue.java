@@ -1,0 +1,240 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.explain.Explanation;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.workqueue.ControllerLoop;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The work queue of an operator's resources. It schedules each resource as its last reconciliation demands. */
+public final class ResourceQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(ResourceQueue.class);
+
+    /** The key of the scan for unwatched resources. No object has an empty name. */
+    private static final Key SCAN_KEY = new Key(null, "");
+
+    private final String name;
+    private final OperatorCaches caches;
+    private final InformerCache<HasMetadata> resources;
+    private final ResourceStates states;
+    private final ResourceReconciler reconciler;
+    private final ResultReporter reporter;
+    private final UnwatchedResources unwatched;
+    private final SharedRuntime shared;
+    private final ControllerLoop loop;
+
+    /** The resources that were created, changed or deleted before the start, and not reconciled since. */
+    private final Set<Key> changedBeforeStart = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean started;
+
+    ResourceQueue(
+            String name,
+            OperatorCaches caches,
+            ResourceStates states,
+            ResourceReconciler reconciler,
+            ResultReporter reporter,
+            UnwatchedResources unwatched,
+            SharedRuntime shared) {
+        this.name = name;
+        this.caches = caches;
+        this.resources = caches.resources();
+        this.states = states;
+        this.reconciler = reconciler;
+        this.reporter = reporter;
+        this.unwatched = unwatched;
+        this.shared = shared;
+        this.loop = shared.newControllerLoop(name, new Handler());
+    }
+
+    /** Enqueues a watched resource, and makes its {@code @External} methods due. */
+    public void trigger(Key key) {
+        if (resources.get(key).isPresent()) {
+            enqueue(key, "a reconciliation was triggered", true);
+        }
+    }
+
+    public void triggerAll() {
+        resources.keys().forEach(this::trigger);
+    }
+
+    /** Enqueues the resources of shards that this replica has acquired, and the scan for unwatched ones. */
+    public void enqueueAcquired(Predicate<Key> acquired) {
+        addToBacklog(
+                resources.keys().stream().filter(acquired),
+                key -> resources.get(key).filter(reconciler::isOutdated).isPresent());
+        loop.addToBacklog(SCAN_KEY);
+    }
+
+    /** Enqueues the resources that left the watch while no operator was running. */
+    public void enqueueUnwatched() {
+        if (!started) {
+            loop.addToBacklog(SCAN_KEY); // suspended until the caches have synced
+            return;
+        }
+        try {
+            unwatched.forEachKey(key -> {
+                if (shared.shards().isActive(key) && resources.get(key).isEmpty()) {
+                    loop.addToBacklog(key);
+                }
+            });
+            loop.resetBackoff(SCAN_KEY);
+        } catch (RuntimeException e) {
+            LOG.warn("{} could not list the resources that left its selector: {}", name, e.getMessage());
+            loop.requeueWithBackoff(SCAN_KEY);
+        }
+    }
+
+    /** Registers the queue's listeners, before the informers start. */
+    void subscribe() {
+        caches.served().forEach(cache -> cache.onAccessRestored(this::resume));
+        resources.onEviction(resource -> discard(Key.of(resource)));
+        resources.onChange(change -> {
+            if (!started && reconciler.isOutdated(change.object())) {
+                changedBeforeStart.add(Key.of(change.object()));
+            }
+        });
+    }
+
+    /** Enqueues the existing resources. New and changed ones go first. */
+    void start() {
+        started = true;
+        addToBacklog(resources.keys().stream(), changedBeforeStart::contains);
+        changedBeforeStart.clear();
+        loop.resume();
+    }
+
+    void enqueue(Key key, String reason) {
+        enqueue(key, reason, false);
+    }
+
+    private void enqueue(Key key, String reason, boolean trigger) {
+        if (started) {
+            states.recordEnqueue(key, reason, trigger);
+            loop.enqueue(key);
+        }
+    }
+
+    boolean isIdle() {
+        return loop.isIdle();
+    }
+
+    void close() {
+        started = false;
+        loop.close();
+    }
+
+    private void addToBacklog(Stream<Key> keys, Predicate<Key> first) {
+        Map<Boolean, List<Key>> groups = keys.collect(Collectors.partitioningBy(first));
+        groups.getOrDefault(true, List.of()).forEach(loop::addToBacklog);
+        groups.getOrDefault(false, List.of()).forEach(loop::addToBacklog);
+    }
+
+    /** Catches up with a namespace that was forbidden. */
+    private void resume() {
+        if (started) {
+            loop.resume();
+            loop.addToBacklog(SCAN_KEY);
+        }
+    }
+
+    /** Discards the state of a resource that another replica may reconcile before this one does again. */
+    private void discard(Key key) {
+        states.remove(key);
+        forget(key);
+    }
+
+    private void forget(Key key) {
+        reconciler.forget(key);
+        loop.forget(key);
+    }
+
+    private void complete(Key key, ReconcileResult.Completed result, String trigger, Instant start) {
+        Report report = result.report();
+        if (result.changedMeanwhile()) {
+            enqueue(key, resources.scope().kind().name() + " changed");
+        }
+        if (!report.requeue().backoff()) {
+            loop.resetBackoff(key);
+        }
+        loop.recordRetries(report.callRetryCount());
+        Instant next = schedule(key, report.requeue());
+        reporter.report(
+                result.resource(),
+                new Explanation(
+                        Kind.describe(result.resource()),
+                        trigger,
+                        start,
+                        Duration.between(start, shared.clock().now()),
+                        result.observedArguments(),
+                        report.actions(),
+                        report.problems(),
+                        next));
+    }
+
+    private @Nullable Instant schedule(Key key, Requeue requeue) {
+        Instant next = requeue.dueAt(shared.clock().now(), requeue.backoff() ? loop.nextBackoff(key) : Duration.ZERO);
+        loop.requeueAt(key, next);
+        return next;
+    }
+
+    private final class Handler implements ControllerLoop.Handler {
+        @Override
+        public String kind() {
+            return resources.scope().kind().name();
+        }
+
+        /** An object that is missing from an unsynced or forbidden cache would be mistaken for a deleted one. */
+        @Override
+        public boolean isSuspended(Key key) {
+            return !started || (!shared.namespaces().isEmpty() && caches.isForbidden(key.namespace()));
+        }
+
+        @Override
+        public void onRequeueDue(Key key) {
+            states.recordEnqueue(key, "a scheduled requeue was due", false);
+        }
+
+        @Override
+        public void runIfAllowed(Key key, Runnable reconciliation) {
+            if (key.equals(SCAN_KEY)) {
+                enqueueUnwatched();
+            } else if (!shared.shards().runIfActive(key, () -> runThrottled(key, reconciliation))) {
+                discard(key);
+            }
+        }
+
+        private void runThrottled(Key key, Runnable reconciliation) {
+            states.getOrCreate(key)
+                    .checkRateLimit(shared.clock().now())
+                    .ifPresentOrElse(later -> loop.requeueAt(key, later), reconciliation);
+        }
+
+        @Override
+        public void reconcile(Key key) {
+            String trigger = states.getOrCreate(key).consumeEnqueueReason().orElse("the operator started");
+            Instant start = shared.clock().now();
+            switch (reconciler.reconcile(key, start)) {
+                case ReconcileResult.Completed completed -> complete(key, completed, trigger, start);
+                case ReconcileResult.Postponed(Requeue requeue) -> schedule(key, requeue);
+                case ReconcileResult.Gone ignored -> forget(key);
+            }
+        }
+    }
+}

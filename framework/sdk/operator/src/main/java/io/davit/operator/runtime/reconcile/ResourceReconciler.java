@@ -1,0 +1,183 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.model.selector.LabelSelector;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Causes;
+import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.event.CredentialRedactor;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.finalization.Finalization;
+import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
+import io.davit.operator.runtime.reconcile.step.CurrentResource;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.davit.operator.runtime.status.StatusWrite;
+import io.davit.operator.runtime.status.StatusWriter;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reconciles or finalizes the resource with a key, depending on whether it exists and matches the selector. */
+record ResourceReconciler(
+        OperatorPlan plan,
+        ApiClient api,
+        InformerCache<HasMetadata> resources,
+        ResourceStates states,
+        Function<HasMetadata, MethodStates> methodStates,
+        Reconciliation reconciliation,
+        Finalization finalization,
+        ObjectSteps objects,
+        BackgroundWork backgroundWork,
+        StatusWriter<HasMetadata> statusWriter,
+        ResultReporter reporter) {
+    private static final Logger LOG = LoggerFactory.getLogger(ResourceReconciler.class);
+
+    /** After this many consecutive conflicts, they are reported and retried with backoff. */
+    private static final int MAX_CONSECUTIVE_CONFLICTS = 10;
+
+    private static final ReconcileResult RETRY_SOON =
+            new ReconcileResult.Postponed(Requeue.after(Duration.ofMillis(50)));
+    private static final ReconcileResult RETRY_WITH_BACKOFF = new ReconcileResult.Postponed(Requeue.WITH_BACKOFF);
+
+    ReconcileResult reconcile(Key key, Instant now) {
+        try {
+            return resources
+                    .get(key)
+                    .map(resource -> reconcileWatched(resource, now))
+                    .orElseGet(() -> reconcileUnwatched(key, now));
+        } catch (StaleObjectException e) {
+            if (!e.isCausedByAdoption()
+                    && states.getOrCreate(key).incrementConflictCount() > MAX_CONSECUTIVE_CONFLICTS) {
+                return fail(key, e, now);
+            }
+            LOG.debug("{}: {}", key, e.getMessage());
+            return RETRY_SOON;
+        } catch (NotLeadingException e) {
+            return RETRY_SOON;
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            return fail(key, e, now);
+        }
+    }
+
+    /** Returns whether a resource has changed since it was last reconciled. */
+    boolean isOutdated(HasMetadata resource) {
+        try {
+            return resource.isMarkedForDeletion() || !statusWriter.isCurrentGenerationObserved(resource);
+        } catch (IllegalArgumentException e) {
+            return true; // the reconciliation reports a status that cannot be serialized
+        }
+    }
+
+    /** Discards what is in memory about a resource. */
+    void forget(Key key) {
+        objects.forget(key);
+        states.reset(key);
+        reporter.forget(key);
+    }
+
+    private ReconcileResult reconcileWatched(HasMetadata resource, Instant now) {
+        MethodStates methods = bindState(resource);
+        if (methods == null) {
+            return RETRY_WITH_BACKOFF;
+        }
+        ResourceState state = states.getOrCreate(Key.of(resource));
+        CurrentResource current = track(resource, methods);
+        Reconciliation.Result result = resource.isMarkedForDeletion()
+                ? finalizeDeleted(current, methods, now)
+                : reconciliation.run(current, methods, now, state.conflictCount() >= MAX_CONSECUTIVE_CONFLICTS);
+        if (result.report().conflict() == null) {
+            state.resetConflictCount();
+        }
+        result.updated().ifPresent(resources::wrote);
+        boolean changed = result.updated()
+                .filter(updated -> EventMapper.triggersReconcile(new ObjectChange<>(current.get(), updated)))
+                .isPresent();
+        return new ReconcileResult.Completed(resource, result.observedArguments(), result.report(), changed);
+    }
+
+    private Reconciliation.Result finalizeDeleted(CurrentResource resource, MethodStates methods, Instant now) {
+        Report report = finalization.run(resource, Cause.DELETED, methods.external(), methods.tasks(), now);
+        if (!report.hasProblems()) {
+            objects.forget(Key.of(resource.get()));
+            return new Reconciliation.Result(Optional.empty(), Map.of(), report);
+        }
+        StatusWrite<HasMetadata> write = statusWriter.write(resource.get(), null, List.of(), report.problems(), now);
+        return new Reconciliation.Result(write.updated(), Map.of(), report.and(Report.retrying(write.rejections())));
+    }
+
+    /** Handles a resource that left the cache because it was deleted or no longer matches the selector. */
+    private ReconcileResult reconcileUnwatched(Key key, Instant now) {
+        if (!resources.scope().coversNamespaceOf(key)) {
+            return new ReconcileResult.Gone(); // another installation may serve that namespace
+        }
+        HasMetadata resource = plan.selector().isEmpty()
+                ? null
+                : api.find(resources.scope().kind(), key.namespace(), key.name())
+                        .orElse(null);
+        if (resource == null) {
+            backgroundWork.cancelAll(key);
+            objects.pruner().deleteLeftovers(key);
+            return new ReconcileResult.Gone();
+        }
+        if (LabelSelector.parse(plan.selector())
+                .matches(Objects.requireNonNullElse(resource.getMetadata().getLabels(), Map.of()))) {
+            return new ReconcileResult.Postponed(Requeue.NEVER); // the watch is behind, and will report it
+        }
+        MethodStates methods = bindState(resource);
+        if (methods == null) {
+            return RETRY_WITH_BACKOFF;
+        }
+        Report report = finalization.run(
+                track(resource, methods), Cause.forUnselected(plan), methods.external(), methods.tasks(), now);
+        report.problems().forEach(problem -> reporter.warn(resource, problem));
+        // No watch reports a change that would solve a problem.
+        return report.hasProblems() ? RETRY_WITH_BACKOFF : new ReconcileResult.Gone();
+    }
+
+    /** Discards the state of an earlier resource with this name. Returns null while its calls are still running. */
+    private @Nullable MethodStates bindState(HasMetadata resource) {
+        Key key = Key.of(resource);
+        while (!states.getOrCreate(key).bindToUid(resource.getMetadata().getUid())) {
+            if (!backgroundWork.cancelAll(key)) {
+                return null;
+            }
+            states.reset(key);
+        }
+        return states.getOrCreate(key).getOrCreateMethodStates(plan, () -> methodStates.apply(resource));
+    }
+
+    private CurrentResource track(HasMetadata resource, MethodStates methods) {
+        return new CurrentResource(resource, methods.external().store(), statusWriter, resources);
+    }
+
+    /** Reports a failure outside of the methods, such as a rejected finalizer, as far as the API server allows. */
+    private ReconcileResult fail(Key key, Throwable thrown, Instant now) {
+        String name = resources.scope().kind().describe(key.namespace(), key.name());
+        CredentialRedactor.logRedactedWarning(LOG, name + " was not reconciled: " + thrown.getMessage(), thrown);
+        Problem problem = new Problem(null, Severity.FAILED, "ReconcileFailed", Causes.describe(thrown));
+        try {
+            resources.get(key).ifPresent(resource -> {
+                reporter.warn(resource, problem);
+                statusWriter.write(resource, null, List.of(), List.of(problem), now);
+            });
+        } catch (RuntimeException e) {
+            LOG.debug("{}: could not record the failure in the status: {}", name, e.getMessage());
+        }
+        return RETRY_WITH_BACKOFF;
+    }
+}

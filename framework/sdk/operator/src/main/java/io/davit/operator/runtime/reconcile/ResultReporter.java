@@ -1,0 +1,51 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.explain.Explanation;
+import io.davit.operator.runtime.explain.Explanation.Action;
+import io.davit.operator.runtime.explain.Explanations;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.davit.operator.runtime.status.StatusWriter;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Renders the result of a reconciliation as an explanation, a log line and Events. */
+record ResultReporter(
+        String operatorName, Explanations explanations, EventRecorder events, StatusWriter<?> statusWriter) {
+    /** Users set the log level by this name. */
+    private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
+
+    void report(HasMetadata resource, Explanation explanation) {
+        explanations.put(Key.of(resource).toString(), explanation);
+        if (ReconcileEvents.isEnabledFor(resource)) {
+            ReconcileEvents.record(events, operatorName, resource, explanation);
+        }
+        if (!explanation.actions().isEmpty()) {
+            LOG.info("{}: {}", explanation.resource(), summarize(explanation.actions()));
+        }
+        // Without conditions, as for a built-in kind, only an Event can tell what a resource waits for.
+        explanation.waitingFor().stream()
+                .filter(problem -> problem.severity() != Severity.WAITING || !statusWriter.storesConditions())
+                .forEach(problem -> warn(resource, problem));
+    }
+
+    void warn(HasMetadata resource, Problem problem) {
+        events.record(resource, operatorName, EventRecorder.Type.Warning, problem.reason(), problem.toString());
+    }
+
+    void forget(Key resource) {
+        explanations.remove(resource.toString());
+    }
+
+    private static String summarize(List<Action> actions) {
+        return actions.stream()
+                .map(action -> action.verb() + " " + action.object()
+                        + (action.fields().isEmpty() ? "" : " (" + String.join(", ", action.fields()) + ")"))
+                .collect(Collectors.joining(", "));
+    }
+}

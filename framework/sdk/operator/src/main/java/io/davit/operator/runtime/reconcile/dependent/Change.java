@@ -1,0 +1,22 @@
+package io.davit.operator.runtime.reconcile.dependent;
+
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.ApplyPlan;
+import io.davit.operator.runtime.apply.DesiredObject;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+
+/** What must happen to one object that a {@code @Desired} method has returned. */
+public sealed interface Change {
+
+    /** The live object stays as it is. */
+    record None(HasMetadata live) implements Change {}
+
+    /** The object is created or updated. */
+    record Apply(ApplyPlan<?> plan) implements Change {}
+
+    /** An existing object becomes a dependent, and is then compared with the desired one. */
+    record Adopt(HasMetadata live, DesiredObject<?> desired) implements Change {}
+
+    /** The cluster does not serve the object's kind. */
+    record KindMissing(Kind<?> kind) implements Change {}
+}

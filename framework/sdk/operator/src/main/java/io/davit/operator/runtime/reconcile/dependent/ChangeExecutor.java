@@ -1,0 +1,89 @@
+package io.davit.operator.runtime.reconcile.dependent;
+
+import io.davit.operator.Waiting;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.Applier;
+import io.davit.operator.runtime.apply.ApplyPlan;
+import io.davit.operator.runtime.apply.ApplyResult;
+import io.davit.operator.runtime.apply.ComponentSettings;
+import io.davit.operator.runtime.apply.DesiredObject;
+import io.davit.operator.runtime.apply.Ownership;
+import io.davit.operator.runtime.explain.Explanation.Action;
+import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Failure;
+import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Carries out planned changes. In an upgrade preview, its client sends dry runs. */
+public record ChangeExecutor(Applier applier, Ownership ownership, DependentCaches caches) {
+
+    /** Returns the live objects after the changes. An object that waits, as for a name conflict, does not block the others. */
+    public Outcome execute(Arguments arguments, List<Change> changes) {
+        Step step = arguments.step();
+        List<HasMetadata> live = new ArrayList<>();
+        List<Report> reports = new ArrayList<>();
+        Failure failure = null;
+        for (Change change : changes) {
+            try {
+                execute(step, change, reports::add).ifPresent(live::add);
+            } catch (Waiting e) {
+                failure = failure == null ? Failure.of(arguments.resource(), step.name(), e) : failure;
+            } catch (RuntimeException e) {
+                failure = Failure.of(arguments.resource(), step.name(), e);
+                break;
+            }
+        }
+        Outcome outcome =
+                failure == null ? Outcome.of(new StepResult.Objects(live, arguments.complete())) : failure.outcome();
+        return outcome.after(Report.of(reports));
+    }
+
+    private Optional<HasMetadata> execute(Step step, Change change, Consumer<Report> writes) {
+        return switch (change) {
+            case Change.None(HasMetadata live) -> Optional.of(live);
+            case Change.Apply(ApplyPlan<?> plan) -> Optional.of(apply(step, plan, writes));
+            case Change.Adopt(HasMetadata live, DesiredObject<?> desired) -> {
+                writes.accept(adopt(step, desired.settings(), live, desired.resource()));
+                yield Optional.of(
+                        desired.isPreviousResult() ? desired.object() : apply(step, applier.plan(desired), writes));
+            }
+            case Change.KindMissing(Kind<?> kind)
+            when step.desiredAnnotation().awaited() ->
+                throw new Waiting(
+                        "MissingKind",
+                        "the cluster does not serve %s of %s; install its CRD"
+                                .formatted(kind.plural(), kind.apiVersion()));
+            case Change.KindMissing ignored -> Optional.empty();
+        };
+    }
+
+    private HasMetadata apply(Step step, ApplyPlan<?> plan, Consumer<Report> writes) {
+        ApplyResult<?> applied = applier.apply(plan);
+        writes.accept(report(step, applied));
+        return applied.object();
+    }
+
+    static Report report(Step step, ApplyResult<?> applied) {
+        return applied.outcome() == ApplyResult.Outcome.UNCHANGED
+                ? Report.EMPTY
+                : Report.of(new Action(
+                        step.name(),
+                        applied.outcome() == ApplyResult.Outcome.CREATED ? "created" : "changed",
+                        Kind.describe(applied.object()),
+                        applied.changedFields()));
+    }
+
+    Report adopt(Step step, ComponentSettings settings, HasMetadata object, HasMetadata owner) {
+        return ownership.adopt(
+                        object, owner, settings, caches.cacheFor(Kind.of(object).type()))
+                ? Report.of(new Action(step.name(), "adopted", Kind.describe(object), List.of()))
+                : Report.EMPTY;
+    }
+}

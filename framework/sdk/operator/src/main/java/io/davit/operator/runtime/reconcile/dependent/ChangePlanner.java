@@ -1,0 +1,131 @@
+package io.davit.operator.runtime.reconcile.dependent;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.DeepCopy;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.apply.Applier;
+import io.davit.operator.runtime.apply.ApplyPlan;
+import io.davit.operator.runtime.apply.ComponentSettings;
+import io.davit.operator.runtime.apply.DesiredObject;
+import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.apply.Ownership;
+import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Calls a {@code @Desired} method, validates its result and compares it with the caches. It sends no request. */
+public record ChangePlanner(
+        OperatorPlan plan,
+        MethodInvoker invoker,
+        ApiClient api,
+        OwnershipMetadata metadata,
+        Ownership ownership,
+        Applier applier,
+        DependentCaches caches,
+        OptionalKinds optionalKinds) {
+
+    /**
+     * Returns the objects that the method wants.
+     *
+     * @param claims the method that has returned each object in this reconciliation, to which these objects are added
+     */
+    public List<DesiredObject<?>> call(
+            Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims) throws Exception {
+        Step step = arguments.step();
+        String method = invoker.qualifiedName(step);
+        ComponentSettings settings = ComponentSettings.of(plan, step);
+        IdentityHashMap<HasMetadata, Integer> previousHashes = new IdentityHashMap<>();
+        arguments.previousResult().forEach(each -> previousHashes.put((HasMetadata) each, each.hashCode()));
+        Object result = invoker.callForValue(arguments, scope);
+        previousHashes.forEach((object, hash) -> requireUnmodified(object, hash, method));
+
+        List<HasMetadata> previous = step.hasPreviousResultParameter() ? List.copyOf(previousHashes.keySet()) : null;
+        Map<ObjectId, DesiredObject<?>> desired = new LinkedHashMap<>();
+        for (Object each : Arguments.asList(result)) {
+            if (!(each instanceof HasMetadata returned)) {
+                throw InvalidResultException.forNull(method);
+            }
+            HasMetadata object = previousHashes.containsKey(returned) ? returned : prepare(returned, arguments, method);
+            InformerCache<HasMetadata> cache = caches.cacheFor(Kind.of(object).type());
+            Key key = settings.resolveKey(
+                    object,
+                    owner,
+                    it -> cache.get(it)
+                            .filter(live -> metadata.canAdopt(live, owner, settings))
+                            .isPresent());
+            if (desired.put(
+                            new ObjectId(object.getClass(), key),
+                            new DesiredObject<>(object, key, owner, settings, previous, method, cache))
+                    != null) {
+                throw new InvalidResultException(
+                        "%s returned two objects named %s; give them names".formatted(method, key));
+            }
+            claim(Kind.of(object), key, method, claims);
+        }
+        return List.copyOf(desired.values());
+    }
+
+    public Change plan(DesiredObject<?> desired) {
+        if (optionalKinds.isMissing(desired.object())) {
+            return new Change.KindMissing(Kind.of(desired.object()));
+        }
+        HasMetadata live = desired.cache().get(desired.key()).orElse(null);
+        if (live != null
+                && metadata.canAdopt(live, desired.resource(), desired.settings())
+                && ownership.needsAdoption(live, desired.resource(), desired.settings())) {
+            return new Change.Adopt(live, desired);
+        }
+        if (desired.isPreviousResult()) {
+            return new Change.None(desired.object());
+        }
+        ApplyPlan<?> apply = applier.plan(desired);
+        return apply.isUpToDate() ? new Change.None(apply.live().orElseThrow()) : new Change.Apply(apply);
+    }
+
+    /** Returns the arguments with copies of these objects as the previous result. */
+    Arguments withPreviousResult(Arguments arguments, List<? extends HasMetadata> objects) {
+        return arguments.withPreviousResult(objects.stream()
+                .sorted(InformerCache.BY_NAME)
+                .map(object -> DeepCopy.copy(api, object))
+                .toList());
+    }
+
+    private HasMetadata prepare(HasMetadata returned, Arguments arguments, String method) {
+        if (returned.getMetadata() instanceof ObservedMeta) {
+            throw new InvalidResultException("%s returned %s, which the operator does not manage; return a new object"
+                    .formatted(method, Kind.describe(returned)));
+        }
+        return ReturnedObjects.prepareForApply(api, plan.name(), method, arguments, returned);
+    }
+
+    private static void claim(Kind<?> kind, Key key, String method, Map<String, String> claims) {
+        String other = claims.putIfAbsent(kind.apiVersion() + " " + kind.name() + " " + key, method);
+        if (other != null && !other.equals(method)) {
+            throw new InvalidResultException("%s and %s both return %s; give them different names"
+                    .formatted(other, method, kind.describe(key.namespace(), key.name())));
+        }
+    }
+
+    /** A previous result is not applied, so a modification of it would be lost. */
+    private static void requireUnmodified(HasMetadata object, int hash, String method) {
+        if (object.hashCode() != hash) {
+            throw new InvalidResultException("%s changed %s, which is a shared cached object; modify a copy: %s.edit()"
+                    .formatted(
+                            method,
+                            Kind.describe(object),
+                            Kind.of(object).name().toLowerCase(Locale.ROOT)));
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.davit.operator.runtime.reconcile.dependent;
+
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.ComponentSettings;
+import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which dependents to delete. Each needs proof that it belongs to the resource, and that it is unwanted. */
+public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
+
+    /** Plans the pruning that ends a reconciliation, in reverse dependency order. */
+    public List<Deletion> prune(HasMetadata owner, StepScope scope, List<? extends HasMetadata> dependents) {
+        List<Deletion> deletions = new ArrayList<>();
+        for (Step step : plan.steps().reversed()) {
+            if (step.role() == Role.DESIRED
+                    && scope.resultOf(step.name()) instanceof StepResult.Objects result
+                    && result.complete()) {
+                deletions.addAll(noLongerReturned(step, result, dependents));
+            }
+        }
+        deletions.addAll(leftByEarlierReleases(scope, dependents));
+        deletions.removeIf(deletion -> !isDeletable(deletion.object(), owner));
+        return deletions;
+    }
+
+    private List<Deletion> noLongerReturned(
+            Step step, StepResult.Objects result, List<? extends HasMetadata> dependents) {
+        Set<ObjectId> returned = new HashSet<>();
+        result.objects().forEach(object -> returned.add(ObjectId.of(object)));
+        List<Class<? extends HasMetadata>> kinds = step.kinds();
+        return dependents.stream()
+                .filter(object -> kinds.contains(object.getClass())
+                        && !returned.contains(ObjectId.of(object))
+                        && hasComponentOf(step, object))
+                .map(object -> new Deletion(step.name(), object))
+                .toList();
+    }
+
+    /** A method that has not returned may still want the name of an object whose component was renamed. */
+    private List<Deletion> leftByEarlierReleases(StepScope scope, List<? extends HasMetadata> dependents) {
+        return dependents.stream()
+                .filter(object -> findStep(object).isEmpty())
+                .filter(object -> plan.steps(Role.DESIRED)
+                        .filter(step -> returnsKindOf(step, object))
+                        .allMatch(step ->
+                                scope.resultOf(step.name()) instanceof StepResult.Objects result && result.complete()))
+                .map(object -> new Deletion("retired", object))
+                .toList();
+    }
+
+    /**
+     * Plans the deletion of all dependents.
+     *
+     * @param owner the resource; null if garbage collection deletes what it owns
+     */
+    public List<Deletion> all(@Nullable HasMetadata owner, List<? extends HasMetadata> dependents) {
+        return dependents.stream()
+                .filter(object -> isDeletable(object, owner))
+                .map(object -> new Deletion("deletion", object))
+                .toList();
+    }
+
+    /** Returns the objects on which no remaining object depends, including those that are already terminating. */
+    public List<? extends HasMetadata> nextInTeardown(HasMetadata resource, List<? extends HasMetadata> dependents) {
+        HasMetadata owner = resource.hasFinalizer("orphan") ? null : resource;
+        List<? extends HasMetadata> remaining = dependents.stream()
+                .filter(object -> isDisposable(object, owner))
+                .toList();
+        Set<String> required = new HashSet<>();
+        remaining.forEach(object -> findStep(object).ifPresent(step -> collectDependencies(step, required)));
+        return remaining.stream()
+                .filter(object -> findStep(object)
+                        .filter(step -> required.contains(step.name()))
+                        .isEmpty())
+                .toList();
+    }
+
+    private void collectDependencies(Step step, Set<String> found) {
+        step.inputStepNames().filter(found::add).forEach(name -> collectDependencies(plan.step(name), found));
+    }
+
+    private boolean isDeletable(HasMetadata object, @Nullable HasMetadata owner) {
+        return !object.isMarkedForDeletion() && isDisposable(object, owner);
+    }
+
+    /** Returns whether the object's metadata proves that the operator created it for this resource without {@code keep}. */
+    private boolean isDisposable(HasMetadata object, @Nullable HasMetadata owner) {
+        ComponentSettings settings =
+                findStep(object).map(step -> ComponentSettings.of(plan, step)).orElse(null);
+        return !metadata.isRetained(object, settings)
+                && (metadata.isTrackedByAnnotation(object) || (owner != null && metadata.isOwnedBy(object, owner)));
+    }
+
+    /** Returns the method that returns such objects; empty if only an earlier release did. */
+    private Optional<Step> findStep(HasMetadata object) {
+        for (Step step : plan.steps()) {
+            if (step.role() == Role.DESIRED && returnsKindOf(step, object) && hasComponentOf(step, object)) {
+                return Optional.of(step);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean hasComponentOf(Step step, HasMetadata object) {
+        return step.desiredAnnotation().value().equals(metadata.componentNameOf(object));
+    }
+
+    /** Returns whether a method returns objects of this kind, in any version. */
+    private static boolean returnsKindOf(Step step, HasMetadata object) {
+        for (Class<? extends HasMetadata> type : step.kinds()) {
+            if (type == object.getClass()
+                    || (Kind.of(type).plural().equals(Kind.of(object).plural())
+                            && Objects.equals(HasMetadata.getGroup(type), HasMetadata.getGroup(object.getClass())))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

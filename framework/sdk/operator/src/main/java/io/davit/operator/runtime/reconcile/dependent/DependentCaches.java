@@ -1,0 +1,99 @@
+package io.davit.operator.runtime.reconcile.dependent;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.WatchScope;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The caches of an operator's dependent objects, indexed by resource. */
+public final class DependentCaches {
+
+    private static final String OWNER_INDEX_NAME = "resource";
+
+    private final OwnershipMetadata ownershipMetadata;
+    private final Map<Class<?>, InformerCache<?>> cachesByType = new LinkedHashMap<>();
+
+    public DependentCaches(
+            OperatorPlan plan,
+            OwnershipMetadata ownershipMetadata,
+            InformerFactory informerFactory,
+            Set<String> namespaces) {
+        this.ownershipMetadata = ownershipMetadata;
+        Stream.concat(
+                        plan.steps(Role.DESIRED).<Class<?>>flatMap(step -> step.kinds().stream()),
+                        plan.retired().stream())
+                .distinct()
+                .forEach(type -> cachesByType.put(
+                        type,
+                        createCache(
+                                type.asSubclass(HasMetadata.class),
+                                informerFactory,
+                                usesAnyNamespace(plan, type) ? Set.of() : namespaces)));
+    }
+
+    /** Returns whether the operator creates objects of the kind outside the namespaces of their resources. */
+    private static boolean usesAnyNamespace(OperatorPlan plan, Class<?> type) {
+        return !plan.namespaced()
+                || plan.steps(Role.DESIRED)
+                        .anyMatch(step -> step.kinds().contains(type)
+                                && step.desiredAnnotation().anyNamespace());
+    }
+
+    private <T extends HasMetadata> InformerCache<T> createCache(
+            Class<T> type, InformerFactory informerFactory, Set<String> namespaces) {
+        WatchScope<T> scope = new WatchScope<>(
+                Kind.of(type), ownershipMetadata.labelSelector(), "", namespaces, ownershipMetadata.operatorName());
+        return informerFactory.dependentCache(scope, OWNER_INDEX_NAME, ownershipMetadata::findPrimaryKey);
+    }
+
+    public Collection<InformerCache<?>> caches() {
+        return cachesByType.values();
+    }
+
+    @SuppressWarnings("unchecked")
+    public <T extends HasMetadata> InformerCache<T> cacheFor(Class<T> type) {
+        return (InformerCache<T>) Objects.requireNonNull(cachesByType.get(type), () -> "no watch of " + type);
+    }
+
+    /** Returns the existing objects that the method created for the resource, sorted by name. */
+    public List<? extends HasMetadata> listDependents(Key resource, Step desired) {
+        return desired.kinds().stream()
+                .<HasMetadata>flatMap(type -> listDependents(resource, type).stream())
+                .filter(object -> ownershipMetadata
+                        .componentNameOf(object)
+                        .equals(desired.desiredAnnotation().value()))
+                .toList();
+    }
+
+    /** Returns the resource's dependents of one kind. */
+    public <T extends HasMetadata> List<T> listDependents(Key resource, Class<T> type) {
+        return cacheFor(type).find(OWNER_INDEX_NAME, resource.toString());
+    }
+
+    /** Returns all dependents of the resource. */
+    public Stream<? extends HasMetadata> listAllDependents(Key resource) {
+        return cachesByType.keySet().stream()
+                .flatMap(type -> listDependents(resource, type.asSubclass(HasMetadata.class)).stream());
+    }
+
+    /** Returns the resources that have dependents. */
+    public Stream<Key> ownerKeys() {
+        return cachesByType.values().stream()
+                .flatMap(informerCache -> informerCache.indexKeys(OWNER_INDEX_NAME))
+                .map(Key::parse)
+                .distinct();
+    }
+}

@@ -1,0 +1,105 @@
+package io.davit.operator.runtime.reconcile.dependent;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.apply.ComponentSettings;
+import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Failure;
+import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Runs {@code @Desired} methods: each call yields a list of changes, which is then carried out. */
+public record DesiredObjects(
+        OperatorPlan plan,
+        OwnershipMetadata metadata,
+        DependentCaches caches,
+        ChangePlanner planner,
+        ChangeExecutor executor) {
+
+    /** Adopts the resource's orphans and records {@code keep}, whether or not the methods can run. */
+    public Report adoptExisting(HasMetadata owner) {
+        List<Report> reports = new ArrayList<>();
+        plan.steps(Role.DESIRED).forEach(step -> {
+            ComponentSettings settings = ComponentSettings.of(plan, step);
+            for (HasMetadata object : liveObjects(owner, step)) {
+                // A kept object loses that protection only when a method without keep returns it.
+                if (settings.keep() || !metadata.isRetained(object, settings)) {
+                    try {
+                        reports.add(executor.adopt(step, settings, object, owner));
+                    } catch (KubernetesClientException e) {
+                        reports.add(Failure.of(owner, step.name(), e).report());
+                    }
+                }
+            }
+        });
+        return Report.of(reports);
+    }
+
+    public List<? extends HasMetadata> liveObjects(HasMetadata owner, Step step) {
+        return caches.listDependents(Key.of(owner), step);
+    }
+
+    /**
+     * Calls the method and applies its result. Only a method that takes its previous result is called a second time,
+     * if that result has changed: it may keep the password of an adopted Secret, or schedule the renewal of a
+     * certificate that it has just created.
+     *
+     * @param claims see {@link ChangePlanner#call}
+     */
+    public Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims)
+            throws Exception {
+        Step step = arguments.step();
+        List<Change> changes = planChanges(arguments, scope, owner, claims);
+        if (!step.hasPreviousResultParameter()) {
+            return executor.execute(arguments, changes);
+        }
+        Report adoptions = adoptOnly(step, changes, owner);
+        if (!adoptions.actions().isEmpty()) {
+            return runAgain(planner.withPreviousResult(arguments, liveObjects(owner, step)), scope, owner, claims)
+                    .after(adoptions)
+                    .and(Requeue.IMMEDIATELY);
+        }
+        Outcome first = executor.execute(arguments, changes);
+        return first.result() instanceof StepResult.Objects applied
+                        && !first.report().actions().isEmpty()
+                ? runAgain(planner.withPreviousResult(arguments, applied.objects()), scope, owner, claims)
+                        .after(first.report())
+                : first;
+    }
+
+    private Outcome runAgain(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims) {
+        try {
+            return executor.execute(arguments, planChanges(arguments, scope, owner, claims));
+        } catch (Exception e) {
+            return Failure.of(owner, arguments.step().name(), e).outcome();
+        }
+    }
+
+    private List<Change> planChanges(
+            Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims) throws Exception {
+        return planner.call(arguments, scope, owner, claims).stream()
+                .map(planner::plan)
+                .toList();
+    }
+
+    private Report adoptOnly(Step step, List<Change> changes, HasMetadata owner) {
+        List<Report> reports = new ArrayList<>();
+        for (Change change : changes) {
+            if (change instanceof Change.Adopt adoption) {
+                reports.add(executor.adopt(step, adoption.desired().settings(), adoption.live(), owner));
+            }
+        }
+        return Report.of(reports);
+    }
+}

@@ -1,0 +1,52 @@
+package io.davit.operator.runtime.reconcile.external;
+
+import io.davit.operator.Progress;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Input;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.call.Call;
+import io.davit.operator.runtime.reconcile.call.CallState;
+import io.davit.operator.runtime.reconcile.step.ArgumentDigest;
+import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+
+/** Starts the calls of an operator's {@code @External} and {@code @Cleanup} methods. */
+public record ExternalCalls(
+        MethodInvoker invoker, BackgroundWork backgroundWork, ApiClient api, ObservationRegistry observations) {
+
+    ExternalPhase.Inputs inputsOf(Arguments arguments) {
+        Long generation = arguments.resource() instanceof CustomResource<?, ?> custom
+                ? custom.getMetadata().getGeneration()
+                : null;
+        return new ExternalPhase.Inputs(
+                ArgumentDigest.compute(api, arguments), generation, backgroundWork.leadershipTerm());
+    }
+
+    /** Returns the state of a call that has outlived the in-memory state of its resource. */
+    CallState stateOfEarlierCall(Arguments arguments) {
+        return backgroundWork.isRunning(Key.of(arguments.resource()), arguments.step())
+                ? new CallState.Stopping(false)
+                : CallState.NONE;
+    }
+
+    /** Stores the intent, and then starts the call, which stores its result. */
+    Call start(Arguments arguments, ExternalResult result) {
+        result.persistCallStart(arguments.resource());
+        Observation parent = observations.getCurrentObservation();
+        return backgroundWork.startCall(result.injectArguments(arguments), (call, injected) -> {
+            Progress<Object> progress = call::reportProgress;
+            Object value = Observation.tryScopedChecked(
+                    parent, () -> invoker.callForValue(injected.with(Input.Progress.class, progress)));
+            // An interrupted background method returns early. Any other late result identifies what was created.
+            if (!call.isInterrupted() || !arguments.step().runsInBackground()) {
+                Thread.interrupted();
+                result.recordResult(value);
+            }
+            return value;
+        });
+    }
+}

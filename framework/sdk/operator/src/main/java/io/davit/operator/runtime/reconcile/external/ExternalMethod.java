@@ -1,0 +1,92 @@
+package io.davit.operator.runtime.reconcile.external;
+
+import io.davit.operator.runtime.reconcile.call.Call;
+import io.davit.operator.runtime.reconcile.call.CallState;
+import io.davit.operator.runtime.reconcile.external.ExternalTransitions.Transition;
+import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.StepResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out the {@link ExternalTransitions} of one method for one resource. */
+public final class ExternalMethod {
+    /** How long a reconciliation waits for a call before it frees its worker. */
+    private static final Duration MAX_BLOCKING_WAIT = Duration.ofSeconds(3);
+
+    private static final Duration SLOW_CALL_BLOCKING_WAIT = Duration.ofMillis(100);
+
+    private final ExternalTransitions transitions;
+    private final ExternalCalls calls;
+    private final ExternalResult result;
+    private ExternalPhase phase = ExternalPhase.INITIAL;
+    private @Nullable Call call;
+
+    ExternalMethod(ExternalTransitions transitions, ExternalCalls calls, ExternalResult result) {
+        this.transitions = transitions;
+        this.calls = calls;
+        this.result = result;
+    }
+
+    /** Returns the outcome for these arguments, and calls the method if that is due. */
+    public Outcome run(Arguments arguments, Instant now) {
+        ExternalPhase.Inputs inputs = calls.inputsOf(arguments);
+        Transition transition = transitions.next(phase, facts(arguments, inputs, now));
+        Outcome outcome = enter(transition);
+        return switch (transition.command()) {
+            case NONE -> outcome;
+            case INTERRUPT -> {
+                Objects.requireNonNull(call).interrupt();
+                yield outcome;
+            }
+            case START -> {
+                call = calls.start(arguments, result);
+                call.awaitOrContinueInBackground(
+                        transitions.expectsSlowCall(phase) ? SLOW_CALL_BLOCKING_WAIT : MAX_BLOCKING_WAIT);
+                yield enter(transitions.started(phase, facts(arguments, inputs, now)))
+                        .after(outcome.report());
+            }
+        };
+    }
+
+    private Outcome enter(Transition transition) {
+        phase = transition.phase();
+        if (phase instanceof ExternalPhase.Idle) {
+            call = null;
+        }
+        return transition.outcome();
+    }
+
+    private ExternalTransitions.Facts facts(Arguments arguments, ExternalPhase.Inputs inputs, Instant now) {
+        // The state first, because the thread sets its value before it ends.
+        CallState state = call == null ? calls.stateOfEarlierCall(arguments) : call.state();
+        Object value = latestReport().filter(any -> transitions.isEndless()).orElse(result.returnedValue());
+        return new ExternalTransitions.Facts(
+                inputs, state, new StepResult.Value(value, arguments.complete() && value != null), now);
+    }
+
+    void trigger() {
+        phase = transitions.trigger(phase);
+    }
+
+    public ExternalPhase phase() {
+        return phase;
+    }
+
+    /** Returns the last report of a running call, or else the last result. */
+    public Optional<Object> latestResult() {
+        return latestReport().or(this::lastResult);
+    }
+
+    /** Returns the last result, which may be that of another replica. */
+    public Optional<Object> lastResult() {
+        return result.lastResult();
+    }
+
+    private Optional<Object> latestReport() {
+        return call == null ? Optional.empty() : call.latestValue();
+    }
+}

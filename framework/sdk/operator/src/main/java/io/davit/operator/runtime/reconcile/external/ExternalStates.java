@@ -1,0 +1,59 @@
+package io.davit.operator.runtime.reconcile.external;
+
+import io.davit.operator.Events;
+import io.davit.operator.plan.ExternalPlan;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.state.StateAnnotation;
+import io.davit.operator.runtime.state.StateStore;
+import io.davit.operator.runtime.workqueue.Backoff;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates the {@link ExternalState} of each of an operator's resources. */
+public final class ExternalStates {
+    private final OperatorPlan plan;
+    private final ExternalPlan externalPlan;
+    private final ApiClient api;
+    private final StateAnnotation annotation;
+    private final ExternalCalls calls;
+    private final Events events;
+    private final Map<Step, ExternalTransitions> transitions;
+
+    public ExternalStates(
+            OperatorPlan plan,
+            ApiClient api,
+            StateAnnotation annotation,
+            ExternalCalls calls,
+            Events events,
+            Backoff<?> backoff) {
+        this.plan = plan;
+        this.externalPlan = new ExternalPlan(plan);
+        this.api = api;
+        this.annotation = annotation;
+        this.calls = calls;
+        this.events = events;
+        this.transitions = Stream.concat(plan.steps(Role.EXTERNAL), plan.steps(Role.CLEANUP))
+                .collect(Collectors.toMap(
+                        step -> step,
+                        step -> new ExternalTransitions(step, calls.invoker().qualifiedName(step), backoff)));
+    }
+
+    public ExternalState create(HasMetadata resource) {
+        StateStore store = new StateStore(api, annotation, resource);
+        return new ExternalState(
+                externalPlan,
+                annotation,
+                store,
+                new CleanupCopies(externalPlan, api, events, store),
+                step -> new ExternalMethod(
+                        Objects.requireNonNull(transitions.get(step)),
+                        calls,
+                        new ExternalResult(plan, externalPlan, step, store)));
+    }
+}

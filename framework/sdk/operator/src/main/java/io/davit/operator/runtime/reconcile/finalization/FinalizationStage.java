@@ -1,0 +1,45 @@
+package io.davit.operator.runtime.reconcile.finalization;
+
+import io.davit.operator.plan.OperatorPlan;
+import java.util.List;
+
+/** The stages of a finalization. Each begins only after the previous one has ended without a problem. */
+public enum FinalizationStage {
+    AWAIT_CALLS,
+    /** Removes the operator's finalizers, and leaves everything else. */
+    RELEASE,
+    CLEAN_UP,
+    DELETE_DEPENDENTS,
+    REMOVE_FINALIZER,
+    TEAR_DOWN,
+    REMOVE_TEARDOWN_FINALIZER;
+
+    /** Why a resource is finalized. */
+    public enum Cause {
+        DELETED,
+        /** It no longer matches the selector. */
+        UNSELECTED,
+        /** It no longer matches the selector of an operator that leaves such resources as they are. */
+        RELEASED;
+
+        public static Cause forUnselected(OperatorPlan plan) {
+            return plan.releasesResourcesLeavingSelector() ? RELEASED : UNSELECTED;
+        }
+    }
+
+    /** Plans a finalization. Without the finalizer, nothing was done that needs a cleanup. */
+    public static List<FinalizationStage> plan(Cause cause, boolean hasFinalizer, boolean hasTeardownFinalizer) {
+        if (cause == Cause.RELEASED) {
+            return List.of(AWAIT_CALLS, RELEASE);
+        }
+        if (hasTeardownFinalizer) {
+            return hasFinalizer
+                    ? List.of(AWAIT_CALLS, CLEAN_UP, REMOVE_FINALIZER, TEAR_DOWN, REMOVE_TEARDOWN_FINALIZER)
+                    : List.of(AWAIT_CALLS, TEAR_DOWN, REMOVE_TEARDOWN_FINALIZER);
+        }
+        if (hasFinalizer) {
+            return List.of(AWAIT_CALLS, CLEAN_UP, DELETE_DEPENDENTS, REMOVE_FINALIZER);
+        }
+        return cause == Cause.DELETED ? List.of(AWAIT_CALLS) : List.of(AWAIT_CALLS, DELETE_DEPENDENTS);
+    }
+}

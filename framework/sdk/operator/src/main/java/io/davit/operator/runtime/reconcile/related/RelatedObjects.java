@@ -1,0 +1,189 @@
+package io.davit.operator.runtime.reconcile.related;
+
+import io.davit.operator.Ref;
+import io.davit.operator.Selection;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.RelatedCache;
+import io.davit.operator.runtime.informer.WatchScope;
+import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves the objects that an operator's {@code @Related} methods reference. */
+public final class RelatedObjects {
+
+    private record Source(RelatedCache<?> relatedCache, ReferenceIndex referenceIndex) {
+
+        InformerCache<?> informerCache() {
+            return relatedCache.informerCache();
+        }
+
+        void releaseReferences(Key resource) {
+            referenceIndex.unregister(resource);
+            relatedCache.releaseReferences(resource);
+        }
+    }
+
+    private final Map<String, Source> sourcesByMethod = new LinkedHashMap<>();
+
+    public RelatedObjects(OperatorPlan plan, InformerFactory informerFactory, Set<String> namespaces) {
+        plan.steps(Role.RELATED).forEach(step -> {
+            Class<? extends HasMetadata> type = step.resultShape().type().asSubclass(HasMetadata.class);
+            Set<String> watchedNamespaces =
+                    !plan.namespaced() || step.relatedAnnotation().anyNamespace() ? Set.of() : namespaces;
+            sourcesByMethod.put(
+                    step.name(),
+                    new Source(createCache(type, step, informerFactory, watchedNamespaces), new ReferenceIndex()));
+        });
+    }
+
+    private static <T extends HasMetadata> RelatedCache<T> createCache(
+            Class<T> type, Step step, InformerFactory informerFactory, Set<String> namespaces) {
+        WatchScope<T> scope =
+                new WatchScope<>(Kind.of(type), step.relatedAnnotation().selector(), "", namespaces, "");
+        return informerFactory.relatedCache(scope, step.method().getReturnType() == Selection.class);
+    }
+
+    public Collection<InformerCache<?>> informerCaches() {
+        return sourcesByMethod.values().stream()
+                .<InformerCache<?>>map(Source::informerCache)
+                .distinct()
+                .toList();
+    }
+
+    /** Resolves a method's references, and registers the resource to be enqueued when they change. */
+    public Outcome resolve(Arguments arguments, Object references, String method) {
+        Step step = arguments.step();
+        StepResult result = resolveReferences(Key.of(arguments.resource()), step, references, method);
+        return switch (result) {
+            case StepResult.Objects found -> Outcome.of(new StepResult.Objects(found.objects(), arguments.complete()));
+            case StepResult.Absent absent
+            when step.relatedAnnotation().required() -> new Outcome(absent, Report.of(absent.cause()));
+            default -> Outcome.of(result);
+        };
+    }
+
+    private StepResult resolveReferences(Key resource, Step step, Object result, String method) {
+        Source source = sourceFor(step);
+        return switch (result) {
+            case Optional<?> optional
+            when optional.isEmpty() -> {
+                source.releaseReferences(resource);
+                yield new StepResult.Objects(List.of(), true);
+            }
+            case Optional<?> optional -> resolveReferences(resource, step, optional.get(), method);
+            case Ref<?> ref -> resolveByName(resource, step, List.of(ref), source, method);
+            case List<?> refs -> resolveByName(resource, step, refs, source, method);
+            case Selection<?> selection -> {
+                source.referenceIndex().registerLabels(resource, selection.labels());
+                String namespace = step.relatedAnnotation().anyNamespace()
+                                || !source.informerCache().scope().kind().namespaced()
+                        ? null
+                        : resource.namespace();
+                yield new StepResult.Objects(
+                        source.relatedCache().listByLabels(resource, namespace, selection.labels()), true);
+            }
+            default ->
+                throw new InvalidResultException(
+                        method + " returned a " + result.getClass().getSimpleName());
+        };
+    }
+
+    private static StepResult resolveByName(Key resource, Step step, List<?> refs, Source source, String method) {
+        Kind<?> kind = source.informerCache().scope().kind();
+        Key[] keys = refs.stream()
+                .map(each -> {
+                    if (each instanceof Ref<?> ref) {
+                        return resolveKey(resource, step, ref, kind, method);
+                    }
+                    throw new InvalidResultException(method + " returned a list with null; omit it");
+                })
+                .toArray(Key[]::new);
+        source.referenceIndex().registerNames(resource, keys);
+        List<HasMetadata> objects = new ArrayList<>();
+        Map<Key, ? extends HasMetadata> existing = source.relatedCache().getByNames(resource, List.of(keys));
+        List<Key> missing = new ArrayList<>();
+        for (Key key : keys) {
+            Optional.ofNullable(existing.get(key)).ifPresentOrElse(objects::add, () -> missing.add(key));
+        }
+        if (missing.isEmpty()) {
+            return new StepResult.Objects(objects, true);
+        }
+        String object =
+                kind.describe(missing.getFirst().namespace(), missing.getFirst().name());
+        return new StepResult.Absent(
+                new Problem(step.name(), Severity.WAITING, "Missing", object + " does not exist"), objects);
+    }
+
+    private static Key resolveKey(Key resource, Step step, Ref<?> ref, Kind<?> kind, String method) {
+        String namespace = !kind.namespaced() ? null : ref.namespace() == null ? resource.namespace() : ref.namespace();
+        requireAllowedNamespace(resource, step, namespace, method);
+        if (kind.namespaced() && namespace == null) {
+            throw new InvalidResultException(
+                    "%s references %s without a namespace; set one, because the resource is cluster-scoped"
+                            .formatted(method, kind.describe(null, ref.name())));
+        }
+        return new Key(namespace, ref.name());
+    }
+
+    private static void requireAllowedNamespace(Key resource, Step step, @Nullable String namespace, String method) {
+        String resourceNamespace = resource.namespace();
+        if (resourceNamespace != null
+                && namespace != null
+                && !namespace.equals(resourceNamespace)
+                && !step.relatedAnnotation().anyNamespace()) {
+            throw new InvalidResultException(
+                    "%s references an object in namespace %s; set anyNamespace = true if that is intended"
+                            .formatted(method, namespace));
+        }
+    }
+
+    public void releaseReferences(Key resource) {
+        sourcesByMethod.values().forEach(source -> source.releaseReferences(resource));
+    }
+
+    /** Calls the listener with each change and the resources that it may concern. */
+    public void onChange(BiConsumer<Key, String> listener) {
+        sourcesByMethod
+                .values()
+                .forEach(source -> source.informerCache()
+                        .onChange(change -> source.referenceIndex()
+                                .resourcesAffectedBy(change)
+                                .forEach(resource -> listener.accept(
+                                        resource, describe(source, change.object()) + " " + change.verb()))));
+    }
+
+    /** The object may have only metadata, which does not tell its kind. */
+    private static String describe(Source source, HasMetadata object) {
+        Key key = Key.of(object);
+        return source.informerCache().scope().kind().describe(key.namespace(), key.name());
+    }
+
+    private Source sourceFor(Step step) {
+        Source source = sourcesByMethod.get(step.name());
+        if (source == null) {
+            throw new IllegalStateException("no watch for " + step.name());
+        }
+        return source;
+    }
+}

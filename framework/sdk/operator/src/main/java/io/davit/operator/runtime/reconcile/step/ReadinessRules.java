@@ -1,0 +1,83 @@
+package io.davit.operator.runtime.reconcile.step;
+
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.davit.operator.runtime.status.Readiness;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Decides whether a method's object is ready: by the operator's {@code @Ready} method, or by the kstatus rules. */
+public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOperator<HasMetadata> copier) {
+
+    /** Reports the returned objects that are unreadable, or awaited and not ready. */
+    public Report check(StepScope scope) {
+        List<Report> reports = new ArrayList<>();
+        for (Step step : plan.steps()) {
+            if (step.role() != Role.RELATED && scope.resultOf(step.name()) instanceof StepResult.Objects result) {
+                result.objects()
+                        .forEach(object -> reports.add(check(
+                                scope, step, object, step.desiredAnnotation().awaited())));
+            }
+        }
+        return Report.of(reports);
+    }
+
+    private Report check(StepScope scope, Step step, HasMetadata object, boolean awaited) {
+        Optional<Problem> unreadable = UnreadableObjects.findProblem(step.name(), object);
+        try {
+            return (unreadable.isEmpty() && awaited ? findProblem(scope, step, object, step.name(), "") : unreadable)
+                    .map(Report::of)
+                    .orElse(Report.EMPTY);
+        } catch (Exception e) {
+            return Failure.of(scope.resource(), step.name(), e).report();
+        }
+    }
+
+    /** Returns why a method waits for its {@code @Ready} argument. */
+    Optional<Problem> findArgumentProblem(StepScope scope, Step source, HasMetadata object, Step waiting)
+            throws Exception {
+        Optional<Problem> problem = findProblem(scope, source, object, waiting.name(), "waits for ");
+        return problem.isEmpty() && plan.findReadinessStep(source).isEmpty() && Readiness.hasNoStatus(object)
+                ? progressingProblem(waiting.name(), "waits for ", object, "its operator has not reported a status")
+                : problem;
+    }
+
+    private Optional<Problem> findProblem(
+            StepScope scope, Step source, HasMetadata object, String method, String prefix) throws Exception {
+        Optional<Problem> standard = Readiness.findProblem(method, prefix, object);
+        Step custom = plan.findReadinessStep(source).orElse(null);
+        if (custom != null && !object.isMarkedForDeletion()) {
+            Object ready = invoker.callForValue(
+                    new Arguments(custom, List.of(scope.resource(), copier.apply(object)), true), scope);
+            return Boolean.TRUE.equals(ready)
+                    ? Optional.empty()
+                    : standard.filter(problem -> problem.severity() == Severity.STALLED)
+                            .or(() -> progressingProblem(
+                                    method, prefix, object, invoker.qualifiedName(custom) + " returned false"));
+        }
+        boolean once =
+                source.role() == Role.DESIRED && source.desiredAnnotation().once();
+        return standard.isEmpty() && once && object instanceof Job job && !isComplete(job)
+                ? progressingProblem(method, prefix, object, "it has not completed")
+                : standard;
+    }
+
+    private static boolean isComplete(Job job) {
+        return job.getStatus().getConditions().stream()
+                .anyMatch(each -> "Complete".equals(each.getType()) && "True".equals(each.getStatus()));
+    }
+
+    private static Optional<Problem> progressingProblem(
+            String method, String prefix, HasMetadata object, String cause) {
+        return Optional.of(
+                new Problem(method, Severity.WAITING, "Progressing", prefix + Kind.describe(object) + ": " + cause));
+    }
+}

@@ -1,0 +1,84 @@
+package io.davit.operator.runtime.reconcile.step;
+
+import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.explain.Explanation.Action;
+import io.davit.operator.runtime.status.Problem;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a part of a reconciliation did, what it waits for, and when it must run again.
+ *
+ * @param callRetryCount the number of calls that failed and are retried on their own schedule
+ * @param conflict set if a write was rejected because it was based on a stale read
+ */
+public record Report(
+        List<Action> actions,
+        List<Problem> problems,
+        Requeue requeue,
+        int callRetryCount,
+        @Nullable StaleObjectException conflict) {
+    public static final Report EMPTY = of(Requeue.NEVER);
+    public static final Report CALL_RETRY = new Report(List.of(), List.of(), Requeue.NEVER, 1, null);
+
+    public static Report of(Action action) {
+        return new Report(List.of(action), List.of(), Requeue.NEVER, 0, null);
+    }
+
+    public static Report of(Problem problem) {
+        return new Report(List.of(), List.of(problem), Requeue.NEVER, 0, null);
+    }
+
+    public static Report of(Requeue requeue) {
+        return new Report(List.of(), List.of(), requeue, 0, null);
+    }
+
+    /** Reports problems that a retry may solve. */
+    public static Report retrying(List<Problem> problems) {
+        return problems.isEmpty() ? EMPTY : new Report(List.of(), problems, Requeue.WITH_BACKOFF, 0, null);
+    }
+
+    /** Combines reports in order. Steps that wait for the same cause report it once. */
+    public static Report of(List<Report> reports) {
+        List<Action> actions = new ArrayList<>();
+        Set<Problem> problems = new LinkedHashSet<>();
+        Requeue requeue = Requeue.NEVER;
+        int retries = 0;
+        StaleObjectException conflict = null;
+        for (Report each : reports) {
+            actions.addAll(each.actions);
+            problems.addAll(each.problems);
+            requeue = requeue.and(each.requeue);
+            retries += each.callRetryCount;
+            conflict = conflict == null ? each.conflict : conflict;
+        }
+        return new Report(List.copyOf(actions), List.copyOf(problems), requeue, retries, conflict);
+    }
+
+    public Report and(Report other) {
+        return equals(EMPTY) ? other : other.equals(EMPTY) ? this : of(List.of(this, other));
+    }
+
+    public Report and(Requeue other) {
+        return new Report(actions, problems, requeue.and(other), callRetryCount, conflict);
+    }
+
+    public Report withoutProblems() {
+        return new Report(actions, List.of(), requeue, callRetryCount, conflict);
+    }
+
+    public boolean hasProblems() {
+        return !problems.isEmpty();
+    }
+
+    /** @throws StaleObjectException if there was a conflict, so that the reconciliation starts over */
+    public Report requireNoConflict() {
+        if (conflict != null) {
+            throw conflict;
+        }
+        return this;
+    }
+}

@@ -1,0 +1,50 @@
+package io.davit.operator.runtime.reconcile.step;
+
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What is known about a method's result in one reconciliation: it is present, absent or unknown. */
+public sealed interface StepResult {
+
+    /** The method has returned. */
+    sealed interface Present extends StepResult {
+        /** Returns false if the result may lack something only because an input was unknown. */
+        boolean complete();
+    }
+
+    /** Zero or more live objects. */
+    record Objects(List<? extends HasMetadata> objects, boolean complete) implements Present {}
+
+    /** Any other return value. */
+    record Value(@Nullable Object value, boolean complete) implements Present {}
+
+    /**
+     * A referenced object does not exist. Only a {@code @Related} method has this result.
+     *
+     * @param others the referenced objects that do exist
+     */
+    record Absent(Problem cause, List<? extends HasMetadata> others) implements StepResult {}
+
+    /** Nothing may be concluded about the result. The step at the root of the cause has reported it. */
+    sealed interface Unknown extends StepResult {
+        Problem cause();
+    }
+
+    /** The method failed, waits, or could not be called. */
+    record Unavailable(Problem cause) implements Unknown {}
+
+    /**
+     * The method is running.
+     *
+     * @param first whether this is the replica's first call, which may only repeat what another replica has done
+     */
+    record InProgress(Problem cause, boolean first) implements Unknown {
+        public static InProgress of(Step step, boolean first) {
+            return new InProgress(new Problem(step.name(), Severity.WAITING, "Progressing", "in progress"), first);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.davit.operator.runtime.reconcile.step;
+
+import io.davit.operator.TaskState;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.DeepCopy;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The resource of one reconciliation, and the results of the steps that have run. */
+public final class StepScope {
+    private final HasMetadata resource;
+    private final Instant now;
+    private final Function<Step, List<?>> previousResults;
+    private final Map<String, StepResult> results = new HashMap<>();
+    private final Map<String, TaskState<Object>> taskStates = new HashMap<>();
+    private @Nullable HasMetadata resourceCopy;
+
+    /**
+     * @param resource with its defaults applied
+     * @param previousResults looks up a method's live objects, or its last return value
+     */
+    public StepScope(HasMetadata resource, Instant now, Function<Step, List<?>> previousResults) {
+        this.resource = resource;
+        this.now = now;
+        this.previousResults = previousResults;
+    }
+
+    public HasMetadata resource() {
+        return resource;
+    }
+
+    public Instant now() {
+        return now;
+    }
+
+    /** Returns null if the step has not run. */
+    public @Nullable StepResult resultOf(String method) {
+        return results.get(method);
+    }
+
+    public void put(Step step, StepResult result) {
+        results.put(step.name(), result);
+    }
+
+    public void put(Step task, TaskState<Object> state) {
+        taskStates.put(task.name(), state);
+    }
+
+    /** Returns whether the report has problems, and each is a replica's first call that is still running. */
+    public boolean waitsOnlyForFirstCalls(Report report) {
+        return report.hasProblems()
+                && report.problems().stream()
+                        .allMatch(problem ->
+                                results.get(problem.method()) instanceof StepResult.InProgress call && call.first());
+    }
+
+    @Nullable
+    TaskState<Object> taskStateOf(String task) {
+        return taskStates.get(task);
+    }
+
+    List<?> previousResultOf(Step step) {
+        return previousResults.apply(step);
+    }
+
+    /** Returns a copy of the resource. Consecutive calls share it until one of them modifies it. */
+    HasMetadata copyOfResource(UnaryOperator<HasMetadata> copier) {
+        if (resourceCopy == null || !DeepCopy.isUnmodified(resourceCopy, resource)) {
+            resourceCopy = copier.apply(resource);
+        }
+        return resourceCopy;
+    }
+}

@@ -1,0 +1,112 @@
+package io.davit.operator.runtime.reconcile.task;
+
+import io.davit.operator.plan.Step;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.util.StringUtils;
+
+/**
+ * The stored form of a {@link TaskRecord}. The condition {@code <Name>Succeeded} is {@code Unknown} until the task
+ * finishes. {@code <Name>AttemptFailed} counts the failed attempts in a reason such as {@code Error:2}, because a CRD may
+ * have no other field for it, and both must be written atomically.
+ */
+public final class TaskCondition {
+    static final String RUNNING_REASON = "Running";
+    static final String PENDING_REASON = "Pending";
+
+    private static final int MAX_MESSAGE_LENGTH = 2000;
+    private static final Pattern ATTEMPTS_REASON =
+            Pattern.compile("(?:Error|(?<crash>OperatorRestarted)):(?<count>\\d{1,9})");
+
+    /** Release 24e07d52 has only this prefix. It is still written, so that a rollback keeps the count. */
+    private static final Pattern RELEASED_PREFIX =
+            Pattern.compile("^\\[failed attempts: (?<count>\\d{1,9})] (?=(?<crash>the operator stopped )?)");
+
+    private TaskCondition() {}
+
+    public static Stream<String> conditionTypes(Step task) {
+        return Stream.of(conditionType(task), attemptsType(task));
+    }
+
+    static String conditionType(Step task) {
+        return StringUtils.capitalize(task.stateKey()) + "Succeeded";
+    }
+
+    private static String attemptsType(Step task) {
+        return StringUtils.capitalize(task.stateKey()) + "AttemptFailed";
+    }
+
+    static Optional<TaskRecord> read(Step task, List<Condition> conditions) {
+        return find(conditionType(task), conditions).map(outcome -> {
+            String message = Objects.requireNonNullElse(outcome.getMessage(), "");
+            Matcher attempts = find(attemptsType(task), conditions)
+                    .map(each -> ATTEMPTS_REASON.matcher(String.valueOf(each.getReason())))
+                    .orElseGet(() -> RELEASED_PREFIX.matcher(message));
+            boolean counted = attempts.lookingAt();
+            TaskRecord.State state = stateOf(outcome);
+            return new TaskRecord(
+                    state,
+                    counted ? Integer.parseInt(attempts.group("count")) : 0,
+                    counted && attempts.group("crash") != null,
+                    Instant.parse(outcome.getLastTransitionTime()),
+                    state == TaskRecord.State.FAILED ? outcome.getReason() : "",
+                    RELEASED_PREFIX.matcher(message).replaceFirst(""));
+        });
+    }
+
+    private static TaskRecord.State stateOf(Condition outcome) {
+        return switch (String.valueOf(outcome.getStatus())) {
+            case "True" -> TaskRecord.State.SUCCEEDED;
+            case "Unknown" ->
+                RUNNING_REASON.equals(outcome.getReason()) ? TaskRecord.State.RUNNING : TaskRecord.State.PENDING;
+            default -> TaskRecord.State.FAILED;
+        };
+    }
+
+    /** @param stored the current conditions, in which an earlier count must be reset */
+    static List<Condition> write(Step task, TaskRecord record, List<Condition> stored) {
+        int count = record.failedAttempts();
+        String message = (count == 0 ? "" : "[failed attempts: " + count + "] ")
+                + record.message().substring(0, Math.min(record.message().length(), MAX_MESSAGE_LENGTH));
+        String type = conditionType(task);
+        Condition outcome = switch (record.state()) {
+            case PENDING -> condition(type, "Unknown", PENDING_REASON, message);
+            case RUNNING -> condition(type, "Unknown", RUNNING_REASON, message);
+            case SUCCEEDED -> condition(type, "True", "Succeeded", message);
+            case FAILED -> condition(type, "False", record.reason(), message);
+        };
+        if (count == 0 && find(attemptsType(task), stored).isEmpty()) {
+            return List.of(outcome);
+        }
+        return List.of(
+                outcome,
+                condition(
+                        attemptsType(task),
+                        count == 0 ? "False" : "True",
+                        (record.crashed() ? "OperatorRestarted:" : "Error:") + count,
+                        "%d of %d attempts failed"
+                                .formatted(count, task.taskAnnotation().attempts())));
+    }
+
+    private static Optional<Condition> find(String type, List<Condition> conditions) {
+        return conditions.stream()
+                .filter(each -> type.equals(each.getType()) && each.getLastTransitionTime() != null)
+                .findFirst();
+    }
+
+    private static Condition condition(String type, String status, String reason, String message) {
+        return new ConditionBuilder()
+                .withType(type)
+                .withStatus(status)
+                .withReason(reason)
+                .withMessage(message)
+                .build();
+    }
+}

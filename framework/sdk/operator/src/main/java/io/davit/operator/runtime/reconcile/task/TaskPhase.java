@@ -1,0 +1,30 @@
+package io.davit.operator.runtime.reconcile.task;
+
+import io.davit.operator.runtime.reconcile.call.CallFailure;
+import io.davit.operator.runtime.status.Problem;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a replica knows about a task beyond its stored {@link TaskRecord}. A {@code term} is the leadership term in which
+ * the phase began. In a later one, another replica may have made attempts.
+ */
+public sealed interface TaskPhase {
+    TaskPhase INITIAL = new Idle(new History(null, 0));
+
+    History history();
+
+    /** The last failure, and the digest of the last attempt's arguments. */
+    record History(@Nullable CallFailure lastFailure, long argumentsDigest) {}
+
+    /** The stored record is all there is. */
+    record Idle(History history) implements TaskPhase {}
+
+    /** A write may have announced an attempt that has not started, which must not count as a crash. */
+    record Announced(History history, int failedAttempts, int term) implements TaskPhase {}
+
+    /** @param cancellation why the attempt was interrupted for good */
+    record Running(History history, @Nullable Problem cancellation, int term) implements TaskPhase {}
+
+    /** An attempt has ended. */
+    record OutcomeNotStored(History history, TaskRecord outcome, int term) implements TaskPhase {}
+}

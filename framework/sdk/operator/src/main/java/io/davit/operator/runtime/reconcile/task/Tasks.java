@@ -1,0 +1,118 @@
+package io.davit.operator.runtime.reconcile.task;
+
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
+import io.davit.operator.runtime.reconcile.step.Failure;
+import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.davit.operator.runtime.status.StatusWrite;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The tasks of a resource in one reconciliation. */
+public final class Tasks {
+    private final Map<String, TaskMethod> methods;
+    private final HasMetadata resource;
+    private final Map<String, TaskMethod.Decision> decisions = new LinkedHashMap<>();
+    private final Map<String, Failure> failures = new HashMap<>();
+
+    /** @param methods by name */
+    public Tasks(Map<String, TaskMethod> methods, HasMetadata resource) {
+        this.methods = methods;
+        this.resource = resource;
+    }
+
+    /** Advances the tasks, so that their checkpoints and outcomes are stored even if no method can run. */
+    public Report advance(Instant now) {
+        if (Unreadable.findMarker(resource).isPresent()) {
+            return Report.EMPTY;
+        }
+        Report report = Report.EMPTY;
+        for (String name : methods.keySet()) {
+            try {
+                TaskMethod.Decision decision = method(name).advance(resource, now);
+                decisions.put(name, decision);
+                report = report.and(decision.transition().requeue());
+            } catch (Exception e) {
+                Failure failure = Failure.of(resource, name, e);
+                failures.put(name, failure);
+                report = report.and(failure.report());
+            }
+        }
+        return report;
+    }
+
+    /** Runs a task's step. Its arguments are resolved only if an attempt may start, so a finished task does not depend on them. */
+    public Outcome run(Step step, StepScope scope, ArgumentResolver resolver) {
+        TaskMethod task = method(step.name());
+        TaskMethod.Decision decision = decisions.get(step.name());
+        if (decision == null) {
+            return Objects.requireNonNull(failures.get(step.name())).outcome();
+        }
+        scope.put(step, task.toTaskState(decision, resource));
+        if (!task.needsArguments(decision)) {
+            return task.outcome(decision, resource);
+        }
+        return resolver.withArguments(step, scope, arguments -> {
+            TaskMethod.Decision announced = task.announce(decision, arguments);
+            decisions.put(step.name(), announced);
+            return task.outcome(announced, resource);
+        });
+    }
+
+    public List<Condition> conditions() {
+        List<Condition> conditions = new ArrayList<>();
+        decisions.forEach((name, decision) -> conditions.addAll(method(name).conditions(decision, resource)));
+        return conditions;
+    }
+
+    /** Returns the status that a task has reported and that may not be stored yet. */
+    public Optional<Object> reportedStatus() {
+        return decisions.keySet().stream()
+                .flatMap(name -> method(name).reportedStatus().stream())
+                .findFirst();
+    }
+
+    /** @param reported the result of a {@code @Reported} method, which overrides the status of a task */
+    public Report validateStatus(@Nullable Object reported) {
+        Report report = Report.EMPTY;
+        for (Map.Entry<String, TaskMethod.Decision> each : decisions.entrySet()) {
+            try {
+                report = report.and(method(each.getKey()).validateStatus(each.getValue(), resource, reported));
+            } catch (Exception e) {
+                report = report.and(Failure.of(resource, each.getKey(), e).report());
+            }
+        }
+        return report;
+    }
+
+    /** Starts the attempts that a status write has announced. */
+    public Report onStatusWritten(StatusWrite<HasMetadata> write) {
+        Report report = Report.EMPTY;
+        for (Map.Entry<String, TaskMethod.Decision> each : decisions.entrySet()) {
+            try {
+                method(each.getKey())
+                        .onStatusWritten(each.getValue(), write.updated().orElse(resource), write.isAccepted());
+            } catch (InvalidResultException e) {
+                report = report.and(Failure.of(resource, each.getKey(), e).report());
+            }
+        }
+        return report;
+    }
+
+    private TaskMethod method(String name) {
+        return Objects.requireNonNull(methods.get(name));
+    }
+}

@@ -1,0 +1,60 @@
+package io.davit.operator.runtime.reconcile.related;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ReferenceIndexTest {
+
+    private static final Key RESOURCE = new Key("a", "one");
+    private static final Key OTHER_RESOURCE = new Key("a", "other");
+
+    private final ReferenceIndex referenceIndex = new ReferenceIndex();
+
+    private static ConfigMap configMap(String name, Map<String, String> labels) {
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace("a")
+                .withName(name)
+                .withLabels(labels)
+                .endMetadata()
+                .build();
+    }
+
+    @Test
+    void findsResourcesReferencingChangedObjectByName() {
+        referenceIndex.registerNames(RESOURCE, new Key("a", "ca"));
+        referenceIndex.registerNames(OTHER_RESOURCE, new Key("a", "cb"));
+
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("ca", Map.of()))))
+                .containsExactly(RESOURCE);
+
+        referenceIndex.registerNames(RESOURCE, new Key("a", "cb"));
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("ca", Map.of()))))
+                .isEmpty();
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("cb", Map.of()))))
+                .containsExactlyInAnyOrder(RESOURCE, OTHER_RESOURCE);
+    }
+
+    @Test
+    void findsResourcesWhoseSelectorMatchedOldLabels() {
+        referenceIndex.registerLabels(RESOURCE, Map.of("app", "web", "tier", "front"));
+        referenceIndex.registerLabels(OTHER_RESOURCE, Map.of());
+
+        ConfigMap labelled = configMap("x", Map.of("app", "web", "tier", "front"));
+
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(labelled, configMap("x", Map.of()))))
+                .containsExactlyInAnyOrder(RESOURCE, OTHER_RESOURCE);
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("y", Map.of("app", "db")))))
+                .containsExactly(OTHER_RESOURCE);
+
+        referenceIndex.unregister(RESOURCE);
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(labelled, null)))
+                .containsExactly(OTHER_RESOURCE);
+    }
+}
