@@ -14,21 +14,29 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 
-/** The commands read the volume backups of release 01e15336: tar archives that share data between runs. */
+/** The commands read released volume backups whose runs share data: tar archives, and since 24e07d52 restic repositories. */
+@ParameterizedClass
+@ValueSource(strings = {"01e15336", "24e07d52"})
 class ReleasedVolumeBackupTest {
 
-    private static final Path FIXTURE = Path.of("../backup-support/repository/src/test/resources/releases/01e15336");
+    private static final Path FIXTURES = Path.of("../backup-support/repository/src/test/resources/releases");
+
+    @Parameter
+    String release = "";
 
     @TempDir
     Path temp;
 
     @BeforeEach
     void copyFixture() throws IOException {
-        FileSystemUtils.copyRecursively(FIXTURE, temp);
+        FileSystemUtils.copyRecursively(FIXTURES.resolve(release), temp);
     }
 
     @ParameterizedTest

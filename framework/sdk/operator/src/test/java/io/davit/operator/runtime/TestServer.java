@@ -77,6 +77,11 @@ public final class TestServer implements AutoCloseable {
         });
     }
 
+    /** Stores an object as it is, with its UID, status and managed fields. */
+    void insert(String storageKey, byte[] json) {
+        store.compareAndSet(storageKey, 0, json);
+    }
+
     /** Ends all connections, and serves the same objects at the same address. */
     void restart() {
         DavitServerOptions same = server.options().withPort(server.port());
