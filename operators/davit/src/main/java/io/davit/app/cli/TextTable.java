@@ -6,30 +6,14 @@ import java.util.Locale;
 /** Formats text tables like kubectl's. */
 public final class TextTable {
 
-    private static final String COLUMN_SEPARATOR = "   ";
-
     private TextTable() {}
 
     /**
      * @param rows the rows, starting with the header
      */
     public static String format(List<List<String>> rows) {
-        int[] widths = new int[rows.getFirst().size()];
-        rows.forEach(row -> {
-            for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
-        });
-        StringBuilder table = new StringBuilder();
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < widths.length; i++) {
-                line.append(row.get(i))
-                        .repeat(' ', widths[i] - row.get(i).length())
-                        .append(COLUMN_SEPARATOR);
-            }
-            table.append(line.toString().stripTrailing()).append('\n');
-        }
+        var table = new io.davit.model.internal.TextTable();
+        rows.forEach(table::add);
         return table.toString();
     }
 

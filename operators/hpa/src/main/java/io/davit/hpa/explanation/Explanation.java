@@ -11,7 +11,7 @@ import io.davit.hpa.decision.Sample;
 import io.davit.hpa.decision.Tolerances;
 import io.davit.hpa.recording.LoadSeries;
 import io.davit.hpa.requests.ResourceRecommendation;
-import io.davit.model.text.TextTable;
+import io.davit.model.internal.TextTable;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricTarget;

@@ -2,7 +2,7 @@ package io.davit.network;
 
 import static java.util.stream.Collectors.joining;
 
-import io.davit.model.text.TextTable;
+import io.davit.model.internal.TextTable;
 import io.davit.network.Step.Result;
 import io.davit.network.service.Frontend;
 import io.davit.network.service.Viewpoint;

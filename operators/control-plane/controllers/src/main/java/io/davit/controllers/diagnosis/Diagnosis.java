@@ -2,7 +2,7 @@ package io.davit.controllers.diagnosis;
 
 import static java.util.stream.Collectors.joining;
 
-import io.davit.model.text.TextTable;
+import io.davit.model.internal.TextTable;
 import io.davit.operator.runtime.api.ObjectSource;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;

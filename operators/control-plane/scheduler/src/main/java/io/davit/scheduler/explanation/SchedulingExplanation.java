@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.toCollection;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.type.CollectionType;
+import io.davit.model.internal.TextTable;
 import io.davit.model.quantity.Quantity;
-import io.davit.model.text.TextTable;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.KubernetesJson;

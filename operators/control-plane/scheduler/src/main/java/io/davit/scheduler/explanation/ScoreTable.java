@@ -2,7 +2,7 @@ package io.davit.scheduler.explanation;
 
 import static java.util.stream.Collectors.joining;
 
-import io.davit.model.text.TextTable;
+import io.davit.model.internal.TextTable;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
