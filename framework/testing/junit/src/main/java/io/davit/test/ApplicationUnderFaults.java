@@ -6,7 +6,7 @@ import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.ending.FirstState;
 import io.davit.test.fault.ApiServer;
 import io.fabric8.kubernetes.client.Config;
-import java.time.Duration;
+import java.util.List;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.MergedContextConfiguration;
 
@@ -15,6 +15,7 @@ import org.springframework.test.context.MergedContextConfiguration;
  *
  * @param testContext the test class's context, which has the beans that the test provides
  * @param initialState the initial state of those beans, restored before each run
+ * @param faultyBeanTypes the types of the beans at whose calls faults are injected
  * @param server the API server that all runs use
  */
 record ApplicationUnderFaults(
@@ -22,17 +23,16 @@ record ApplicationUnderFaults(
         ConfigurableApplicationContext testContext,
         TestProvidedBeans externalBeans,
         FirstState initialState,
+        List<Class<?>> faultyBeanTypes,
         ApiServer server,
         ProcessPool processPool)
         implements AutoCloseable {
 
-    /** How long a wait lasts before the run considers advancing the clock. */
-    private static final Duration WAIT_BEFORE_CLOCK_ADVANCE = Duration.ofMillis(400);
-
-    static ApplicationUnderFaults of(Class<?> test, ConfigurableApplicationContext testContext) {
+    static ApplicationUnderFaults of(
+            Class<?> test, ConfigurableApplicationContext testContext, List<Class<?>> faultyBeanTypes) {
         testContext.getBean(Operators.class).stop();
         try {
-            return create(test, testContext);
+            return create(test, testContext, faultyBeanTypes);
         } catch (RuntimeException e) {
             testContext.getBean(OperatorServiceAccount.class).revokeClusterWide();
             testContext.getBean(Operators.class).start();
@@ -40,7 +40,8 @@ record ApplicationUnderFaults(
         }
     }
 
-    private static ApplicationUnderFaults create(Class<?> test, ConfigurableApplicationContext testContext) {
+    private static ApplicationUnderFaults create(
+            Class<?> test, ConfigurableApplicationContext testContext, List<Class<?>> faultyBeanTypes) {
         // The runs have other namespaces.
         testContext.getBean(OperatorServiceAccount.class).grantClusterWide();
         TestProvidedBeans externalBeans = TestProvidedBeans.of(test, testContext.getBeanFactory());
@@ -49,6 +50,7 @@ record ApplicationUnderFaults(
                 testContext,
                 externalBeans,
                 new FirstState(externalBeans.beansByName().values()),
+                faultyBeanTypes,
                 ApiServer.of(
                         testContext.getBean(TestRun.class).objectAccess().client(), testContext.getBean(Config.class)),
                 new ProcessPool(testContext.getBean(MergedContextConfiguration.class)));
@@ -82,12 +84,7 @@ record ApplicationUnderFaults(
         return SharedCluster.get() instanceof EmbeddedCluster;
     }
 
-    /** Returns the timeout for waits in a run. */
-    Duration timeout() {
-        return testContext.getBean(TestRun.class).timeout();
-    }
-
-    /** Returns the context of one run with its own operators. Its waits call {@code help()} before they time out. */
+    /** Returns the context of one run with its own operators. */
     TestRun createTestRun(RunningOperators operators) {
         TestRun classRun = testContext.getBean(TestRun.class);
         return new TestRun(
@@ -96,9 +93,10 @@ record ApplicationUnderFaults(
                 classRun.crds(),
                 classRun.runsPods(),
                 false, // its namespace is deleted while the next run starts
-                WAIT_BEFORE_CLOCK_ADVANCE,
+                classRun.timeout(),
                 operators,
-                new AppliedObjects());
+                new AppliedObjects(),
+                new Invariants());
     }
 
     @Override

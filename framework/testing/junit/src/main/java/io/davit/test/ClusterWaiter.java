@@ -2,6 +2,7 @@ package io.davit.test;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,26 +45,25 @@ final class ClusterWaiter {
                     return unmet.isEmpty();
                 });
         long startTime = System.nanoTime();
-        int timeoutCount = 1;
+        WaitLimit limit = testRun.operators().limitObjectWait(testRun.timeout());
         try {
             while (true) {
                 DeniedRequests.assertNone(testRun.operators());
                 Optional<List<GenericKubernetesResource>> objects = awaitBriefly(satisfied);
+                testRun.invariants().check();
                 if (objects.isPresent()) {
                     return objects.get().isEmpty() ? null : objects.get().getFirst();
                 }
-                if (System.nanoTime() - startTime
-                        > timeoutCount * testRun.timeout().toNanos()) {
-                    if (!testRun.operators().tryUnblock()) {
-                        throw new AssertionError("%s %s after %s: %s%s"
-                                .formatted(
-                                        objectRef,
-                                        failureDescription,
-                                        formatTotalWaitTime(timeoutCount),
-                                        actualState,
-                                        new FailureDiagnostics(testRun).describe(objectRef)));
-                    }
-                    timeoutCount++;
+                Optional<Duration> timeout =
+                        satisfied.isDone() ? Optional.empty() : limit.timedOutAfter(elapsedSince(startTime));
+                if (timeout.isPresent()) {
+                    throw new AssertionError("%s %s after %s: %s%s"
+                            .formatted(
+                                    objectRef,
+                                    failureDescription,
+                                    format(timeout.get()),
+                                    actualState,
+                                    new FailureDiagnostics(testRun).describe(objectRef)));
                 }
             }
         } finally {
@@ -95,17 +95,15 @@ final class ClusterWaiter {
      */
     void awaitIdle(int requiredChecks) {
         long startTime = System.nanoTime();
-        int timeoutCount = 1;
+        WaitLimit limit = testRun.operators().limitIdleWait(testRun.timeout());
         for (int idleChecks = 0;
                 idleChecks < requiredChecks;
                 idleChecks = testRun.operators().isIdle() ? idleChecks + 1 : 0) {
             DeniedRequests.assertNone(testRun.operators());
-            if (System.nanoTime() - startTime > timeoutCount * testRun.timeout().toNanos()) {
-                if (!testRun.operators().tryUnblock()) {
-                    throw new AssertionError("the operators are still busy after " + formatTotalWaitTime(timeoutCount)
-                            + new FailureDiagnostics(testRun).describeOperators());
-                }
-                timeoutCount++;
+            Optional<Duration> timeout = limit.timedOutAfter(elapsedSince(startTime));
+            if (timeout.isPresent() && idleChecks == 0) {
+                throw new AssertionError("the operators are still busy after " + format(timeout.get())
+                        + new FailureDiagnostics(testRun).describeOperators());
             }
             try {
                 Thread.sleep(idleChecks == 0 ? BUSY_POLL_INTERVAL_MILLIS : IDLE_POLL_INTERVAL_MILLIS);
@@ -119,7 +117,11 @@ final class ClusterWaiter {
         });
     }
 
-    private String formatTotalWaitTime(int timeoutCount) {
-        return timeoutCount * testRun.timeout().toMillis() / 1000.0 + " s";
+    private static Duration elapsedSince(long startTime) {
+        return Duration.ofNanos(System.nanoTime() - startTime);
+    }
+
+    private static String format(Duration time) {
+        return time.toMillis() / 1000.0 + " s";
     }
 }

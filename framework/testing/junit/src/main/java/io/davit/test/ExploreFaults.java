@@ -53,10 +53,16 @@ public @interface ExploreFaults {
     OptionalFault[] include() default {};
 
     /**
-     * Whether to inject faults at the operators' writes and external calls. If {@code false}, only the included and the
-     * named faults are injected.
+     * Whether to inject faults at the operators' writes and external calls. If {@code false}, only the faults
+     * that the other attributes select are injected.
      */
     boolean atWrites() default true;
+
+    /**
+     * Beans, by the type under which they are injected, at each of whose calls faults are also injected. This finds a
+     * method that cannot resume between two calls, or that ignores an error. The test fails if no such bean is called.
+     */
+    Class<?>[] atCallsOf() default {};
 
     /**
      * Fields to exclude from the comparison in all objects, including their subfields, such as {@code

@@ -4,6 +4,7 @@ import io.davit.test.ending.DestructiveStep;
 import io.davit.test.ending.Ending;
 import io.davit.test.ending.ExpectedEnding;
 import io.davit.test.ending.RunHistory;
+import io.davit.test.fault.FaultNames;
 import io.davit.test.fault.FaultPlan;
 import io.davit.test.fault.PlannedFault;
 import io.davit.test.fault.Write;
@@ -11,8 +12,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +46,13 @@ final class FaultExploration {
     private final List<OptionalFault> faultsFromProperty;
     private final List<String> ignoredFields;
     private final List<String> disposableObjects;
+    private final List<Class<?>> faultyBeanTypes;
     private final boolean injectsAtWrites;
     private final Deque<PlannedFault> remainingFaults = new ArrayDeque<>();
+
+    /** Faults at writes that only one fault-free run made. If a run does not reach one, its process is not to blame. */
+    private final Set<PlannedFault> timingDependentFaults = new HashSet<>();
+
     private @Nullable Baseline firstBaseline;
     private @Nullable Baseline secondBaseline;
     private @Nullable ExpectedEnding expectedState;
@@ -73,9 +81,14 @@ final class FaultExploration {
         this.includedFaults = List.of(annotation.include());
         this.ignoredFields = List.of(annotation.ignore());
         this.disposableObjects = List.of(annotation.disposable());
+        this.faultyBeanTypes = List.of(annotation.atCallsOf());
         this.injectsAtWrites = annotation.atWrites() && annotation.value().length == 0;
-        if (!annotation.atWrites() && includedFaults.isEmpty() && annotation.value().length == 0) {
-            throw new IllegalArgumentException("@ExploreFaults(atWrites = false) has no fault to try: set include");
+        if (!annotation.atWrites()
+                && includedFaults.isEmpty()
+                && faultyBeanTypes.isEmpty()
+                && annotation.value().length == 0) {
+            throw new IllegalArgumentException(
+                    "@ExploreFaults(atWrites = false) has no fault to try: set include or atCallsOf");
         }
         this.selectedFaultNames =
                 seed != null ? List.of(seed) : faultsFromProperty.isEmpty() ? List.of(annotation.value()) : List.of();
@@ -151,7 +164,6 @@ final class FaultExploration {
     void verifyFinalState(FaultRun run) {
         if (firstBaseline == null) {
             firstBaseline = Baseline.of(run);
-            run.advanceClock(BASELINE_CLOCK_OFFSET);
         } else if (expectedState == null) {
             secondBaseline = Baseline.of(run);
             recordBaseline(firstBaseline, secondBaseline);
@@ -160,11 +172,19 @@ final class FaultExploration {
                 compareFinalState(run, expectedState);
                 rejectDestructiveSteps(run, firstBaseline, Objects.requireNonNull(secondBaseline));
             } catch (AssertionError | TestAbortedException e) {
-                if (run.isProcessReused()) {
+                if (run.isProcessReused()
+                        && (e instanceof AssertionError || !timingDependentFaults.contains(currentFault))) {
                     throw abortAndRetryInNewProcess(e);
                 }
                 throw e;
             }
+        }
+    }
+
+    /** Lets the exploration continue after a run that has passed every check. */
+    void onRunPassed(FaultRun run) {
+        if (secondBaseline == null) {
+            run.advanceClock(BASELINE_CLOCK_OFFSET);
         }
         if (reusesProcesses
                 && !remainingFaults.isEmpty()
@@ -197,13 +217,14 @@ final class FaultExploration {
         }
         expectedState = both;
         List<PlannedFault> atWrites = PlannedFault.all(one.writes(), other.writes());
+        timingDependentFaults.addAll(atWrites);
+        PlannedFault.all(other.writes(), one.writes()).forEach(timingDependentFaults::remove);
         List<PlannedFault> all = new ArrayList<>(atWrites);
         Stream.of(OptionalFault.values())
                 .forEach(kind -> all.addAll(other.optionalFaults().plan(kind)));
         for (String each : selectedFaultNames) {
             remainingFaults.add(all.stream()
-                    .filter(fault ->
-                            fault.toString().equals(each) || fault.seed().equals(each))
+                    .filter(fault -> FaultNames.of(fault).contains(each))
                     .findFirst()
                     .orElseThrow(() -> new AssertionError(
                             "@ExploreFaults names \"%s\", which cannot happen in this test. Possible faults:%s"
@@ -217,9 +238,14 @@ final class FaultExploration {
                     kind -> remainingFaults.addAll(other.optionalFaults().plan(kind)));
             return;
         }
-        if (injectsAtWrites) {
-            remainingFaults.addAll(atWrites);
+        for (Class<?> type : faultyBeanTypes) {
+            if (one.writes().stream().noneMatch(write -> BeanFaults.isCallOf(type, write))) {
+                throw new AssertionError(
+                        "@ExploreFaults(atCallsOf) names %s, but the operators call no bean of that type in this test"
+                                .formatted(type.getSimpleName()));
+            }
         }
+        atWrites.stream().filter(this::isExplored).forEach(remainingFaults::add);
         for (OptionalFault kind : includedFaults) {
             List<PlannedFault> optional = other.optionalFaults().plan(kind);
             if (optional.isEmpty()) {
@@ -228,6 +254,12 @@ final class FaultExploration {
             }
             remainingFaults.addAll(optional);
         }
+    }
+
+    private boolean isExplored(PlannedFault fault) {
+        return injectsAtWrites
+                || (selectedFaultNames.isEmpty()
+                        && faultyBeanTypes.stream().anyMatch(type -> BeanFaults.isCallOf(type, fault.write())));
     }
 
     private void compareFinalState(FaultRun run, ExpectedEnding expected) {

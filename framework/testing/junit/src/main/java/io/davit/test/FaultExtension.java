@@ -37,12 +37,13 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
 
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
-        FaultExploration exploration =
-                new FaultExploration(context.getRequiredTestMethod().getAnnotation(ExploreFaults.class));
+        ExploreFaults annotation = context.getRequiredTestMethod().getAnnotation(ExploreFaults.class);
+        FaultExploration exploration = new FaultExploration(annotation);
         ApplicationStart.ensureStarted(context);
         ApplicationUnderFaults application = ApplicationUnderFaults.of(
                 OperatorTestLifecycle.findNamespaceOwner(context.getRequiredTestClass()),
-                (ConfigurableApplicationContext) SpringExtension.getApplicationContext(context));
+                (ConfigurableApplicationContext) SpringExtension.getApplicationContext(context),
+                List.of(annotation.atCallsOf()));
         return StreamSupport.stream(new RunSpliterator(exploration, application), false)
                 .onClose(application::close);
     }
@@ -108,13 +109,24 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
         public void interceptTestTemplateMethod(
                 Invocation<@Nullable Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
                 throws Throwable {
-            proceed(test, context);
+            FaultRun run = currentRun(context);
             try {
-                currentRun(context).afterTestMethod();
-            } catch (AssertionError e) {
-                throw exploration.wrapFailure(e, currentRun(context));
+                proceed(test, context);
+                check(run::afterTestMethod, run);
+                exploration.verifyFinalState(run);
+                check(run.invariants()::check, run);
+                exploration.onRunPassed(run);
+            } finally {
+                run.invariants().clear();
             }
-            exploration.verifyFinalState(currentRun(context));
+        }
+
+        private void check(Runnable assertion, FaultRun run) throws Throwable {
+            try {
+                assertion.run();
+            } catch (AssertionError e) {
+                throw exploration.wrapFailure(e, run);
+            }
         }
 
         private void proceed(Invocation<@Nullable Void> part, ExtensionContext context) throws Throwable {

@@ -16,25 +16,20 @@ import io.davit.test.fault.Write;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.StatusDetails;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One run of an {@link ExploreFaults} test, in a new namespace. When the application's process dies, the next one starts. */
 final class FaultRun implements RunningOperators, AutoCloseable {
 
-    /**
-     * The steps by which the clock advances when nothing else happens, so that operators resync what they may have
-     * missed.
-     */
-    private static final List<Duration> CLOCK_ADVANCE_STEPS =
-            List.of(Duration.ofSeconds(10), Duration.ofMinutes(1), Duration.ofMinutes(11), Duration.ofHours(1));
+    /** Further writes with the same verb and kind suggest an endless loop, so they do not extend a wait. */
+    private static final int MAX_PROGRESS_PER_OPERATION = 100;
 
     private final ApplicationUnderFaults application;
     private final FaultPlan faultPlan;
@@ -45,8 +40,6 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final Ending initialState;
     private final RunRecorder recorder;
     private final boolean processReused;
-    private final long deadlineNanos;
-    private final Queue<Duration> clockJumps = new ArrayDeque<>(CLOCK_ADVANCE_STEPS);
     private final List<OperatorProcess> crashedProcesses = new ArrayList<>();
     private @Nullable OperatorProcess currentProcess;
     private @Nullable RuntimeException failure;
@@ -66,16 +59,16 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                 reusedProcess != null ? reusedProcess.namespace() : TestNamespace.nameFor(application.testClass());
         this.testRun = application.createTestRun(this);
         this.objectCache = new ObjectReadCache(SharedCluster.get(), testRun.objectAccess());
-        this.deadlineNanos = System.nanoTime() + 2 * application.timeout().toNanos();
         this.environment = new ProcessEnvironment(
                 namespace,
                 application.config(),
                 application.json(),
                 application.externalBeans(),
+                application.faultyBeanTypes(),
                 ExternalCallInterceptor.NONE);
         application.initialState().restore();
         this.initialState = captureExternalState();
-        this.recorder = new RunRecorder(namespace, this::captureExternalState, this::onCrash);
+        this.recorder = new RunRecorder(namespace, this::captureExternalState, this::onCrash, this::isReconciling);
         application.permissions().requestLog().addNamespace(namespace);
         application.cluster().setDelegate(new HttpTestCluster(testRun, namespace));
         try {
@@ -93,6 +86,10 @@ final class FaultRun implements RunningOperators, AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    Invariants invariants() {
+        return testRun.invariants();
     }
 
     FaultPlan plan() {
@@ -153,6 +150,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         if (faultPlan.atEnd() == Fault.RESTORE_AT_END) {
             restoreDependents();
         }
+        invariants().check();
     }
 
     private void restoreDependents() {
@@ -221,9 +219,14 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         OperatorProcess process = currentProcess;
         return process != null
                 && process.operators().isIdle()
+                && process.isIdle() // before the next check, which costs a request per object
                 && writtenObjects().allMatch(objectRef -> isObservedByOperators(objectRef, process.proxy()))
                 && process.isIdle()
                 && process.operators().isIdle();
+    }
+
+    private synchronized boolean isReconciling() {
+        return currentProcess != null && !currentProcess.operators().isIdle();
     }
 
     /** Fewer checks are needed here, because the proxy knows which events are in flight. */
@@ -274,18 +277,33 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     @Override
-    public boolean tryUnblock() {
-        if (hasFailed() || System.nanoTime() - deadlineNanos > 0) {
-            return false;
+    public WaitLimit limitObjectWait(Duration timeout) {
+        // A fault may make the operators start over.
+        WaitBudget budget = new WaitBudget(timeout.multipliedBy(2), faultPlan.hasFault());
+        return elapsed -> hasFailed() ? Optional.of(elapsed) : check(budget, elapsed, isIdle());
+    }
+
+    @Override
+    public WaitLimit limitIdleWait(Duration timeout) {
+        WaitBudget budget = new WaitBudget(timeout.multipliedBy(2), false);
+        return elapsed -> check(budget, elapsed, false);
+    }
+
+    private Optional<Duration> check(WaitBudget budget, Duration elapsed, boolean idle) {
+        WaitBudget.Decision decision = budget.next(elapsed, idle, progress());
+        if (decision instanceof WaitBudget.AdvanceClock(Duration by)) {
+            advanceClock(by);
         }
-        if (!faultPlan.hasFault() || !isIdle()) {
-            return true;
-        }
-        Duration clockJump = clockJumps.poll();
-        if (clockJump != null) {
-            advanceClock(clockJump);
-        }
-        return clockJump != null || !application.usesEmbeddedCluster();
+        return decision instanceof WaitBudget.TimeOut ? Optional.of(elapsed) : Optional.empty();
+    }
+
+    private long progress() {
+        return faultPlan.writes().stream()
+                .collect(Collectors.groupingBy(write -> List.of(write.verb(), write.kind()), Collectors.counting()))
+                .values()
+                .stream()
+                .mapToLong(count -> Math.min(count, MAX_PROGRESS_PER_OPERATION))
+                .sum();
     }
 
     private synchronized boolean hasFailed() {
@@ -296,6 +314,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     @Override
     public void close() {
         application.cluster().resetDelegate();
+        invariants().clear();
         try {
             application
                     .testContext()

@@ -155,6 +155,12 @@ final class HttpTestCluster implements TestCluster {
     @Deprecated
     public void awaitQuiet() {
         waiter.awaitIdle();
+        testRun.invariants().check();
+    }
+
+    @Override
+    public void addInvariant(String description, Predicate<ClusterSnapshot> condition) {
+        testRun.invariants().add(description, condition, new ClusterHistory(genericClient, namespace));
     }
 
     @Override

@@ -42,6 +42,7 @@ record OperatorProcess(
             Config config,
             KubernetesJson json,
             TestProvidedBeans externalBeans,
+            List<Class<?>> faultyBeanTypes,
             ExternalCallInterceptor callInterceptor) {
 
         /** Routes requests through the proxy, with immediate retries. */
@@ -57,7 +58,7 @@ record OperatorProcess(
                     .withWatchReconnectInterval(5)
                     .withRequestRetryBackoffInterval(5)
                     .build();
-            return new ProcessEnvironment(namespace, config, json, externalBeans, proxy::call);
+            return new ProcessEnvironment(namespace, config, json, externalBeans, faultyBeanTypes, proxy::call);
         }
 
         /**
@@ -65,8 +66,12 @@ record OperatorProcess(
          * post-processors that define the test's beans.
          */
         void register(BeanDefinitionRegistry beans) {
+            BeanFaults beanFaults = new BeanFaults(faultyBeanTypes, callInterceptor);
             beans.registerBeanDefinition(
-                    "davitTestOutside", new RootBeanDefinition(TestProvidedBeans.class, () -> externalBeans));
+                    "davitTestBeanFaults", new RootBeanDefinition(BeanFaults.class, () -> beanFaults));
+            beans.registerBeanDefinition(
+                    "davitTestOutside",
+                    new RootBeanDefinition(TestProvidedBeans.class, () -> externalBeans.processedBy(beanFaults)));
             beans.registerBeanDefinition(
                     "davitTestCalls", new RootBeanDefinition(ExternalCallInterceptor.class, () -> callInterceptor));
             RootBeanDefinition shared = new RootBeanDefinition(KubernetesJson.class, () -> json);
@@ -78,6 +83,7 @@ record OperatorProcess(
     /** Returns when the context has started; its operators may need a moment more. */
     static OperatorProcess start(PreparedProcess preparedProcess, ProcessEnvironment environment, ApiProxy proxy) {
         ConfigurableApplicationContext context = preparedProcess.start(environment.withProxy(proxy));
+        context.getBean(BeanFaults.class).afterStartup();
         return new OperatorProcess(
                 context,
                 environment.namespace(),
@@ -111,6 +117,9 @@ record OperatorProcess(
 
     @Override
     public void close() {
+        if (context.isActive()) {
+            context.getBean(BeanFaults.class).beforeShutdown();
+        }
         context.close();
         proxy.close();
     }

@@ -153,6 +153,7 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                         cluster,
                         beans.getBean(TestedPermissions.class),
                         !(cluster instanceof EmbeddedCluster)),
-                new AppliedObjects());
+                new AppliedObjects(),
+                new Invariants());
     }
 }

@@ -1,12 +1,13 @@
 package io.davit.test;
 
+import java.util.Optional;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.TestContextAnnotationUtils.AnnotationDescriptor;
 import org.springframework.test.context.TestExecutionListener;
 
-/** Checks for denied operator requests after each test, and stops the operators after the test class. */
+/** Checks invariants and denied requests after each test, and stops the operators after the test class. */
 final class OperatorTestLifecycle implements TestExecutionListener {
 
     /** Returns the class whose namespace a test uses: its own, or the enclosing {@code @OperatorTest} class. */
@@ -22,14 +23,42 @@ final class OperatorTestLifecycle implements TestExecutionListener {
         return owner;
     }
 
+    @Override
+    public void beforeTestMethod(TestContext context) {
+        if (findRun(context).filter(run -> !run.invariants().isEmpty()).isPresent()) {
+            throw new IllegalStateException(
+                    "an invariant lasts for one test: add it in the test or in a @BeforeEach method");
+        }
+    }
+
+    /** Runs before the {@code @AfterEach} methods, which may delete what an invariant requires. */
+    @Override
+    public void afterTestExecution(TestContext context) {
+        findRun(context).map(TestRun::invariants).ifPresent(invariants -> {
+            try {
+                if (context.getTestException() == null) {
+                    invariants.check();
+                }
+            } finally {
+                invariants.clear();
+            }
+        });
+    }
+
     /** A denied request fails the test, even if the operator recovered from it. */
     @Override
     public void afterTestMethod(TestContext context) {
-        if (TestContextAnnotationUtils.hasAnnotation(context.getTestClass(), OperatorTest.class)
-                && context.hasApplicationContext()) {
-            DeniedRequests.assertNone(
-                    context.getApplicationContext().getBean(TestRun.class).operators());
-        }
+        findRun(context).ifPresent(run -> {
+            run.invariants().clear();
+            DeniedRequests.assertNone(run.operators());
+        });
+    }
+
+    private static Optional<TestRun> findRun(TestContext context) {
+        return TestContextAnnotationUtils.hasAnnotation(context.getTestClass(), OperatorTest.class)
+                        && context.hasApplicationContext()
+                ? Optional.of(context.getApplicationContext().getBean(TestRun.class))
+                : Optional.empty();
     }
 
     /** Most tests leave their resources to the cleanup, for which operators also need permissions. */

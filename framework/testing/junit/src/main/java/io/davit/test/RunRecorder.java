@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,17 +28,27 @@ final class RunRecorder implements RunObserver {
     private final String namespace;
     private final Supplier<Ending> externalState;
     private final Runnable onCrash;
+    private final BooleanSupplier busy;
     private int runningCallCount;
 
     /** @param externalState reads the state of the fakes */
-    RunRecorder(String namespace, Supplier<Ending> externalState, Runnable onCrash) {
+    RunRecorder(String namespace, Supplier<Ending> externalState, Runnable onCrash, BooleanSupplier busy) {
         this.namespace = namespace;
         this.externalState = externalState;
         this.onCrash = onCrash;
+        this.busy = busy;
+    }
+
+    @Override
+    public boolean isBusy() {
+        return busy.getAsBoolean();
     }
 
     @Override
     public void died() {
+        synchronized (this) {
+            runningCallCount = 0; // a call that crashes halfway does not return
+        }
         onCrash.run();
     }
 
@@ -69,7 +80,7 @@ final class RunRecorder implements RunObserver {
 
     @Override
     public synchronized void callEnded() {
-        runningCallCount--;
+        runningCallCount = Math.max(0, runningCallCount - 1);
         recordExternalState(false);
     }
 

@@ -40,9 +40,14 @@ interface RunningOperators {
         var unused = request.get();
     }
 
-    /** Called when a wait times out. Returns true if it did something that warrants waiting again. */
-    default boolean tryUnblock() {
-        return false;
+    /** Returns the limit for one wait for an object. */
+    default WaitLimit limitObjectWait(Duration timeout) {
+        return WaitLimit.of(timeout);
+    }
+
+    /** Returns the limit for one wait until the operators are idle. */
+    default WaitLimit limitIdleWait(Duration timeout) {
+        return WaitLimit.of(timeout);
     }
 
     /** Returns a message for each request denied since the last call, with the rule that would allow it. */

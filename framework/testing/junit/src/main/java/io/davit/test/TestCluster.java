@@ -82,6 +82,19 @@ public interface TestCluster {
     void awaitQuiet();
 
     /**
+     * Requires that a condition holds now and after every write, by any client, until the test method ends. A violation
+     * fails the next wait or else the test, however briefly it lasted.
+     *
+     * <p>The condition is evaluated later, against the cluster's history, so it must depend only on its argument. An
+     * exception from it counts as a violation.
+     *
+     * @param description names the invariant in the failure, such as {@code at most one member is down}
+     */
+    default void addInvariant(String description, Predicate<ClusterSnapshot> condition) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support invariants");
+    }
+
+    /**
      * Simulates a missing built-in controller: waits until the operators have created the object, then sets the status
      * of a ready Deployment, a complete Job or a running Pod. If the cluster has controllers, it waits for them
      * instead; if that cluster has no nodes, it reports the workload's pods as ready or succeeded meanwhile.

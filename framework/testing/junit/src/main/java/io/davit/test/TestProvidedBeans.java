@@ -60,6 +60,13 @@ record TestProvidedBeans(Map<String, Object> beansByName) implements BeanFactory
                 && !Controller.class.isAssignableFrom(type);
     }
 
+    /** Spring does not post-process the beans that are registered as instances. */
+    TestProvidedBeans processedBy(BeanFaults faults) {
+        Map<String, Object> processed = new LinkedHashMap<>(beansByName);
+        processed.replaceAll((name, bean) -> faults.postProcessAfterInitialization(bean, name));
+        return new TestProvidedBeans(processed);
+    }
+
     /** Registers the beans in another context, which does not close them. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {

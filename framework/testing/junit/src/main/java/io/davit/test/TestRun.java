@@ -18,4 +18,5 @@ record TestRun(
         boolean collectsGarbage,
         Duration timeout,
         RunningOperators operators,
-        AppliedObjects appliedObjects) {}
+        AppliedObjects appliedObjects,
+        Invariants invariants) {}

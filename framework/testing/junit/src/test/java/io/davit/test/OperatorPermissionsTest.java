@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -97,7 +98,8 @@ class OperatorPermissionsTest {
     @Test
     void revokesClusterWideAccessAfterFaultExploration(
             @Autowired Curious curious, @Autowired TestRun run, @Autowired ConfigurableApplicationContext context) {
-        ApplicationUnderFaults.of(OperatorPermissionsTest.class, context).close();
+        ApplicationUnderFaults.of(OperatorPermissionsTest.class, context, List.of())
+                .close();
 
         curious.readOtherNamespace();
         assertThat(run.operators().describeDeniedRequests())

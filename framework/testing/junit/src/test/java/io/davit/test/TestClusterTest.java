@@ -77,7 +77,8 @@ class TestClusterTest {
                 false,
                 timeout,
                 none,
-                new AppliedObjects());
+                new AppliedObjects(),
+                new Invariants());
         return new HttpTestCluster(run, namespace);
     }
 
@@ -110,6 +111,44 @@ class TestClusterTest {
         ConfigMap changed =
                 cluster.apply(new ConfigMapBuilder(read).removeFromData("size").build());
         assertThat(changed.getData()).containsOnlyKeys("colour");
+    }
+
+    @Test
+    void reportsATransientViolationOfAnInvariant() {
+        cluster.addInvariant("no settings", state -> state.list(ConfigMap.class).isEmpty());
+        cluster.delete(cluster.apply(CONFIG_MAP_YAML));
+
+        assertThatThrownBy(cluster::awaitIdle)
+                .hasMessageStartingWith(
+                        "the invariant \"no settings\" is violated after ConfigMap settings was created");
+    }
+
+    @Test
+    void showsInvariantsAllKindsAtTheSameMoment() {
+        String secretYaml = CONFIG_MAP_YAML.replace("ConfigMap", "Secret");
+        cluster.addInvariant(
+                "the Secret outlives the ConfigMap",
+                state -> state.list(ConfigMap.class).isEmpty()
+                        || !state.list(Secret.class).isEmpty());
+        Secret secret = cluster.apply(secretYaml);
+        cluster.delete(cluster.apply(CONFIG_MAP_YAML));
+        cluster.delete(secret);
+        cluster.awaitIdle();
+
+        cluster.apply(secretYaml);
+        cluster.apply(CONFIG_MAP_YAML);
+        cluster.delete(secret);
+        cluster.apply(secretYaml);
+        assertThatThrownBy(() -> cluster.await(ConfigMap.class, "other"))
+                .hasMessageContaining("is violated after Secret settings was deleted");
+    }
+
+    @Test
+    void treatsAnExceptionAsAViolation() {
+        assertThatThrownBy(() -> cluster.addInvariant(
+                        "immutable",
+                        state -> state.list(ConfigMap.class).getFirst().getImmutable()))
+                .hasMessageContaining("does not hold when it is added: java.util.NoSuchElementException");
     }
 
     @Test

@@ -67,6 +67,9 @@ public final class ApiProxy implements AutoCloseable {
     /** How long the operator must be inactive before delayed watch events are released. */
     private static final Duration EVENT_RELEASE_DELAY = Duration.ofMillis(40);
 
+    /** The same for an operator that is busy, which may be slow or may be waiting for those events. */
+    private static final Duration MAX_EVENT_RELEASE_DELAY = Duration.ofSeconds(1);
+
     /** How long the operator must be inactive to count as idle. */
     private static final Duration IDLE_THRESHOLD = Duration.ofMillis(8);
 
@@ -369,7 +372,7 @@ public final class ApiProxy implements AutoCloseable {
                 try {
                     do {
                         Thread.sleep(EVENT_RELEASE_DELAY.dividedBy(10));
-                    } while (!isIdleFor(adjustForLatency(EVENT_RELEASE_DELAY)));
+                    } while (!shouldReleaseEvents());
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
@@ -378,6 +381,11 @@ public final class ApiProxy implements AutoCloseable {
                 delaysEvents = false;
             });
         }
+    }
+
+    private boolean shouldReleaseEvents() {
+        return isIdleFor(MAX_EVENT_RELEASE_DELAY)
+                || (isIdleFor(adjustForLatency(EVENT_RELEASE_DELAY)) && !observer.isBusy());
     }
 
     private void proxyWatch(HttpExchange exchange) throws IOException, InterruptedException {

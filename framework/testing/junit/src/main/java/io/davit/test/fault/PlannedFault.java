@@ -35,7 +35,8 @@ public record PlannedFault(Fault fault, Write write, int nth) {
 
     /** Returns the ID that selects this fault on the command line. It is the same in every run and on every machine. */
     public String seed() {
-        return Integer.toUnsignedString(toString().hashCode());
+        return Integer.toUnsignedString(
+                fault.describeOriginally(describeWrite(), write.kind()).hashCode());
     }
 
     /**
@@ -44,7 +45,11 @@ public record PlannedFault(Fault fault, Write write, int nth) {
      */
     @Override
     public String toString() {
-        return fault.describe((nth == 1 ? "" : "the " + ordinal() + " ") + "'" + write + "'", write.kind());
+        return fault.describe(describeWrite(), write.kind());
+    }
+
+    String describeWrite() {
+        return (nth == 1 ? "" : "the " + ordinal() + " ") + "'" + write + "'";
     }
 
     private String ordinal() {

@@ -12,4 +12,9 @@ public interface RunObserver {
     default void callStarted() {}
 
     default void callEnded() {}
+
+    /** Returns whether the process is known to be working, even if it sends no requests. */
+    default boolean isBusy() {
+        return false;
+    }
 }

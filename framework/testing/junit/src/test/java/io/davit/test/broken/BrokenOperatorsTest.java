@@ -28,8 +28,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.bean.override.convention.TestBean;
 
-/** Runs tests that fail, and reads what they say. */
-@Tag("e2e")
+/** Runs the tests of faulty operators, and checks their failure messages. */
+@Tag("slow")
 class BrokenOperatorsTest {
 
     static final String ORDER_YAML =
@@ -47,14 +47,14 @@ class BrokenOperatorsTest {
         session.close();
     }
 
-    /** What the only failure of a test class says. */
+    /** Returns the message of the only failure in a test class. */
     private static String runAndGetOnlyFailure(Class<?> test) {
         List<String> failures = runAndCollectMessages(test).getOrDefault(Status.FAILED, List.of());
         assertThat(failures).hasSize(1);
         return failures.getFirst();
     }
 
-    /** Of the runs that did not pass. */
+    /** Returns the messages of the runs that did not pass. */
     private static Map<Status, List<String>> runAndCollectMessages(Class<?> test) {
         Map<Status, List<String>> messages = new EnumMap<>(Status.class);
         session.getLauncher().execute(request().selectors(selectClass(test)).build(), new TestExecutionListener() {
@@ -108,6 +108,7 @@ class BrokenOperatorsTest {
     @OperatorTest(BelievesItsCache.class)
     static class StaleCacheScenario {
 
+        /** Uses the fault's name from earlier releases. */
         @ExploreFaults("the watch is late to tell of 'create ConfigMap tea-*'")
         void createsAnInvoice(TestCluster cluster) {
             applyOrder(cluster);
@@ -118,7 +119,7 @@ class BrokenOperatorsTest {
     void findsAStaleCacheRead() {
         assertThat(runAndGetOnlyFailure(StaleCacheScenario.class))
                 .startsWith(
-                        "When the watch is late to tell of 'create ConfigMap tea-*', the test ends in a different state:")
+                        "When the watch event for 'create ConfigMap tea-*' is delayed, the test ends in a different state:")
                 .contains("ConfigMap: 2 instead of 1 (tea-");
     }
 
@@ -227,7 +228,7 @@ class BrokenOperatorsTest {
     @OperatorTest(Reserves.class)
     static class IdempotentCallScenario extends WithWarehouse {
 
-        @ExploreFaults
+        @ExploreFaults(atCallsOf = Warehouse.class)
         void reservesAndReleases(TestCluster cluster) {
             Order order = cluster.awaitReady(cluster.apply(ORDER_YAML));
             cluster.delete(order);
@@ -238,6 +239,90 @@ class BrokenOperatorsTest {
     @Test
     void acceptsIdempotentExternalCalls() {
         assertThat(runAndCollectMessages(IdempotentCallScenario.class)).doesNotContainKey(Status.FAILED);
+    }
+
+    @OperatorTest(DatabaseUsers.class)
+    static class BeanCallScenario {
+
+        @TestBean
+        Database database;
+
+        static Database database() {
+            return new Database();
+        }
+
+        @ExploreFaults(atWrites = false, atCallsOf = Database.class)
+        void createsAUser(TestCluster cluster) {
+            cluster.awaitReady(cluster.apply(ORDER_YAML));
+        }
+
+        @ExploreFaults(atWrites = false, atCallsOf = Database.class)
+        void dropsAUser(TestCluster cluster) {
+            Order order = cluster.awaitReady(cluster.apply(ORDER_YAML));
+            cluster.delete(order);
+            cluster.awaitDeleted(order);
+        }
+
+        @ExploreFaults(atCallsOf = Warehouse.class)
+        void namesAnUnusedBean(TestCluster cluster) {
+            createsAUser(cluster);
+        }
+    }
+
+    @Test
+    void findsBugsBetweenTheCallsOfABean() {
+        assertThat(runAndCollectMessages(BeanCallScenario.class).get(Status.FAILED))
+                .satisfiesExactlyInAnyOrder(
+                        message -> assertThat(message)
+                                .contains(
+                                        "When the operator dies before 'call Database.grant'",
+                                        "Database.grants: 0 instead of 1"),
+                        message -> assertThat(message)
+                                .contains("When 'call Database.drop' fails", "Database.users: 1 instead of 0"),
+                        message -> assertThat(message).contains("names Warehouse, but the operators call no bean"));
+    }
+
+    @OperatorTest(PollingProcedure.class)
+    static class PollingScenario {
+
+        @ExploreFaults("'call PollingProcedure.pack tea' fails")
+        void finishes(TestCluster cluster) {
+            cluster.awaitReady(cluster.apply(ORDER_YAML));
+        }
+    }
+
+    @Test
+    void acceptsAProcedureWithManyWaits() {
+        assertThat(runAndCollectMessages(PollingScenario.class)).isEmpty();
+    }
+
+    @OperatorTest(UncheckedCreateReconciler.class)
+    static class InvariantScenario {
+
+        @ExploreFaults
+        void createsOneInvoice(TestCluster cluster) {
+            cluster.addInvariant(
+                    "at most one invoice", state -> state.list(ConfigMap.class).size() <= 1);
+            applyOrder(cluster);
+        }
+
+        @Test
+        void endsWithoutAWait(TestCluster cluster) {
+            cluster.addInvariant("no orders", state -> state.list(Order.class).isEmpty());
+            cluster.apply(ORDER_YAML);
+        }
+    }
+
+    @Test
+    void checksInvariantsWithAndWithoutFaults() {
+        assertThat(runAndCollectMessages(InvariantScenario.class).get(Status.FAILED))
+                .satisfiesExactlyInAnyOrder(
+                        message -> assertThat(message)
+                                .contains(
+                                        "When the operator dies before 'apply status of Order tea'",
+                                        "\"at most one invoice\" is violated after ConfigMap tea-"),
+                        message ->
+                                assertThat(message).contains("\"no orders\" is violated after Order tea was created"));
     }
 
     abstract static class RestartScenario {
@@ -278,7 +363,7 @@ class BrokenOperatorsTest {
     @OperatorTest(InMemoryWaitReconciler.class)
     static class MissedEventScenario {
 
-        @ExploreFaults
+        @ExploreFaults("the operator dies before 'apply status of Order tea'")
         void waitsForThePayment(TestCluster cluster) {
             cluster.apply(ORDER_YAML);
             ConfigMap invoice = cluster.await(ConfigMap.class, "tea");

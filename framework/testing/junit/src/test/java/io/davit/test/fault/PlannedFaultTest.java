@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlannedFaultTest {
 
@@ -20,7 +22,21 @@ class PlannedFaultTest {
                 .contains(
                         "the operator dies after 'apply Secret login'",
                         "the operator dies after the 2nd 'apply Secret login'",
-                        "the answer to 'apply Secret login' is lost");
+                        "the response to 'apply Secret login' is lost");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONFLICT, a conflict refuses %s",
+        "LOST_ANSWER, the answer to %s is lost",
+        "LATE_WATCH, the watch is late to tell of %s",
+        "ENDED_WATCHES, all watches end at %s"
+    })
+    void keepsReleasedNamesAndSeeds(Fault fault, String template) {
+        String name = template.formatted("the 2nd 'apply Secret login'");
+
+        assertThat(FaultNames.of(new PlannedFault(fault, write("apply", "login"), 2)))
+                .contains(name, Integer.toUnsignedString(name.hashCode()));
     }
 
     @Test
