@@ -40,14 +40,18 @@ class PublicApiTest {
 
         assertThat(types)
                 .contains("io.davit.operator.Operator")
-                .filteredOn(type -> entries.stream().noneMatch(entry -> covers(entry, type)))
+                .filteredOn(type -> !entries.contains(type))
                 .as("types that .ci/public-api lacks")
                 .isEmpty();
     }
 
-    private static boolean covers(String entry, String type) {
-        return entry.endsWith(".*")
-                ? type.startsWith(entry.substring(0, entry.length() - 1))
-                : entry.equals(type) || entry.equals(type.substring(0, type.lastIndexOf('.')));
+    /** A package or a wildcard would publish each type that is added to it. */
+    @Test
+    void listsSingleTypes() throws IOException {
+        assertThat(Files.readAllLines(Path.of("../.ci/public-api")))
+                .filteredOn(line -> !line.isEmpty() && !line.startsWith("#"))
+                .doesNotHaveDuplicates()
+                .allMatch(TYPE_NAME_PATTERN.asMatchPredicate())
+                .noneMatch(type -> type.contains(".internal."));
     }
 }
