@@ -13,8 +13,8 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @OperatorTest(WebPages.class)
 class WebPagesTest {
@@ -37,15 +37,17 @@ class WebPagesTest {
     }
 
     @ExploreFaults
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void servesThePageDespiteFaults(TestCluster cluster) {
+        cluster.addInvariant("no server runs without its page",
+                state -> state.list(Deployment.class).isEmpty() || !state.list(ConfigMap.class).isEmpty());
         WebPage page = cluster.apply(PAGE);
         cluster.simulateReady(Deployment.class, "hello");
         cluster.awaitReady(page);
     }
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void dropsTheIngressThroughRestoresAndRestarts(TestCluster cluster) {
         cluster.apply(PAGE);
         Ingress ingress = cluster.await(Ingress.class, "hello");
