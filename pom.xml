@@ -426,7 +426,7 @@
         <excludedGroups>none</excludedGroups>
       </properties>
     </profile>
-    <!-- Adds the packages, the slow tests, and those of operators/e2e that are tagged main-job. -->
+    <!-- Adds the packages, the slow tests, and the e2e tests that are tagged main-job. -->
     <profile>
       <id>main-jobs</id>
       <modules>
@@ -435,7 +435,7 @@
       </modules>
       <properties>
         <distribution.phase>package</distribution.phase>
-        <excludedGroups>e2e</excludedGroups>
+        <excludedGroups>e2e &amp; !main-job</excludedGroups>
       </properties>
     </profile>
     <!-- With deploy: signed artifacts with sources and Javadoc, as a repository in target/repository. -->

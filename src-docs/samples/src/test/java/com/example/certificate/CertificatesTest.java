@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @OperatorTest(Certificates.class)
 class CertificatesTest {
@@ -59,7 +58,7 @@ class CertificatesTest {
     }
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void keepsItsKeyThroughRestoresAndRestarts(TestCluster cluster) throws Exception {
         cluster.apply(Issuer.named("ca"));
         cluster.awaitReady(cluster.apply(SHOP));

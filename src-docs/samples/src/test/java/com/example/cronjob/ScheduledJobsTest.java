@@ -12,8 +12,8 @@ import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @OperatorTest(CronJobs.class)
 class ScheduledJobsTest {
@@ -30,7 +30,7 @@ class ScheduledJobsTest {
             """;
 
     @ExploreFaults
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void startOnceDespiteFaults(TestCluster cluster) {
         cluster.apply(REPORT);
         cluster.advance(Duration.ofMinutes(5));
@@ -38,7 +38,7 @@ class ScheduledJobsTest {
     }
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void keepTheirRunThroughRestoresAndRestarts(TestCluster cluster) {
         cluster.apply(REPORT);
         cluster.advance(Duration.ofMinutes(5));

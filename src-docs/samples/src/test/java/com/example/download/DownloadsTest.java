@@ -12,8 +12,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @OperatorTest(Downloads.class)
 class DownloadsTest {
@@ -49,7 +49,7 @@ class DownloadsTest {
     }
 
     @ExploreFaults
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void readsTheFileDespiteFaults(TestCluster cluster) {
         cluster.awaitReady(cluster.apply("""
                 apiVersion: example.com/v1
@@ -60,7 +60,7 @@ class DownloadsTest {
     }
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTART_BETWEEN_CHANGES})
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void readsAnotherFileThroughRestarts(TestCluster cluster) {
         for (String file : List.of("DownloadsTest.class", "Downloads.class"))
             cluster.awaitReady(cluster.apply("""

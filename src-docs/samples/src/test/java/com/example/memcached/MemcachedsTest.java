@@ -11,8 +11,8 @@ import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @OperatorTest(Memcacheds.class)
 class MemcachedsTest {
@@ -40,7 +40,7 @@ class MemcachedsTest {
     }
 
     @ExploreFaults
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void runsDespiteFaults(TestCluster cluster) {
         Memcached cache = cluster.apply(CACHE);
         cluster.simulateReady(Deployment.class, "cache");
@@ -48,7 +48,7 @@ class MemcachedsTest {
     }
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void scalesUpThroughRestoresAndRestarts(TestCluster cluster) {
         cluster.apply(CACHE);
         cluster.await(Deployment.class, "cache");

@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.springframework.test.context.bean.override.convention.TestBean;
 
 @OperatorTest(Schemas.class)
@@ -48,7 +47,7 @@ class SchemasTest {
     }
 
     @ExploreFaults
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void createsASchemaDespiteFaults(TestCluster cluster) {
         Schema old = cluster.awaitReady(cluster.apply(SCHEMA.replace("shop", "old")));
         cluster.awaitReady(cluster.apply(SCHEMA));
@@ -57,7 +56,7 @@ class SchemasTest {
     }
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
-    @Tag("e2e")
+    @Tag("slow")
     void keepsItsPasswordThroughRestoresAndRestarts(TestCluster cluster) {
         cluster.awaitReady(cluster.apply(SCHEMA));
         cluster.awaitReady(cluster.apply(SCHEMA.replace("utf8mb4", "latin1")));

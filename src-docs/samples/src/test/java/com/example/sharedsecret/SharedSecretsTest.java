@@ -9,8 +9,8 @@ import io.davit.test.ExploreFaults;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Secret;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @OperatorTest(SharedSecrets.class)
 class SharedSecretsTest {
@@ -43,7 +43,7 @@ class SharedSecretsTest {
     }
 
     @ExploreFaults
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void copiesTheSecretDespiteFaults(TestCluster cluster) {
         cluster.apply(GUEST);
         Secret registry = cluster.apply(REGISTRY);
@@ -53,7 +53,7 @@ class SharedSecretsTest {
     }
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void deletesTheCopyThroughRestoresAndRestarts(TestCluster cluster) {
         cluster.apply(GUEST);
         cluster.apply(REGISTRY);

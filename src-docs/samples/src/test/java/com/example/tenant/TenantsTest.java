@@ -13,8 +13,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @OperatorTest(Tenants.class)
 class TenantsTest {
@@ -39,14 +39,14 @@ class TenantsTest {
     }
 
     @ExploreFaults
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void hasItsNamespacesDespiteFaults(TestCluster cluster) {
         // Tenants have no namespace: acme may be there from another test.
         cluster.awaitReady(cluster.apply(TENANT.replace("acme", "umbrella").replace("[dev, prod]", "[dev]")));
     }
 
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void dropsAStageThroughRestoresAndRestarts(TestCluster cluster) {
         String initech = TENANT.replace("acme", "initech");
         cluster.awaitReady(cluster.apply(initech));

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.springframework.test.context.bean.override.convention.TestBean;
 
 @Tag("slow")
@@ -157,7 +156,6 @@ class PostgresTest {
     }
 
     @ExploreFaults
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
     void upgradesDespiteFaults(TestCluster cluster) {
         upgrade(cluster);
     }

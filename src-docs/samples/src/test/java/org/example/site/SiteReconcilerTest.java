@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
@@ -50,7 +50,7 @@ class SiteReconcilerTest {
     }
 
     @ExploreFaults
-    @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
+    @Tag("slow")
     void publishesTheSiteDespiteFaults(TestCluster cluster) {
         cluster.apply(SITE);
         cluster.simulateReady(Deployment.class, "shop");

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The charts as the real helm renders them. */
 @Tag("e2e")
+@Tag("main-job")
 class HelmTest {
 
     @TempDir

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the values of a generated chart do to its manifests. */
 @Tag("e2e")
+@Tag("main-job")
 class HelmValuesTest {
 
     private static final String IMAGE_DIGEST = "sha256:" + "a".repeat(64);
