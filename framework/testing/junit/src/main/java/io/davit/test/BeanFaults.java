@@ -1,7 +1,7 @@
 package io.davit.test;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
+import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.test.fault.Write;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package io.davit.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
+import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
