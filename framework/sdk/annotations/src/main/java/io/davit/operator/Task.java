@@ -21,6 +21,13 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Task {
     /**
+     * An annotation such as {@code example.com/defragment}, or a field such as {@code spec.rotation}. The task then runs
+     * once each time that its value changes, after the previous run has finished. Without a value, it does not run and
+     * does not affect {@code Ready}.
+     */
+    String on() default "";
+
+    /**
      * The number of failed attempts after which the task fails. A graceful shutdown or a pause does not count, unless
      * this is 1: such a task is never repeated after an interruption.
      */

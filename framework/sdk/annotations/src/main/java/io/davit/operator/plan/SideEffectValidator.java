@@ -5,6 +5,7 @@ import io.davit.operator.Task;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.core.ResolvableType;
@@ -14,6 +15,8 @@ import org.springframework.util.StringUtils;
 /** Validates {@code @External}, {@code @Task} and {@code @Cleanup} methods. */
 record SideEffectValidator(Class<?> operatorClass, Class<?> resourceType, List<Step> steps, List<String> errors) {
     private static final Pattern TASK_NAME_PATTERN = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,49}");
+
+    private static final Pattern ANNOTATION_KEY_PATTERN = Pattern.compile("[-.a-z0-9]{1,253}/[-.\\w]{1,63}");
 
     void validate(Step step) {
         switch (step.role()) {
@@ -103,6 +106,9 @@ record SideEffectValidator(Class<?> operatorClass, Class<?> resourceType, List<S
                     ": '%s' cannot be part of a condition type; set a name of at most 50 letters and digits"
                             .formatted(step.stateKey()));
         }
+        if (!task.on().isEmpty()) {
+            validateTrigger(step, task.on());
+        }
         if (task.attempts() < 1) {
             addError(step, ": attempts must be at least 1");
         }
@@ -117,16 +123,40 @@ record SideEffectValidator(Class<?> operatorClass, Class<?> resourceType, List<S
         }
     }
 
+    private void validateTrigger(Step step, String source) {
+        Optional<Class<?>> field = source.startsWith("spec.") ? findFieldType(source) : Optional.empty();
+        if (field.isEmpty() && !ANNOTATION_KEY_PATTERN.matcher(source).matches()) {
+            addError(
+                    step,
+                    ": on = '%s' is neither a field of the spec nor an annotation such as example.com/run"
+                            .formatted(source));
+        } else if (field.filter(Class::isPrimitive).isPresent()) {
+            addError(
+                    step,
+                    ": on = '%s' is a primitive, which always has a value; use its wrapper type".formatted(source));
+        }
+        steps(Role.READY)
+                .filter(other -> other.inputStepNames().anyMatch(step.name()::equals))
+                .forEach(other ->
+                        addError(other, " cannot tell the runs of '%s' apart; remove it".formatted(step.name())));
+    }
+
     private boolean isBooleanField(String path) {
+        return findFieldType(path)
+                .filter(type -> type == boolean.class || type == Boolean.class)
+                .isPresent();
+    }
+
+    private Optional<Class<?>> findFieldType(String path) {
         Class<?> owner = resourceType;
         for (String name : StringUtils.delimitedListToStringArray(path, ".")) {
             Field field = ReflectionUtils.findField(owner, name);
             if (field == null) {
-                return false;
+                return Optional.empty();
             }
             owner = ResolvableType.forField(field, owner).toClass();
         }
-        return owner == boolean.class || owner == Boolean.class;
+        return Optional.of(owner);
     }
 
     private void validateInterval(Step step, String attribute, String value) {

@@ -83,6 +83,23 @@ class TasksTest {
         }
     }
 
+    @Operator(name = "rotations", selector = "for=rotations")
+    static class Rotations {
+        static final Semaphore PERMITS = new Semaphore(0);
+
+        @Task(on = "spec.value")
+        void rotate(Item item) throws InterruptedException {
+            CALLS.add(Resources.name(item) + " rotate " + item.value());
+            PERMITS.acquire();
+        }
+
+        @Task(on = "example.com/defragment")
+        void defragment(Item item) {
+            CALLS.add(Resources.name(item) + " defragment");
+            throw new Stalled("NoSpace", "the disk is full");
+        }
+    }
+
     private static TestServer server;
     private static Items items;
     private static ConfigurableApplicationContext application;
@@ -93,7 +110,7 @@ class TasksTest {
         server.installCrds(Item.class);
         items = new Items(server);
         application = server.startApplication(
-                List.of(Exports.class, Mails.class), "davit.operator.retry.initial-interval=20ms");
+                List.of(Exports.class, Mails.class, Rotations.class), "davit.operator.retry.initial-interval=20ms");
     }
 
     @AfterAll
@@ -137,6 +154,37 @@ class TasksTest {
         items.awaitReadyReason(item, "Reconciled");
         assertThat(statusNote("resumed")).isEqualTo("done");
         assertThat(callsOf("resumed")).containsExactly("attempt 1 from null", "checkpoint", "attempt 1 from half");
+    }
+
+    @Test
+    void runsOncePerValueAndOneRunAtATime() {
+        items.applyAndAwaitReconciled("rotations", "keys", null);
+        items.apply("rotations", "keys", "1");
+        TestServer.await("the first run", () -> !callsOf("keys").isEmpty());
+        Item item = items.apply("rotations", "keys", "2");
+        items.awaitReadyReason(item, "Progressing");
+        assertThat(callsOf("keys")).containsExactly("rotate 1");
+
+        Rotations.PERMITS.release(2);
+        items.awaitReadyReason(item, "Reconciled");
+        simulateCrash(item);
+        items.applyAndAwaitReconciled("rotations", "keys", null);
+        items.applyAndAwaitReconciled("rotations", "keys", "2");
+
+        assertThat(callsOf("keys")).containsExactly("rotate 1", "rotate 2");
+    }
+
+    @Test
+    void failedRunBlocksReadyUntilItsAnnotationIsRemoved() {
+        Item item = items.applyAndAwaitReconciled("rotations", "disk", null);
+        items.mergePatch(item, "{'metadata':{'annotations':{'example.com/defragment':'monday'}}}");
+        items.awaitReadyReason(item, "NoSpace");
+        items.mergePatch(item, "{'metadata':{'annotations':{'example.com/defragment':null}}}");
+        items.awaitReadyReason(item, "Reconciled");
+        items.mergePatch(item, "{'metadata':{'annotations':{'example.com/defragment':'tuesday'}}}");
+        items.awaitReadyReason(item, "NoSpace");
+
+        assertThat(callsOf("disk")).hasSize(2);
     }
 
     @Test

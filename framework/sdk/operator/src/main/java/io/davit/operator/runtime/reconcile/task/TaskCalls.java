@@ -1,11 +1,13 @@
 package io.davit.operator.runtime.reconcile.task;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.operator.Stalled;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Input;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Digest;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
@@ -113,8 +115,25 @@ public record TaskCalls(
     boolean isCancelled(Step step, HasMetadata resource) {
         String field = step.taskAnnotation().cancelledBy();
         return Annotations.isTrue(resource, CANCEL_ANNOTATION)
-                || (!field.isEmpty()
-                        && api.tree(resource).at("/" + field.replace('.', '/')).asBoolean());
+                || (!field.isEmpty() && fieldOf(resource, field).asBoolean());
+    }
+
+    /** Returns the digest of the value that requests a run, or an empty string if there is none. */
+    String requestOf(Step step, HasMetadata resource) {
+        String source = step.taskAnnotation().on();
+        if (source.isEmpty()) {
+            return "";
+        }
+        JsonNode value = source.contains("/")
+                ? api.valueTree(Annotations.get(resource, source).orElse(""))
+                : fieldOf(resource, source);
+        boolean absent =
+                value.isContainerNode() ? value.isEmpty() : value.asText("").isEmpty();
+        return absent ? "" : Long.toHexString(Digest.compute(value));
+    }
+
+    private JsonNode fieldOf(HasMetadata resource, String path) {
+        return api.tree(resource).at("/" + path.replace('.', '/'));
     }
 
     /** Calls the task's {@code @Ready} method, if it has one. */

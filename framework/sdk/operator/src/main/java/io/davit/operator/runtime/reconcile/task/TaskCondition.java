@@ -4,6 +4,7 @@ import io.davit.operator.plan.Step;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,7 +16,8 @@ import org.springframework.util.StringUtils;
 /**
  * The stored form of a {@link TaskRecord}. The condition {@code <Name>Succeeded} is {@code Unknown} until the task
  * finishes. {@code <Name>AttemptFailed} counts the failed attempts in a reason such as {@code Error:2}, because a CRD may
- * have no other field for it, and both must be written atomically.
+ * have no other field for it, and both must be written atomically. Likewise, {@code <Name>Requested} identifies the run of a
+ * task with {@code on}.
  */
 public final class TaskCondition {
     static final String RUNNING_REASON = "Running";
@@ -29,10 +31,16 @@ public final class TaskCondition {
     private static final Pattern RELEASED_PREFIX =
             Pattern.compile("^\\[failed attempts: (?<count>\\d{1,9})] (?=(?<crash>the operator stopped )?)");
 
+    private static final Pattern RUN_REASON = Pattern.compile("Run:(?<number>\\d{1,9}):(?<request>\\w+)");
+
     private TaskCondition() {}
 
     public static Stream<String> conditionTypes(Step task) {
-        return Stream.of(conditionType(task), attemptsType(task));
+        return Stream.of(conditionType(task), attemptsType(task), runType(task));
+    }
+
+    private static String runType(Step task) {
+        return StringUtils.capitalize(task.stateKey()) + "Requested";
     }
 
     static String conditionType(Step task) {
@@ -57,8 +65,17 @@ public final class TaskCondition {
                     counted && attempts.group("crash") != null,
                     Instant.parse(outcome.getLastTransitionTime()),
                     state == TaskRecord.State.FAILED ? outcome.getReason() : "",
-                    RELEASED_PREFIX.matcher(message).replaceFirst(""));
+                    RELEASED_PREFIX.matcher(message).replaceFirst(""),
+                    readRun(task, conditions));
         });
+    }
+
+    private static TaskRecord.Run readRun(Step task, List<Condition> conditions) {
+        return find(runType(task), conditions)
+                .map(each -> RUN_REASON.matcher(String.valueOf(each.getReason())))
+                .filter(Matcher::matches)
+                .map(run -> new TaskRecord.Run(Integer.parseInt(run.group("number")), run.group("request")))
+                .orElse(TaskRecord.Run.ONLY);
     }
 
     private static TaskRecord.State stateOf(Condition outcome) {
@@ -82,17 +99,25 @@ public final class TaskCondition {
             case SUCCEEDED -> condition(type, "True", "Succeeded", message);
             case FAILED -> condition(type, "False", record.reason(), message);
         };
-        if (count == 0 && find(attemptsType(task), stored).isEmpty()) {
-            return List.of(outcome);
+        List<Condition> conditions = new ArrayList<>(List.of(outcome));
+        TaskRecord.Run run = record.run();
+        if (!run.equals(TaskRecord.Run.ONLY)) {
+            conditions.add(condition(
+                    runType(task),
+                    "True",
+                    "Run:" + run.number() + ":" + run.request(),
+                    "Run %d was requested by %s"
+                            .formatted(run.number(), task.taskAnnotation().on())));
         }
-        return List.of(
-                outcome,
-                condition(
-                        attemptsType(task),
-                        count == 0 ? "False" : "True",
-                        (record.crashed() ? "OperatorRestarted:" : "Error:") + count,
-                        "%d of %d attempts failed"
-                                .formatted(count, task.taskAnnotation().attempts())));
+        if (count > 0 || find(attemptsType(task), stored).isPresent()) {
+            conditions.add(condition(
+                    attemptsType(task),
+                    count == 0 ? "False" : "True",
+                    (record.crashed() ? "OperatorRestarted:" : "Error:") + count,
+                    "%d of %d attempts failed"
+                            .formatted(count, task.taskAnnotation().attempts())));
+        }
+        return conditions;
     }
 
     private static Optional<Condition> find(String type, List<Condition> conditions) {

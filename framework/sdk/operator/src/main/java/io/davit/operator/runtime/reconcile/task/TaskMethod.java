@@ -64,6 +64,9 @@ public final class TaskMethod {
             lastAttempt = null;
             // Another replica, or a write whose response was lost, may have stored the final status.
             unstoredStatus = phase instanceof TaskPhase.Idle ? unstoredStatus : null;
+        } else if (stored != null && stored.run().number() != phase.history().run()) {
+            lastAttempt = null;
+            unstoredStatus = null;
         }
         TaskAttempt attempt = phase instanceof TaskPhase.Running ? lastAttempt : null;
         // In this order, because the thread sets its value before it waits or ends.
@@ -77,14 +80,16 @@ public final class TaskMethod {
         StatusVerdict verdict = finished || call instanceof CallState.Active
                 ? StatusVerdict.UNFINISHED
                 : calls.readStatus(step, resource, latestResult(resource).orElse(null));
+        String request = calls.requestOf(step, resource);
         Facts facts = new Facts(
                 stored,
                 call,
                 attempt != null && attempt.isQueued(),
                 lastAttempt == null ? null : lastAttempt.requestedDeadline(),
-                !finished && calls.isCancelled(step, resource),
+                (!finished || !request.isEmpty()) && calls.isCancelled(step, resource),
                 verdict,
                 calls.leadershipTerm(),
+                request,
                 now);
         Transition transition = transitions.advance(phase, facts);
         phase = transition.phase();

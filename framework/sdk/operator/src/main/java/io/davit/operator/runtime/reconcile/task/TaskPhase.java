@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * the phase began. In a later one, another replica may have made attempts.
  */
 public sealed interface TaskPhase {
-    TaskPhase INITIAL = new Idle(new History(null, 0));
+    TaskPhase INITIAL = new Idle(new History(null, 0, 0));
 
     History history();
 
-    /** The last failure, and the digest of the last attempt's arguments. */
-    record History(@Nullable CallFailure lastFailure, long argumentsDigest) {}
+    /** The last failure, and the digest of the arguments and the run number of the last attempt. */
+    record History(@Nullable CallFailure lastFailure, long argumentsDigest, int run) {}
 
     /** The stored record is all there is. */
     record Idle(History history) implements TaskPhase {}

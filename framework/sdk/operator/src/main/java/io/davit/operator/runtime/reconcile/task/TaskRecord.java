@@ -15,7 +15,17 @@ import java.util.Optional;
  * @param message the cause of the last failure; only rendered
  */
 public record TaskRecord(
-        State state, int failedAttempts, boolean crashed, Instant time, String reason, String message) {
+        State state, int failedAttempts, boolean crashed, Instant time, String reason, String message, Run run) {
+
+    /**
+     * One of the runs of a task with {@code on}.
+     *
+     * @param request the digest of the value that requested it
+     */
+    public record Run(int number, String request) {
+        /** The run of any other task. */
+        public static final Run ONLY = new Run(0, "");
+    }
 
     /** A replica that finds {@link #RUNNING} without a call knows that its predecessor crashed. */
     public enum State {
@@ -25,8 +35,8 @@ public record TaskRecord(
         FAILED
     }
 
-    static TaskRecord initial(Instant now) {
-        return new TaskRecord(State.PENDING, 0, false, now.truncatedTo(ChronoUnit.SECONDS), "", "");
+    static TaskRecord initial(Run run, Instant now) {
+        return new TaskRecord(State.PENDING, 0, false, now.truncatedTo(ChronoUnit.SECONDS), "", "", run);
     }
 
     public boolean isFinished() {
@@ -38,11 +48,11 @@ public record TaskRecord(
     }
 
     public TaskRecord withRunning(boolean running) {
-        return new TaskRecord(running ? State.RUNNING : State.PENDING, failedAttempts, crashed, time, "", message);
+        return new TaskRecord(running ? State.RUNNING : State.PENDING, failedAttempts, crashed, time, "", message, run);
     }
 
     TaskRecord withFailedAttempt(boolean byCrash, String cause) {
-        return new TaskRecord(State.PENDING, failedAttempts + 1, byCrash, time, "", cause);
+        return new TaskRecord(State.PENDING, failedAttempts + 1, byCrash, time, "", cause, run);
     }
 
     TaskRecord asSucceeded(Instant now) {
@@ -52,7 +62,8 @@ public record TaskRecord(
                 crashed,
                 now.truncatedTo(ChronoUnit.SECONDS),
                 "",
-                "The task has completed");
+                "The task has completed",
+                run);
     }
 
     TaskRecord asFailed(String failureReason, String cause, Instant now) {
@@ -62,6 +73,7 @@ public record TaskRecord(
                 crashed,
                 now.truncatedTo(ChronoUnit.SECONDS),
                 failureReason,
-                CredentialRedactor.redact(cause));
+                CredentialRedactor.redact(cause),
+                run);
     }
 }

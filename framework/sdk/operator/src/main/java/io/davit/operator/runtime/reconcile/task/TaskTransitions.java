@@ -47,6 +47,7 @@ public final class TaskTransitions {
      * @param call the task's call, which may be one from before the resource moved between shards
      * @param queued whether the attempt waits for its turn
      * @param deadline the deadline that an attempt has set
+     * @param request the digest of the value that {@code on} names; empty if there is none
      */
     public record Facts(
             @Nullable TaskRecord stored,
@@ -56,6 +57,7 @@ public final class TaskTransitions {
             boolean cancelled,
             StatusVerdict verdict,
             int term,
+            String request,
             Instant now) {}
 
     /** @param record what to store; null while the task has not begun */
@@ -72,23 +74,28 @@ public final class TaskTransitions {
     }
 
     private final int attempts;
+    private final boolean onRequest;
     private final Optional<Duration> timeLimit;
     private final Backoff<?> backoff;
     private final StepResult.InProgress inProgress;
 
     public TaskTransitions(Step step, Backoff<?> backoff) {
         this.attempts = step.taskAnnotation().attempts();
+        this.onRequest = !step.taskAnnotation().on().isEmpty();
         this.timeLimit = step.deadline();
         this.backoff = backoff;
         this.inProgress = StepResult.InProgress.of(step, false);
     }
 
     /** Takes in what has happened since the last reconciliation. This does not need the method's arguments. */
-    public Transition advance(TaskPhase phase, Facts facts) {
-        TaskRecord current = orInitial(facts.stored(), facts);
-        if (current.isFinished()) {
-            return new Transition(TaskPhase.INITIAL, current, Requeue.NEVER);
+    public Transition advance(TaskPhase before, Facts facts) {
+        TaskRecord stored = recordOfCurrentRun(facts);
+        TaskRecord current = orInitial(stored, facts);
+        if (current.isFinished() || isUnrequested(stored, facts)) {
+            return new Transition(TaskPhase.INITIAL, stored, Requeue.NEVER);
         }
+        // Another replica may have finished the run that this one remembers.
+        TaskPhase phase = before.history().run() == current.run().number() ? before : TaskPhase.INITIAL;
         return switch (phase) {
             case Running running -> observeAttempt(running, current, facts);
             case OutcomeNotStored ended
@@ -104,6 +111,7 @@ public final class TaskTransitions {
     /** Returns whether {@link #announce} applies, so that the method's arguments are needed. */
     public boolean mayAnnounce(Transition current, Facts facts) {
         return !(facts.call() instanceof CallState.Active)
+                && !isUnrequested(current.record(), facts)
                 && !orInitial(current.record(), facts).isFinished();
     }
 
@@ -121,7 +129,12 @@ public final class TaskTransitions {
         }
         TaskRecord next = orInitial(current.record(), facts).withRunning(true);
         return transition(
-                new Announced(new History(failure, argumentsDigest), next.failedAttempts(), facts.term()), next, facts);
+                new Announced(
+                        new History(failure, argumentsDigest, next.run().number()),
+                        next.failedAttempts(),
+                        facts.term()),
+                next,
+                facts);
     }
 
     /** Returns the phase after the transition's record was stored and its attempt, if any, was started. */
@@ -136,7 +149,13 @@ public final class TaskTransitions {
 
     /** @param value the result if the task has succeeded */
     public Outcome outcome(Transition current, Facts facts, @Nullable Object value) {
+        if (isUnrequested(current.record(), facts)) {
+            return Outcome.of(new StepResult.Value(value, true));
+        }
         TaskRecord record = orInitial(current.record(), facts);
+        if (isSuperseded(record, facts)) {
+            return new Outcome(inProgress, Report.of(inProgress.cause())).and(Requeue.IMMEDIATELY);
+        }
         Outcome outcome = switch (record.state()) {
             case SUCCEEDED -> Outcome.of(new StepResult.Value(value, true));
             case FAILED -> Outcome.unavailable(stalled(record.reason(), "failed: " + record.message()));
@@ -187,7 +206,7 @@ public final class TaskTransitions {
 
     private Transition afterFailure(History before, CallState.Failed failed, TaskRecord current, Facts facts) {
         CallFailure failure = CallFailure.of(failed, before.lastFailure(), backoff, facts.now());
-        History history = new History(failure, before.argumentsDigest());
+        History history = new History(failure, before.argumentsDigest(), before.run());
         if (failure.type() == Failure.Type.WAITING) {
             return ended(history, current.withRunning(false), facts);
         }
@@ -202,12 +221,12 @@ public final class TaskTransitions {
 
     private Transition withoutAttempt(TaskPhase phase, TaskRecord current, Facts facts) {
         if (facts.call() instanceof CallState.Active) {
-            return new Transition(new Idle(phase.history()), facts.stored(), Requeue.NEVER);
+            return new Transition(new Idle(phase.history()), recordOfCurrentRun(facts), Requeue.NEVER);
         }
         TaskRecord next = outcomeInStatus(current, facts)
                 .or(() -> findCancellation(phase.history(), current, facts).map(cause -> fail(current, cause, facts)))
                 .orElseGet(() -> current.state() == TaskRecord.State.RUNNING ? afterCrash(current, facts) : current);
-        return facts.stored() == null && !next.isFinished()
+        return recordOfCurrentRun(facts) == null && !next.isFinished()
                 ? new Transition(phase, null, Requeue.NEVER)
                 : transition(phase, next, facts);
     }
@@ -269,8 +288,30 @@ public final class TaskTransitions {
                         : Requeue.at(deadline(record, facts).orElse(null)));
     }
 
-    private static TaskRecord orInitial(@Nullable TaskRecord record, Facts facts) {
-        return record == null ? TaskRecord.initial(facts.now()) : record;
+    /** Returns null if that run has not begun. */
+    private static @Nullable TaskRecord recordOfCurrentRun(Facts facts) {
+        TaskRecord stored = facts.stored();
+        return stored == null || isSuperseded(stored, facts) ? null : stored;
+    }
+
+    private static boolean isSuperseded(TaskRecord record, Facts facts) {
+        return record.isFinished()
+                && !facts.request().isEmpty()
+                && !facts.request().equals(record.run().request());
+    }
+
+    private boolean isUnrequested(@Nullable TaskRecord record, Facts facts) {
+        return onRequest && facts.request().isEmpty() && (record == null || record.isFinished());
+    }
+
+    private TaskRecord orInitial(@Nullable TaskRecord record, Facts facts) {
+        if (record != null) {
+            return record;
+        }
+        int previous =
+                facts.stored() instanceof TaskRecord stored ? stored.run().number() : 0;
+        return TaskRecord.initial(
+                onRequest ? new TaskRecord.Run(previous + 1, facts.request()) : TaskRecord.Run.ONLY, facts.now());
     }
 
     private static TaskRecord fail(TaskRecord current, Problem cause, Facts facts) {

@@ -22,6 +22,11 @@ class ReconcileModelTest {
     }
 
     @Test
+    void requestedTasksRunOncePerValue() {
+        new ModelChecker<>(() -> new TaskModel("rotate"), TaskModel.Event.RECONCILE).check(SEQUENCES);
+    }
+
+    @Test
     void tasksWithOneAttemptAreNeverRepeated() {
         new ModelChecker<>(() -> new TaskModel("invoice"), TaskModel.Event.RECONCILE).check(SEQUENCES);
     }

@@ -13,6 +13,7 @@ import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.task.TaskPhase;
 import io.davit.operator.runtime.reconcile.task.TaskRecord;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The promises of {@code tasks.md}. */
@@ -23,6 +24,8 @@ final class TaskModel extends Model<TaskModel.Event> {
         LOSE_NEXT_RESPONSE,
         EDIT,
         CANCEL,
+        REQUEST,
+        WITHDRAW_REQUEST,
         TOGGLE_QUEUED,
         RETURN,
         THROW,
@@ -42,6 +45,9 @@ final class TaskModel extends Model<TaskModel.Event> {
 
         @Task(attempts = 1)
         void invoice(Item item);
+
+        @Task(on = "spec.value", attempts = 2)
+        void rotate(Item item);
     }
 
     private static final OperatorPlan PLAN = OperatorPlan.of(Exports.class);
@@ -53,6 +59,7 @@ final class TaskModel extends Model<TaskModel.Event> {
     private CallState call = CallState.NONE;
     private @Nullable TaskRecord stored;
     private @Nullable Event writeFault;
+    private String request = "";
     private int spec;
     private int term;
     private boolean cancelled;
@@ -80,6 +87,10 @@ final class TaskModel extends Model<TaskModel.Event> {
             case EDIT, CANCEL -> {
                 spec++;
                 cancelled |= event == Event.CANCEL;
+                enqueue();
+            }
+            case REQUEST, WITHDRAW_REQUEST -> {
+                request = event == Event.REQUEST && isOnRequest() ? (request.equals("a") ? "b" : "a") : "";
                 enqueue();
             }
             case TOGGLE_QUEUED -> {
@@ -129,7 +140,7 @@ final class TaskModel extends Model<TaskModel.Event> {
     @Override
     Requeue reconcile() {
         TaskTransitions.Facts facts = new TaskTransitions.Facts(
-                stored, call, queued, null, cancelled, TaskTransitions.StatusVerdict.UNFINISHED, term, now);
+                stored, call, queued, null, cancelled, TaskTransitions.StatusVerdict.UNFINISHED, term, request, now);
         TaskTransitions.Transition next = transitions.advance(phase, facts);
         if (next.cancelsAttempt()) {
             call = new CallState.Stopping(false);
@@ -140,7 +151,15 @@ final class TaskModel extends Model<TaskModel.Event> {
         }
         phase = next.phase();
         Outcome outcome = transitions.outcome(next, facts, Done.INSTANCE);
-        require(outcome.report().hasProblems() || returned, "Ready means that the task has returned");
+        require(
+                outcome.report().hasProblems()
+                        || isUnrequested()
+                        || (returned
+                                && Objects.requireNonNull(next.record())
+                                        .run()
+                                        .request()
+                                        .equals(request)),
+                "Ready means that the task has returned for the current request");
         if (!write(next.record())) {
             return Requeue.WITH_BACKOFF;
         }
@@ -162,7 +181,18 @@ final class TaskModel extends Model<TaskModel.Event> {
         if (next == null || next.equals(stored)) {
             return true;
         }
-        require(stored == null || !stored.isFinished(), "an outcome is final");
+        boolean newRun = stored == null || !stored.run().equals(next.run());
+        if (newRun) {
+            require(!isUnrequested() && next.run().request().equals(request), "only a request starts a run");
+            require(
+                    stored == null
+                            || (stored.isFinished() && !stored.run().request().equals(request)),
+                    "a run needs a new value, and waits for the previous run");
+        }
+        require(newRun || !Objects.requireNonNull(stored).isFinished(), "an outcome is final");
+        require(
+                next.state() != TaskRecord.State.SUCCEEDED || (returned && !newRun),
+                "only a run that has returned succeeds");
         require(next.failedAttempts() <= faults, "only an exception or a crash uses up an attempt");
         require(
                 !next.isFinished() || !(call instanceof CallState.Active),
@@ -173,7 +203,20 @@ final class TaskModel extends Model<TaskModel.Event> {
         Event fault = writeFault;
         writeFault = null;
         stored = fault == Event.REJECT_NEXT_WRITE ? stored : next;
+        if (newRun && fault != Event.REJECT_NEXT_WRITE) {
+            usedAttempts = 0;
+            returned = false;
+            stalled = false;
+        }
         return fault == null;
+    }
+
+    private boolean isOnRequest() {
+        return !step.taskAnnotation().on().isEmpty();
+    }
+
+    private boolean isUnrequested() {
+        return isOnRequest() && request.isEmpty();
     }
 
     private boolean mustStop() {
@@ -224,6 +267,9 @@ final class TaskModel extends Model<TaskModel.Event> {
 
     @Override
     boolean hasConverged() {
-        return stored != null && stored.isFinished();
+        return stored == null
+                ? isUnrequested()
+                : stored.isFinished()
+                        && (isUnrequested() || stored.run().request().equals(request));
     }
 }

@@ -54,13 +54,14 @@ class TaskTransitionsTest {
             int nextFailed,
             String reason) {
         var facts = new TaskTransitions.Facts(
-                new TaskRecord(stored, failed, false, Instant.EPOCH, "", ""),
+                new TaskRecord(stored, failed, false, Instant.EPOCH, "", "", TaskRecord.Run.ONLY),
                 CallStates.named(call),
                 false,
                 null,
                 false,
                 TaskTransitions.StatusVerdict.UNFINISHED,
                 0,
+                "",
                 Instant.ofEpochSecond(second));
 
         var next =
@@ -75,7 +76,7 @@ class TaskTransitionsTest {
     @Test
     void readsAttemptsWhateverTheMessageSays() {
         TaskRecord record =
-                TaskRecord.initial(Instant.EPOCH).withFailedAttempt(false, "the operator stopped the export");
+                TaskRecord.initial(TaskRecord.Run.ONLY, Instant.EPOCH).withFailedAttempt(false, "the operator stopped the export");
         List<Condition> conditions = TaskCondition.write(STEP, record, List.of());
         conditions.forEach(each -> each.setLastTransitionTime(Instant.EPOCH.toString()));
         assertThat(TaskCondition.read(STEP, conditions)).contains(record);
