@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +44,7 @@ public final class PodTemplates {
      * Returns a copy of the operator's template with the user's overrides, merged like a strategic merge patch.
      * Containers, ports and volume mounts are merged by their keys, environment variables and volumes are replaced by
      * name, and lists without a key are replaced. The operator's labels win, because selectors depend on them.
+     * A new init container runs last, unless the user lists it before one of the operator's.
      */
     public static PodTemplateSpec merge(PodTemplateSpec template, @Nullable PodTemplateSpec overrides) {
         ObjectNode merged = SERIALIZATION.convertValue(template, ObjectNode.class);
@@ -71,6 +73,9 @@ public final class PodTemplates {
             if (existing instanceof ObjectNode object && field.getValue() instanceof ObjectNode other) {
                 merge(object, other);
             } else if (existing instanceof ArrayNode items && MERGE_KEYS.get(name) instanceof String key) {
+                if (name.equals("initContainers")) {
+                    insertBeforeListedItems(items, field.getValue());
+                }
                 field.getValue().forEach(item -> merge(items, item, key, LISTS_WITH_ATOMIC_ITEMS.contains(name)));
             } else {
                 target.set(name, field.getValue());
@@ -90,5 +95,20 @@ public final class PodTemplates {
             }
         }
         items.add(item);
+    }
+
+    /** Inserts each new item before the next existing one that the overrides list. */
+    private static void insertBeforeListedItems(ArrayNode items, JsonNode overrides) {
+        List<JsonNode> added = new ArrayList<>();
+        for (JsonNode item : overrides) {
+            int index =
+                    items.valueStream().map(each -> each.path("name")).toList().indexOf(item.path("name"));
+            if (index < 0) {
+                added.add(item.deepCopy());
+            } else {
+                added.reversed().forEach(each -> items.insert(index, each));
+                added.clear();
+            }
+        }
     }
 }

@@ -14,6 +14,8 @@ import java.lang.annotation.Target;
  * is named. It is called for each object and returns a {@code boolean}, or throws {@link Waiting} or {@link Stalled}
  * with the cause.
  *
+ * <p>For an {@link Observed} method, it decides from the observation whether the resource is ready.
+ *
  * <p>For a {@link Task}, the method reads the outcome from a status: true if the task has succeeded, {@link Stalled} if
  * it has failed, and false if it has not finished. A task is not started for a resource whose status has an outcome.
  */

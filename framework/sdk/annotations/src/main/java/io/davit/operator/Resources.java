@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
@@ -43,14 +45,13 @@ public final class Resources {
     /**
      * Returns selector labels that identify the pods of this resource: {@code app.kubernetes.io/name} is the kind in
      * lower case, and {@code app.kubernetes.io/instance} is the resource's name. Selectors are immutable, so these
-     * labels never change.
+     * labels never change, nor does their order.
      */
     public static Map<String, String> labels(HasMetadata object) {
-        return Map.of(
-                "app.kubernetes.io/name",
-                Names.truncate(object.getKind().toLowerCase(Locale.ROOT)),
-                "app.kubernetes.io/instance",
-                Names.truncate(name(object)));
+        Map<String, String> labels = new LinkedHashMap<>();
+        labels.put("app.kubernetes.io/name", Names.truncate(object.getKind().toLowerCase(Locale.ROOT)));
+        labels.put("app.kubernetes.io/instance", Names.truncate(name(object)));
+        return Collections.unmodifiableMap(labels);
     }
 
     /**

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Marks a Secret or ConfigMap parameter of a {@link Desired} method whose pods must restart when the data changes. The
  * pod template of each Deployment, StatefulSet, DaemonSet or Job that the method returns gets a checksum in the
- * annotation {@code <operator>/checksum}.
+ * annotation {@code <operator>/checksum}. So does a Pod that has a {@link BeforeDisruption} method.
  */
 @Documented
 @Target(ElementType.PARAMETER)

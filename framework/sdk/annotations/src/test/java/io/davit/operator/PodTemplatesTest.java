@@ -2,6 +2,7 @@ package io.davit.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import org.junit.jupiter.api.Test;
 
@@ -59,5 +60,18 @@ class PodTemplatesTest {
 
     private static PodTemplateSpec parseTemplate(String yaml) {
         return Template.of(yaml).as(PodTemplateSpec.class);
+    }
+
+    @Test
+    void insertsInitContainersBeforeTheOperatorsThatTheUserLists() {
+        PodTemplateSpec own = Template.of("spec: {initContainers: [{name: fetch}, {name: join}]}")
+                .as(PodTemplateSpec.class);
+        PodTemplateSpec overrides = Template.of(
+                        "spec: {initContainers: [{name: dns}, {name: vpn}, {name: join}, {name: last}]}")
+                .as(PodTemplateSpec.class);
+
+        assertThat(PodTemplates.merge(own, overrides).getSpec().getInitContainers())
+                .extracting(Container::getName)
+                .containsExactly("fetch", "dns", "vpn", "join", "last");
     }
 }

@@ -21,6 +21,15 @@ public sealed interface Input {
     /** The Event recorder. */
     record EventRecorderInput() implements Input {}
 
+    /** The member that is disrupted or joins. */
+    record MemberInput(Class<?> type) implements Input {}
+
+    /** The disruption that a guard decides on. */
+    record DisruptionInput() implements Input {}
+
+    /** The live objects of a {@code @Desired} method, which need not have run. */
+    record Live(String stepName, Shape.Cardinality cardinality) implements Input {}
+
     /** The admission request. */
     record AdmissionInput() implements Input {}
 

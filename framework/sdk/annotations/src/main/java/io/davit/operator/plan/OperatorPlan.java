@@ -4,6 +4,7 @@ import io.davit.operator.Operator;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -53,10 +54,49 @@ public record OperatorPlan(
 
     /** Returns the method with this name, which must exist. */
     public Step step(String name) {
-        return steps.stream()
-                .filter(step -> step.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+        for (Step step : steps) {
+            if (step.name().equals(name)) {
+                return step;
+            }
+        }
+        throw new NoSuchElementException(name);
+    }
+
+    public boolean has(Role role) {
+        for (Step step : steps) {
+            if (step.role() == role) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the {@link Role#GUARD} or {@link Role#JOIN} method for the members of a method, if there is one. */
+    public Optional<Step> findMemberStep(Role role, Step source) {
+        return has(role)
+                ? steps(role)
+                        .filter(step -> step.memberSource().equals(source.name()))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    public boolean isGuarded(Step source) {
+        return findMemberStep(Role.GUARD, source).isPresent();
+    }
+
+    /** Returns whether the members of a method are the pods of its StatefulSets. */
+    public boolean guardsPodsOf(Step source) {
+        return findMemberStep(Role.GUARD, source)
+                .filter(guard -> !source.kinds().contains(guard.memberType()))
+                .isPresent();
+    }
+
+    /** Returns whether a method takes an observation, directly or not. */
+    public boolean dependsOnObservation(Step step) {
+        return has(Role.OBSERVED)
+                && step.inputStepNames()
+                        .map(this::step)
+                        .anyMatch(source -> source.role() == Role.OBSERVED || dependsOnObservation(source));
     }
 
     /** Returns the {@code @Ready} method for the objects of a method, if there is one. */

@@ -2,6 +2,7 @@ package io.davit.operator.plan;
 
 import io.davit.operator.Admission;
 import io.davit.operator.Desired;
+import io.davit.operator.Disruption;
 import io.davit.operator.Done;
 import io.davit.operator.Events;
 import io.davit.operator.ExternalIdentity;
@@ -31,6 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
 
 /** Reads an operator class into an {@link OperatorPlan}, or reports all of its errors. */
 final class PlanReader {
@@ -150,7 +152,7 @@ final class PlanReader {
     /** Returns what other methods receive from a method. Objects are converted to the declared kinds. */
     private Shape resultShape(Method method) {
         ResolvableType declared = ResolvableType.forMethodReturnType(method, operatorClass);
-        if (roleOf(method).hasSideEffects()) {
+        if (roleOf(method).hasSideEffects() || roleOf(method) == Role.OBSERVED) {
             return replaceVoidWithDone(
                     Shape.of(AsyncResults.isAwaitable(declared.toClass()) ? declared.getGeneric(0) : declared));
         }
@@ -197,6 +199,13 @@ final class PlanReader {
     }
 
     private Input readInput(Method method, Parameter parameter) {
+        if (roleOf(method).takesMember() && parameter.equals(method.getParameters()[1])) {
+            return new Input.MemberInput(
+                    ResolvableType.forMethodParameter(method, 1, operatorClass).toClass());
+        }
+        if (parameter.getType() == Disruption.class) {
+            return new Input.DisruptionInput();
+        }
         if (parameter.getType() == Now.class) {
             return new Input.Time();
         }
@@ -240,14 +249,14 @@ final class PlanReader {
             }
             return new Input.TaskStateInput(parameter.getName());
         }
-        if (!expectedShape.type().isAssignableFrom(shape.type())) {
+        if (!ClassUtils.isAssignable(expectedShape.type(), shape.type())) {
             errors.add("%s: '%s' is a %s, not a %s"
                     .formatted(
                             qualifiedName(method),
                             parameter.getName(),
                             shape.type().getSimpleName(),
                             expectedShape.type().getSimpleName()));
-        } else if (roleOf(method) == Role.READY) {
+        } else if (roleOf(method) == Role.READY && roleOf(source) != Role.OBSERVED) {
             if (expectedShape.cardinality() != Shape.Cardinality.ONE) {
                 errors.add("%s is called for each object; declare '%s' as %s"
                         .formatted(
@@ -260,6 +269,11 @@ final class PlanReader {
             return new Input.Previous(expectedShape.cardinality());
         } else {
             validateResultParameter(method, parameter, expectedShape, shape);
+        }
+        if (roleOf(method) == Role.OBSERVED
+                && roleOf(source) == Role.DESIRED
+                && !parameter.isAnnotationPresent(Ready.class)) {
+            return new Input.Live(parameter.getName(), expectedShape.cardinality());
         }
         return new Input.Result(
                 parameter.getName(), expectedShape.cardinality(), parameter.isAnnotationPresent(Ready.class));

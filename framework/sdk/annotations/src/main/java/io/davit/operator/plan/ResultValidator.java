@@ -109,8 +109,9 @@ final class ResultValidator {
         boolean ofObjects = step.inputs().size() == 2
                 && step.inputStepNames()
                         .flatMap(this::stepsNamed)
-                        .anyMatch(source ->
-                                source.role().hasObjects() || (source.role() == Role.TASK && !source.isVoid()));
+                        .anyMatch(source -> source.role().hasObjects()
+                                || source.role() == Role.OBSERVED
+                                || (source.role() == Role.TASK && !source.isVoid()));
         if (!ofObjects || step.method().getReturnType() != boolean.class) {
             addError(
                     step,
@@ -133,6 +134,9 @@ final class ResultValidator {
                         parameters[i].getName());
             } else if (step.role() != Role.DESIRED
                     || (step.kinds().stream().noneMatch(ROLLING_UPDATE_KINDS::contains)
+                            && steps.stream()
+                                    .noneMatch(other -> other.role() == Role.GUARD
+                                            && other.memberSource().equals(step.name()))
                             && !step.desiredAnnotation().once())) {
                 addError(
                         step,

@@ -1,10 +1,13 @@
 package io.davit.operator.plan;
 
+import io.davit.operator.BeforeDisruption;
 import io.davit.operator.Check;
 import io.davit.operator.Cleanup;
 import io.davit.operator.Defaults;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
+import io.davit.operator.Join;
+import io.davit.operator.Observed;
 import io.davit.operator.Ready;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
@@ -23,10 +26,13 @@ public enum Role {
     DESIRED(Desired.class),
     /** A {@code @Desired} method with {@code partial = true}, whose objects are not dependents. */
     PARTIAL(Desired.class),
+    OBSERVED(Observed.class),
     EXTERNAL(External.class),
     TASK(Task.class),
     REPORTED(Reported.class),
     READY(Ready.class),
+    GUARD(BeforeDisruption.class),
+    JOIN(Join.class),
     CLEANUP(Cleanup.class);
 
     private final Class<? extends Annotation> annotation;
@@ -55,7 +61,7 @@ public enum Role {
 
     /** Returns whether other methods may take the result as a parameter. */
     boolean hasInjectableResult() {
-        return hasObjects() || this == EXTERNAL || this == TASK;
+        return hasObjects() || this == OBSERVED || this == EXTERNAL || this == TASK;
     }
 
     /** Returns whether the method returns or references Kubernetes objects. */
@@ -65,6 +71,11 @@ public enum Role {
 
     /** Returns whether the method itself changes something, instead of only describing a desired state. */
     public boolean hasSideEffects() {
-        return this == EXTERNAL || this == TASK || this == CLEANUP;
+        return this == EXTERNAL || this == TASK || this == CLEANUP || takesMember();
+    }
+
+    /** Returns whether the method's second parameter is a member of a replicated system. */
+    public boolean takesMember() {
+        return this == GUARD || this == JOIN;
     }
 }

@@ -1,9 +1,12 @@
 package io.davit.operator.plan;
 
+import io.davit.operator.BeforeDisruption;
 import io.davit.operator.Cleanup;
 import io.davit.operator.Desired;
 import io.davit.operator.Done;
 import io.davit.operator.External;
+import io.davit.operator.Join;
+import io.davit.operator.Observed;
 import io.davit.operator.Related;
 import io.davit.operator.Task;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -80,6 +83,10 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
     public Optional<Duration> timeout() {
         return switch (role) {
             case CLEANUP -> Interval.parse(cleanupAnnotation().timeout());
+            case OBSERVED -> Interval.parse(requireAnnotation(Observed.class).timeout());
+            case GUARD ->
+                Interval.parse(requireAnnotation(BeforeDisruption.class).timeout());
+            case JOIN -> Interval.parse(requireAnnotation(Join.class).timeout());
             case EXTERNAL ->
                 Interval.parse(
                         externalAnnotation().timeout().isEmpty() && !runsInBackground()
@@ -107,6 +114,23 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
     /** Returns the resync interval of an {@link Role#EXTERNAL} method. */
     public Duration resyncInterval() {
         return Interval.parse(externalAnnotation().every()).orElseThrow();
+    }
+
+    /** Returns the interval of an {@link Role#OBSERVED} method; empty if it is invalid. */
+    public Optional<Duration> observationInterval() {
+        return Interval.parse(requireAnnotation(Observed.class).every());
+    }
+
+    /** Returns the name of the method that provides the member which this one {@linkplain Role#takesMember takes}. */
+    public String memberSource() {
+        return role == Role.GUARD
+                ? requireAnnotation(BeforeDisruption.class).value()
+                : requireAnnotation(Join.class).value();
+    }
+
+    /** Returns the type of the member that the method takes, or {@code void} if it takes none. */
+    public Class<?> memberType() {
+        return inputs.size() > 1 && inputs.get(1) instanceof Input.MemberInput(Class<?> type) ? type : void.class;
     }
 
     /** Returns the names of the methods whose results this one takes. */

@@ -50,6 +50,11 @@ final class StepValidator {
                 Role.CLEANUP,
                 step -> step.cleanupAnnotation().value().equals(source.name()),
                 "the cleanup of " + source.name()));
+        for (Step source : steps) {
+            Predicate<Step> ofSource = step -> step.memberSource().equals(source.name());
+            requireAtMostOne(Role.GUARD, ofSource, "the guard of " + source.name());
+            requireAtMostOne(Role.JOIN, ofSource, "the @Join method of " + source.name());
+        }
         requireAtMostOne(Role.TASK, step -> !step.isVoid(), "the status");
         requireAtMostOne(Role.DEFAULTS, step -> true, "@Defaults");
         requireAtMostOne(Role.REPORTED, step -> step.resultShape().type() != Condition.class, "the status");
@@ -74,8 +79,9 @@ final class StepValidator {
                     validateReturnType(step, STATUS_TYPE_ARGUMENT_INDEX, "the status or a Condition");
                 }
             }
-            case EXTERNAL, TASK, CLEANUP -> {}
+            case OBSERVED, EXTERNAL, TASK, GUARD, JOIN, CLEANUP -> {}
         }
+        new DisruptionValidator(operatorClass, steps, errors).validate(step);
         new SideEffectValidator(operatorClass, resourceType, steps, errors).validate(step);
         IntStream.range(0, step.method().getParameterCount()).forEach(index -> validateReadyParameter(step, index));
         resultValidator.validateRestartOnChange(step);

@@ -72,6 +72,11 @@ public final class Generation {
         List<Class<?>> projectClasses = ClassFinder.scan(generatorSettings.classes(), loader);
         List<Class<?>> classes = withLibraryClasses(projectClasses, generatorSettings, loader);
         validateOperatorsAndWebhooks(classes, loader);
+        classes.stream()
+                .filter(type -> type.isAnnotationPresent(Operator.class))
+                .map(OperatorPlan::of)
+                .flatMap(DisruptionWarnings::find)
+                .forEach(warnings);
         CrdSources sources = new CrdSources(generatorSettings.crdSources(), projectClasses, warnings);
         Descriptions descriptions = new Descriptions(generatorSettings.sources());
         List<CustomResourceDefinition> crds = CrdGenerator.of(

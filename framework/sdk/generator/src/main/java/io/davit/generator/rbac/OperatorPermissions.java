@@ -6,6 +6,8 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,7 @@ final class OperatorPermissions {
         permissions.addPrimaryResourceRules();
         permissions.addExternalStateRules();
         plan.steps(Role.DESIRED).forEach(permissions::addDesiredObjectRules);
+        plan.steps(Role.GUARD).forEach(permissions::addGuardRules);
         plan.steps(Role.PARTIAL).forEach(permissions::addPartialObjectRules);
         plan.steps(Role.RELATED).forEach(permissions::addRelatedObjectRules);
         plan.retired().forEach(permissions::addRetiredKindRules);
@@ -93,6 +96,23 @@ final class OperatorPermissions {
                         Permission.forKind(kind, "", qualifiedStepName(step) + ", migration", "delete"),
                         desired.anyNamespace());
             }
+        }
+    }
+
+    private void addGuardRules(Step guard) {
+        String reason = qualifiedStepName(guard);
+        add(Permission.forKind(plan.resource(), "", reason + ", members", "patch"));
+        if (guard.memberType() != Pod.class) {
+            return;
+        }
+        add(Permission.forKind(Pod.class, "/eviction", reason, "create"));
+        boolean ofStatefulSet = plan.guardsPodsOf(plan.step(guard.memberSource()));
+        if (ofStatefulSet) {
+            add(Permission.forKind(Pod.class, "", reason, "list", "watch", "delete"));
+        }
+        if (ofStatefulSet
+                || plan.steps(Role.DESIRED).anyMatch(step -> step.kinds().contains(PersistentVolumeClaim.class))) {
+            add(Permission.forKind(PersistentVolumeClaim.class, "", reason + ", replacement", "get", "delete"));
         }
     }
 

@@ -33,19 +33,19 @@ record RequestSender(
     private static final String JSON_MEDIA_TYPE = "application/json";
 
     RequestSender(KubernetesClient client, ObjectMapper mapper, Duration timeout) {
-        this(client, withSingleRetry(client), mapper, timeout, null);
+        this(client, withRetries(client, 1), mapper, timeout, null);
     }
 
-    private static HttpClient withSingleRetry(KubernetesClient client) {
+    private static HttpClient withRetries(KubernetesClient client, int limit) {
         RequestConfig config = new RequestConfigBuilder(
                         client.getConfiguration().getRequestConfig())
-                .withRequestRetryBackoffLimit(1)
+                .withRequestRetryBackoffLimit(limit)
                 .build();
         return client.getHttpClient().newBuilder().tag(config).build();
     }
 
     RequestSender withClient(KubernetesClient other) {
-        return new RequestSender(other, withSingleRetry(other), mapper, timeout, writeHandler);
+        return new RequestSender(other, withRetries(other, 1), mapper, timeout, writeHandler);
     }
 
     RequestSender withWriteHandler(WriteHandler handler) {
@@ -100,6 +100,10 @@ record RequestSender(
         }
         HttpRequest.Builder request =
                 newRequest(path, JSON_MEDIA_TYPE).method(method, contentType, serialize(method, path, body));
+        if (method.equals("POST") && (path.endsWith("/eviction") || path.contains("/eviction?"))) {
+            // The client would retry a denial for many seconds, after which the decision to evict is outdated.
+            return exchange(withRetries(client, 0), method, path, request);
+        }
         if (contentType.equals(ApiClient.APPLY_PATCH_MEDIA_TYPE)) {
             // The client retries each 500 for many seconds, during which an invalid object would hold a worker.
             try {

@@ -35,9 +35,11 @@ public final class Applier {
     private final OwnershipMetadata ownershipMetadata;
     private final ManifestWriter manifestWriter;
     private final Ownership ownership;
+    private final DeletionLog deletions;
     private final Map<String, ApplyHistory> historyByObject = new ConcurrentHashMap<>();
 
-    public Applier(ApiClient api, OwnershipMetadata ownershipMetadata, Ownership ownership) {
+    public Applier(ApiClient api, OwnershipMetadata ownershipMetadata, Ownership ownership, DeletionLog deletions) {
+        this.deletions = deletions;
         this.ownership = ownership;
         this.api = api;
         this.ownershipMetadata = ownershipMetadata;
@@ -48,12 +50,13 @@ public final class Applier {
     public <T extends HasMetadata> ApplyPlan<T> plan(DesiredObject<T> desired) {
         T live = desired.cache().get(desired.key()).orElse(null);
         Manifest manifest = buildManifest(desired, live);
-        boolean upToDate = live != null
+        boolean update = live != null
                 && !live.isMarkedForDeletion()
                 && ownershipMetadata.canAdopt(live, desired.resource(), desired.settings())
-                && !ownershipMetadata.isOwnedByDeletedResource(live, desired.resource())
-                && isUpToDate(Kind.of(live).plural() + "/" + desired.key(), manifest, live);
-        return new ApplyPlan<>(desired, manifest, live, upToDate);
+                && !ownershipMetadata.isOwnedByDeletedResource(live, desired.resource());
+        boolean upToDate =
+                live != null && update && isUpToDate(Kind.of(live).plural() + "/" + desired.key(), manifest, live);
+        return new ApplyPlan<>(desired, manifest, live, update, upToDate);
     }
 
     private Manifest buildManifest(DesiredObject<?> desired, @Nullable HasMetadata live) {
@@ -107,7 +110,11 @@ public final class Applier {
                 : manifest.withResourceVersionPrecondition(baseResourceVersion(previousResult, live));
         T response;
         try {
-            response = update(kind, body, live, informerCache);
+            response = update(
+                    kind,
+                    ReplicaHandover.keepReplicas(api, ownershipMetadata.operatorName(), body, live),
+                    live,
+                    informerCache);
         } catch (KubernetesClientException e) {
             Optional<String> strategy = UpdateStrategyPatcher.findStrategyField(e, manifest);
             if (strategy.isPresent()) {
@@ -129,6 +136,17 @@ public final class Applier {
                 .equals(live.getMetadata().getResourceVersion());
         recordApply(cacheKey, manifest.digest(), appliedDigestOf(response), !same);
         return new ApplyResult<>(response, same ? ApplyResult.Outcome.UNCHANGED : ApplyResult.Outcome.CHANGED, fields);
+    }
+
+    /** Returns whether applying the plan would leave the live object as it is. This may send a dry run. */
+    public <T extends HasMetadata> boolean changesNothing(ApplyPlan<T> plan) {
+        return plan.isUpToDate()
+                || (plan.live != null && dryRunShowsNoChange(Kind.of(plan.live), plan.manifest, plan.live));
+    }
+
+    /** @throws KubernetesClientException if the API server would reject the object once the live one is gone */
+    public void validateReplacement(DesiredObject<?> desired) {
+        Recreation.dryRunCreate(api, Kind.of(desired.object()), buildManifest(desired, null));
     }
 
     /** Deletes an object that is no longer desired, unless it has changed since it was read. */
@@ -234,6 +252,7 @@ public final class Applier {
         ownership.requireOwnerUnchanged(resource);
         ownership.delete(
                 live, Recreation.deletionPropagation(settings, replacement.tree(), api.tree(live)), informerCache);
+        deletions.deleted(resource, live, "an immutable field has changed");
         try {
             return create(kind, replacement, resource, settings, informerCache);
         } catch (Waiting terminating) {

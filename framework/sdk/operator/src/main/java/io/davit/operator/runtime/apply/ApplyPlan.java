@@ -9,9 +9,11 @@ public final class ApplyPlan<T extends HasMetadata> {
     final DesiredObject<T> desired;
     final Manifest manifest;
     final @Nullable T live;
+    private final boolean update;
     private final boolean upToDate;
 
-    ApplyPlan(DesiredObject<T> desired, Manifest manifest, @Nullable T live, boolean upToDate) {
+    ApplyPlan(DesiredObject<T> desired, Manifest manifest, @Nullable T live, boolean update, boolean upToDate) {
+        this.update = update;
         this.desired = desired;
         this.manifest = manifest;
         this.live = live;
@@ -25,5 +27,10 @@ public final class ApplyPlan<T extends HasMetadata> {
     /** Returns whether the live object belongs to the resource and needs no write. */
     public boolean isUpToDate() {
         return upToDate;
+    }
+
+    /** Returns whether there is a live object that belongs to the resource and is not being deleted. */
+    public boolean isUpdate() {
+        return update;
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.apply;
 
+import io.davit.operator.Desired;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -25,5 +26,23 @@ public record DesiredObject<T extends HasMetadata>(
     @SuppressWarnings("ReferenceEquality")
     public boolean isPreviousResult() {
         return previousResult != null && previousResult.stream().anyMatch(each -> each == object);
+    }
+
+    /** Returns another desired state for the same key, which is applied only to this version of the live object. */
+    public DesiredObject<T> basedOn(@Nullable HasMetadata live, HasMetadata other) {
+        return new DesiredObject<>(
+                cache.type().cast(other),
+                key,
+                resource,
+                settings,
+                live == null ? List.of() : List.of(live),
+                methodName,
+                cache);
+    }
+
+    public DesiredObject<T> withRecreation(boolean recreate, Desired.Cascade cascade) {
+        ComponentSettings other = new ComponentSettings(
+                settings.name(), settings.isOwned(), settings.anyNamespace(), settings.keep(), recreate, cascade);
+        return new DesiredObject<>(object, key, resource, other, previousResult, methodName, cache);
     }
 }

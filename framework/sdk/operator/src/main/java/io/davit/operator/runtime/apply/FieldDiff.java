@@ -8,14 +8,14 @@ import java.util.Map;
 /**
  * Finds the desired fields whose live values differ, as paths such as {@code spec.template.spec.containers[0].image}.
  */
-final class FieldDiff {
+public final class FieldDiff {
 
     private static final int MAX_PATHS = 5;
 
     private FieldDiff() {}
 
     /** Returns the first few differing paths, ignoring fields that only the live object has. */
-    static List<String> findChangedPaths(JsonNode desired, JsonNode live) {
+    public static List<String> findChangedPaths(JsonNode desired, JsonNode live) {
         List<String> paths = new ArrayList<>();
         collectChangedPaths("", desired, live, paths);
         return paths;

@@ -95,7 +95,8 @@ record ClusterFactory(
                 properties.shutdownTimeout(),
                 new Settings.Retry(retry.initialInterval(), retry.maxInterval(), retry.multiplier()),
                 leaseSettings(client),
-                ControllerTokens.NONE);
+                ControllerTokens.NONE,
+                properties.maxConcurrentDisruptions());
     }
 
     private Optional<Settings.Lease> leaseSettings(KubernetesClient client) {

@@ -18,6 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param clusters Clusters by name, to run the operators against several clusters instead of one.
  * @param namespaces Namespaces whose resources are reconciled. Defaults to all.
  * @param maxConcurrentReconciles Maximum number of concurrent reconciliations.
+ * @param maxConcurrentDisruptions Maximum number of an operator's resources whose guarded members are disrupted at once.
+ *     With sharding, it applies to each replica.
  * @param cacheSyncTimeout Timeout for the initial sync of an informer cache.
  * @param requestTimeout Timeout for requests to the API server.
  * @param shutdownTimeout Time to wait for running reconciliations on shutdown.
@@ -37,6 +39,7 @@ public record OperatorProperties(
         @DefaultValue Map<String, Cluster> clusters,
         @DefaultValue Set<String> namespaces,
         @DefaultValue("50") int maxConcurrentReconciles,
+        @DefaultValue("1") int maxConcurrentDisruptions,
         @DefaultValue("2m") Duration cacheSyncTimeout,
         @DefaultValue("30s") Duration requestTimeout,
         @DefaultValue("20s") Duration shutdownTimeout,
@@ -47,6 +50,10 @@ public record OperatorProperties(
         @DefaultValue Sharding sharding) {
 
     public OperatorProperties {
+        if (maxConcurrentDisruptions < 1) {
+            throw new IllegalArgumentException(
+                    "davit.operator.max-concurrent-disruptions must be at least 1, not " + maxConcurrentDisruptions);
+        }
         if (maxConcurrentReconciles < 1) {
             throw new IllegalArgumentException(
                     "davit.operator.max-concurrent-reconciles must be at least 1, not " + maxConcurrentReconciles);

@@ -111,8 +111,11 @@ public final class OperatorCluster implements AutoCloseable {
                 : shared.withLeadershipCheck(
                         sharding::hasLease, client, new WorkerPool(settings.maxConcurrentReconciles()));
         operators = beans.operators().entrySet().stream()
-                .map(each ->
-                        operatorRuntime.newOperator(each.getKey(), each.getValue(), beans.externalCallInterceptor()))
+                .map(each -> operatorRuntime.newOperator(
+                        each.getKey(),
+                        each.getValue(),
+                        beans.externalCallInterceptor(),
+                        settings.maxConcurrentDisruptions()))
                 .toList();
         controllers = beans.controllers().stream()
                 .map(controller -> new RunningController(

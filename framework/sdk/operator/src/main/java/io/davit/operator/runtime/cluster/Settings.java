@@ -15,6 +15,7 @@ import java.util.Set;
  * @param shutdownTimeout the time to wait for running reconciliations on shutdown
  * @param lease empty if leader election is disabled
  * @param controllerTokens the per-controller credentials
+ * @param maxConcurrentDisruptions the maximum number of an operator's resources that are disrupted at once
  */
 public record Settings(
         Set<String> namespaces,
@@ -24,7 +25,29 @@ public record Settings(
         Duration shutdownTimeout,
         Retry retry,
         Optional<Lease> lease,
-        ControllerTokens controllerTokens) {
+        ControllerTokens controllerTokens,
+        int maxConcurrentDisruptions) {
+
+    public Settings(
+            Set<String> namespaces,
+            int maxConcurrentReconciles,
+            Duration cacheSyncTimeout,
+            Duration requestTimeout,
+            Duration shutdownTimeout,
+            Retry retry,
+            Optional<Lease> lease,
+            ControllerTokens controllerTokens) {
+        this(
+                namespaces,
+                maxConcurrentReconciles,
+                cacheSyncTimeout,
+                requestTimeout,
+                shutdownTimeout,
+                retry,
+                lease,
+                controllerTokens,
+                1);
+    }
 
     /** The retry backoff. */
     public record Retry(Duration initialInterval, Duration maxInterval, double multiplier) {}

@@ -7,8 +7,12 @@ import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.apply.Applier;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.disruption.StatefulSetMembers;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 
@@ -29,6 +33,13 @@ record EventMapper(OwnershipMetadata metadata, Applier applier, EventRecorder ev
             applier.forget(change.object());
         }
         metadata.findPrimaryKey(change.object())
+                .ifPresent(resource -> enqueue.accept(resource, Kind.describe(change.object()) + " " + change.verb()));
+    }
+
+    void onMemberPodChange(ObjectChange<Pod> change, InformerCache<StatefulSet> sets) {
+        StatefulSetMembers.setOf(Key.of(change.object()))
+                .flatMap(sets::get)
+                .flatMap(metadata::findPrimaryKey)
                 .ifPresent(resource -> enqueue.accept(resource, Kind.describe(change.object()) + " " + change.verb()));
     }
 

@@ -1,11 +1,13 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
 import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
+import io.davit.operator.runtime.reconcile.disruption.Membership;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
@@ -13,20 +15,41 @@ import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Runs the steps that determine Kubernetes objects. A reconciliation and an upgrade preview share them. */
 record ObjectSteps(
-        MethodInvoker invoker, RelatedObjects related, DesiredObjects desired, PartialObjects partial, Pruner pruner) {
+        OperatorPlan plan,
+        MethodInvoker invoker,
+        RelatedObjects related,
+        DesiredObjects desired,
+        PartialObjects partial,
+        Supplier<Membership> memberships,
+        Pruner pruner) {
 
-    /** @param claims the method that has returned each object so far */
-    Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims) throws Exception {
+    /**
+     * What these steps share in one reconciliation.
+     *
+     * @param claims the method that has returned each object so far
+     */
+    record Round(Map<String, String> claims, Membership membership) {}
+
+    Round begin() {
+        return new Round(new HashMap<>(), memberships.get());
+    }
+
+    Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, Round round) throws Exception {
         Step step = arguments.step();
         return switch (step.role()) {
             case RELATED ->
                 related.resolve(arguments, invoker.callForValue(arguments, scope), invoker.qualifiedName(step));
-            case DESIRED -> desired.run(arguments, scope, owner, claims);
+            case DESIRED ->
+                plan.isGuarded(step)
+                        ? round.membership().run(arguments, scope, owner, round.claims())
+                        : desired.run(arguments, scope, owner, round.claims());
             case PARTIAL -> partial.run(arguments, scope);
             default -> throw new IllegalArgumentException(step + " has no objects");
         };
@@ -40,8 +63,8 @@ record ObjectSteps(
         return step.role() == Role.DESIRED ? desired.liveObjects(owner, step) : List.of();
     }
 
-    Report prune(HasMetadata owner, StepScope scope) {
-        return pruner.prune(owner, scope);
+    Report prune(HasMetadata owner, StepScope scope, Round round) {
+        return pruner.prune(owner, scope, dependents -> round.membership().retention(owner, dependents));
     }
 
     /** Discards what is cached for a resource. */

@@ -9,6 +9,7 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.Applier;
+import io.davit.operator.runtime.apply.DeletionLog;
 import io.davit.operator.runtime.apply.Ownership;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.apply.PartialApplier;
@@ -20,6 +21,7 @@ import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.preview.DryRunWrites;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.call.BoundedCalls;
 import io.davit.operator.runtime.reconcile.dependent.ChangeExecutor;
 import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
 import io.davit.operator.runtime.reconcile.dependent.DeletionPlanner;
@@ -28,6 +30,16 @@ import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
 import io.davit.operator.runtime.reconcile.dependent.OptionalKinds;
 import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
+import io.davit.operator.runtime.reconcile.disruption.DisruptionSlots;
+import io.davit.operator.runtime.reconcile.disruption.GuardedObjects;
+import io.davit.operator.runtime.reconcile.disruption.Guards;
+import io.davit.operator.runtime.reconcile.disruption.MemberClient;
+import io.davit.operator.runtime.reconcile.disruption.MemberRevisions;
+import io.davit.operator.runtime.reconcile.disruption.Membership;
+import io.davit.operator.runtime.reconcile.disruption.ObjectMembers;
+import io.davit.operator.runtime.reconcile.disruption.Procedures;
+import io.davit.operator.runtime.reconcile.disruption.RosterAnnotation;
+import io.davit.operator.runtime.reconcile.disruption.StatefulSetMembers;
 import io.davit.operator.runtime.reconcile.external.ExternalCalls;
 import io.davit.operator.runtime.reconcile.external.ExternalStates;
 import io.davit.operator.runtime.reconcile.finalization.CleanupArguments;
@@ -36,6 +48,7 @@ import io.davit.operator.runtime.reconcile.finalization.ExternalCleanup;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.Finalizer;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
+import io.davit.operator.runtime.reconcile.observation.Observer;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
@@ -51,16 +64,20 @@ import io.davit.operator.runtime.state.StateKeys;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.davit.operator.runtime.workqueue.Backoff;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Wires the parts of one operator. No part depends on this class, and none of them starts work when it is created. */
 final class OperatorFactory {
@@ -82,6 +99,11 @@ final class OperatorFactory {
     private final StateAnnotation stateAnnotation;
     private final Finalizer finalizer;
     private final BackgroundWork calls;
+    private final BoundedCalls boundedCalls;
+    private final DeletionLog deletions;
+    private final RosterAnnotation rosters;
+    private final MemberClient memberClient;
+    private final @Nullable InformerCache<Pod> memberPods;
 
     /** @param namespaces the namespaces to watch, or empty for all */
     @SuppressWarnings("unchecked") // the caches and writers only ever see instances of the resource's class
@@ -102,11 +124,21 @@ final class OperatorFactory {
         this.events = recorder.from(plan.name());
         this.metadata = new OwnershipMetadata(plan.name(), kind);
         this.ownership = new Ownership(api, metadata, plan.formerFieldManagers());
-        this.applier = new Applier(api.withCacheFieldManager(plan.name()), metadata, ownership);
+        this.deletions = new DeletionLog(events);
+        this.applier = new Applier(api.withCacheFieldManager(plan.name()), metadata, ownership, deletions);
         this.dependents = new DependentCaches(plan, metadata, informers, namespaces);
-        this.related = new RelatedObjects(plan, informers, namespaces);
+        this.related = new RelatedObjects(plan, informers, namespaces, deletions);
         List<InformerCache<?>> others = new ArrayList<>(dependents.caches());
         others.addAll(related.informerCaches());
+        this.memberPods = plan.steps(Role.DESIRED).anyMatch(plan::guardsPodsOf)
+                ? informers.cacheFor(new WatchScope<>(
+                        Kind.of(Pod.class),
+                        StatefulSetMembers.POD_SELECTOR,
+                        "",
+                        plan.namespaced() ? namespaces : Set.of(),
+                        ""))
+                : null;
+        Optional.ofNullable(memberPods).ifPresent(others::add);
         this.caches = new OperatorCaches(
                 informers.resourceCache(new WatchScope<>(kind, plan.selector(), "", namespaces, "")),
                 others,
@@ -124,6 +156,9 @@ final class OperatorFactory {
                 plan.name(), plan.resource(), new StateKeys(api, externalPlan.encryptionKeySecretName(), clock));
         this.finalizer = new Finalizer(api, plan.name(), plan.formerFinalizers());
         this.calls = new BackgroundWork(clock);
+        this.boundedCalls = new BoundedCalls(calls, clock);
+        this.rosters = new RosterAnnotation(plan, api, caches.resources());
+        this.memberClient = new MemberClient(plan.name(), api, deletions);
     }
 
     static MethodInvoker newInvoker(
@@ -132,7 +167,7 @@ final class OperatorFactory {
                 plan.type(), plan.steps(), bean, resource -> DeepCopy.copyResource(api, resource), guard, interceptor);
     }
 
-    RunningOperator newOperator(SharedRuntime shared) {
+    RunningOperator newOperator(SharedRuntime shared, int maxConcurrentDisruptions) {
         ObservationRegistry tracing = shared.telemetry().observations();
         ObjectSteps objects = newObjectSteps();
         ResourceStates states = new ResourceStates();
@@ -144,6 +179,8 @@ final class OperatorFactory {
                 resolver,
                 invoker,
                 objects,
+                newObserver(),
+                newProcedures(maxConcurrentDisruptions),
                 readiness,
                 calls,
                 statusWriter,
@@ -174,7 +211,8 @@ final class OperatorFactory {
                 informers,
                 caches,
                 newUnwatchedResources(),
-                new PreviewReconciliation(plan, checks, resolver, objects, newFinalization(objects.pruner()), clock));
+                new PreviewReconciliation(
+                        plan, checks, resolver, objects, newObserver(), newFinalization(objects.pruner()), clock));
     }
 
     private void subscribe(ResourceQueue queue, EventRecorder recorder) {
@@ -186,26 +224,63 @@ final class OperatorFactory {
             cache.onEviction(applier::forget);
         }
         related.onChange(queue::enqueue);
+        if (memberPods != null) {
+            memberPods.onChange(change -> mapper.onMemberPodChange(change, dependents.cacheFor(StatefulSet.class)));
+        }
         calls.setEnqueueListener(queue::enqueue);
     }
 
     private ObjectSteps newObjectSteps() {
         ChangePlanner planner =
                 new ChangePlanner(plan, invoker, api, metadata, ownership, applier, dependents, caches.optionalKinds());
+        ChangeExecutor executor = new ChangeExecutor(applier, ownership, dependents);
+        Pruner pruner = new Pruner(
+                new DeletionPlanner(plan, metadata),
+                metadata.resourceKind(),
+                api,
+                applier,
+                ownership,
+                dependents,
+                caches.optionalKinds(),
+                deletions);
+        GuardedObjects guarded = new GuardedObjects(
+                plan,
+                planner,
+                new ObjectMembers(
+                        planner,
+                        executor,
+                        applier,
+                        dependents,
+                        pruner,
+                        readiness,
+                        new MemberRevisions(plan.name(), api, applier),
+                        memberClient,
+                        metadata),
+                memberPods == null
+                        ? null
+                        : new StatefulSetMembers(
+                                planner, executor, applier, dependents, memberPods, memberClient, api));
         return new ObjectSteps(
+                plan,
                 invoker,
                 related,
-                new DesiredObjects(
-                        plan, metadata, dependents, planner, new ChangeExecutor(applier, ownership, dependents)),
+                new DesiredObjects(plan, metadata, dependents, planner, executor),
                 new PartialObjects(plan, invoker, api, new PartialApplier(api, plan.name())),
-                new Pruner(
-                        new DeletionPlanner(plan, metadata),
-                        metadata.resourceKind(),
-                        api,
-                        applier,
-                        ownership,
-                        dependents,
-                        caches.optionalKinds()));
+                () -> new Membership(plan, guarded, rosters, pruner.planner()),
+                pruner);
+    }
+
+    private Observer newObserver() {
+        return new Observer(plan, resolver, invoker, boundedCalls);
+    }
+
+    private Procedures newProcedures(int limit) {
+        DisruptionSlots slots = new DisruptionSlots(limit, caches.resources(), rosters);
+        if (plan.has(Role.GUARD)) {
+            slots.addIndex();
+        }
+        return new Procedures(
+                plan, rosters, slots, new Guards(resolver, invoker, boundedCalls, api), memberClient, deletions, calls);
     }
 
     private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff, ObservationRegistry tracing) {

@@ -7,6 +7,8 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage;
+import io.davit.operator.runtime.reconcile.observation.Observations;
+import io.davit.operator.runtime.reconcile.observation.Observer;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Outcome;
@@ -18,9 +20,7 @@ import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The part of a reconciliation that determines dependent objects. It calls no method that has side effects or depends
@@ -32,6 +32,7 @@ record PreviewReconciliation(
         SpecChecks checks,
         ArgumentResolver resolver,
         ObjectSteps objects,
+        Observer observer,
         Finalization finalization,
         InstantSource clock) {
 
@@ -51,7 +52,8 @@ record PreviewReconciliation(
 
     private List<Finding> previewSteps(HasMetadata resource, Report adoptions) {
         StepScope scope = new StepScope(resource, clock.instant(), step -> objects.previousResult(resource, step));
-        Map<String, String> claims = new HashMap<>();
+        ObjectSteps.Round round = objects.begin();
+        Observations observations = observer.begin(scope);
         List<Finding> findings = new ArrayList<>();
         Report report = adoptions;
         for (Step step : plan.steps()) {
@@ -60,18 +62,22 @@ record PreviewReconciliation(
                     .toList();
             if (step.role() == Role.EXTERNAL || step.role() == Role.TASK) {
                 findings.add(Finding.unknown(step.name() + ": not called, because it has side effects"));
-            } else if (step.role().hasObjects() && !unknown.isEmpty()) {
+            } else if ((step.role().hasObjects() || step.role() == Role.OBSERVED) && !unknown.isEmpty()) {
                 findings.add(Finding.unknown(step.name() + ": depends on " + String.join(", ", unknown)));
+            } else if (step.role() == Role.OBSERVED) {
+                observations.observe(step);
             } else if (step.role().hasObjects()) {
                 Outcome outcome = resolver.withArguments(
-                        step, scope, arguments -> objects.run(arguments, scope, resource, claims));
+                        step, scope, arguments -> objects.run(arguments, scope, resource, round));
                 report = report.and(outcome.report());
                 if (!(outcome.result() instanceof StepResult.Unknown)) {
                     scope.put(step, outcome.result());
                 }
             }
         }
-        findings.addAll(toFindings(report.and(objects.prune(resource, scope))));
+        findings.addAll(round.membership().preview(resource));
+        findings.addAll(toFindings(
+                report.and(observations.report()).and(objects.pruner().pruneEventually(resource, scope))));
         return findings;
     }
 

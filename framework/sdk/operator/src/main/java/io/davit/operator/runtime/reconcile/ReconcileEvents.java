@@ -22,8 +22,13 @@ final class ReconcileEvents {
         return Annotations.isTrue(resource, EXPLAIN_ANNOTATION);
     }
 
+    /** Reconciliations that write have a rate limit of their own for each generation, which polling cannot exhaust. */
     static void record(EventRecorder events, String operator, HasMetadata resource, Explanation explanation) {
-        events.recordApart(resource, operator, EventRecorder.Type.Normal, EVENT_REASON, formatMessage(explanation));
+        boolean idle = explanation.actions().isEmpty();
+        String limitKey = resource.getMetadata().getUid() + "/" + EVENT_REASON
+                + (idle ? "" : "/" + resource.getMetadata().getGeneration());
+        events.recordWithLimit(
+                limitKey, resource, operator, EventRecorder.Type.Normal, EVENT_REASON, formatMessage(explanation));
     }
 
     /** Formats an explanation with one fact per line. Differences are shown as field paths, never as values. */

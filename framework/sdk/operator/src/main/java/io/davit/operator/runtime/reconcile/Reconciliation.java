@@ -2,8 +2,12 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.disruption.Procedures;
+import io.davit.operator.runtime.reconcile.observation.Observations;
+import io.davit.operator.runtime.reconcile.observation.Observer;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
@@ -25,7 +29,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +38,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Reconciles an existing resource: prepares it, runs each method's step, prunes undesired objects and writes the status.
+ * Reconciles an existing resource: prepares it, runs each method's step, disrupts at most one member, prunes undesired objects and writes the status.
  * A method that fails or waits leaves its objects unchanged and does not block independent methods.
  */
 record Reconciliation(
@@ -44,6 +47,8 @@ record Reconciliation(
         ArgumentResolver resolver,
         MethodInvoker invoker,
         ObjectSteps objects,
+        Observer observer,
+        Procedures procedures,
         ReadinessRules readiness,
         BackgroundWork backgroundWork,
         StatusWriter<HasMetadata> statusWriter,
@@ -66,7 +71,7 @@ record Reconciliation(
         private final boolean reportConflicts;
         private final Tasks tasks;
         private final Map<String, String> observedArguments = new LinkedHashMap<>();
-        private final Map<String, String> claims = new HashMap<>();
+        private final ObjectSteps.Round round = objects.begin();
         private Report report = Report.EMPTY;
 
         Run(CurrentResource resource, MethodStates states, Instant now, boolean reportConflicts) {
@@ -102,10 +107,15 @@ record Reconciliation(
 
         private StepScope runSteps(HasMetadata defaulted) {
             StepScope scope = newScope(defaulted);
+
+            Observations observations = observer.begin(scope);
             for (Step step : plan.steps()) {
-                switch (step.role()) {
+                if (!step.role().takesMember()) {
+                    observations.refreshInputsOf(step);
+                }
+                Report result = switch (step.role()) {
                     case RELATED, DESIRED, PARTIAL ->
-                        runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), claims));
+                        runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), round));
                     case EXTERNAL ->
                         runStep(step, scope, arguments -> states.external().run(arguments, scope));
                     case REPORTED ->
@@ -114,21 +124,45 @@ record Reconciliation(
                                 scope,
                                 arguments -> Outcome.of(new StepResult.Value(
                                         invoker.callForValue(arguments, scope), arguments.complete())));
-                    case TASK -> add(step, scope, tasks.run(step, scope, resolver));
-                    default -> {} // called by other steps
+                    case TASK ->
+                        add(
+                                step,
+                                scope,
+                                tasks.run(
+                                        step,
+                                        scope,
+                                        resolver,
+                                        () -> round.membership().findDisruption(step, resource.get())));
+                    case OBSERVED -> {
+                        observations.observe(step);
+                        yield Report.EMPTY;
+                    }
+
+                    default -> Report.EMPTY; // called by other steps
+                };
+                if (!result.actions().isEmpty() || (step.role() == Role.EXTERNAL && result.hasProblems())) {
+                    observations.invalidate();
                 }
             }
             attempt("state", () -> {
                 states.external().copies().save(scope);
                 return Report.EMPTY;
             });
-            attempt("deletion", () -> objects.prune(resource.get(), scope));
+            attempt(
+                    "members",
+                    () -> procedures.run(round.membership(), resource, scope, observations, tasks.isActive()));
+            attempt("deletion", () -> objects.prune(resource.get(), scope, round));
+            add(observations.report());
+            plan.steps(Role.READY)
+                    .filter(step -> step.inputStepNames()
+                            .anyMatch(source -> plan.step(source).role() == Role.OBSERVED))
+                    .forEach(step -> runStep(step, scope, arguments -> readiness.checkObservation(arguments, scope)));
             add(readiness.check(scope));
             return scope;
         }
 
-        private void runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
-            Observation.createNotStarted("controller.runtime.reconcile.method", tracing)
+        private Report runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
+            return Observation.createNotStarted("controller.runtime.reconcile.method", tracing)
                     .contextualName(plan.name() + " " + step.name())
                     .lowCardinalityKeyValue("controller", plan.name())
                     .lowCardinalityKeyValue("method", step.name())
@@ -187,9 +221,10 @@ record Reconciliation(
             add(result);
         }
 
-        private void add(Step step, StepScope scope, Outcome outcome) {
+        private Report add(Step step, StepScope scope, Outcome outcome) {
             scope.put(step, outcome.result());
             add(outcome.report());
+            return outcome.report();
         }
 
         private void add(Report next) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -42,6 +43,7 @@ public final class ResourceQueue {
     /** The resources that were created, changed or deleted before the start, and not reconciled since. */
     private final Set<Key> changedBeforeStart = ConcurrentHashMap.newKeySet();
 
+    private final Set<Key> requeued = ConcurrentHashMap.newKeySet();
     private volatile boolean started;
 
     ResourceQueue(
@@ -163,9 +165,10 @@ public final class ResourceQueue {
     private void forget(Key key) {
         reconciler.forget(key);
         loop.forget(key);
+        requeued.remove(key);
     }
 
-    private void complete(Key key, ReconcileResult.Completed result, String trigger, Instant start) {
+    private void complete(Key key, ReconcileResult.Completed result, String trigger, boolean polled, Instant start) {
         Report report = result.report();
         if (result.changedMeanwhile()) {
             enqueue(key, resources.scope().kind().name() + " changed");
@@ -185,7 +188,8 @@ public final class ResourceQueue {
                         result.observedArguments(),
                         report.actions(),
                         report.problems(),
-                        next));
+                        next),
+                polled);
     }
 
     private @Nullable Instant schedule(Key key, Requeue requeue) {
@@ -208,7 +212,7 @@ public final class ResourceQueue {
 
         @Override
         public void onRequeueDue(Key key) {
-            states.recordEnqueue(key, "a scheduled requeue was due", false);
+            requeued.add(key);
         }
 
         @Override
@@ -228,10 +232,12 @@ public final class ResourceQueue {
 
         @Override
         public void reconcile(Key key) {
-            String trigger = states.getOrCreate(key).consumeEnqueueReason().orElse("the operator started");
+            Optional<String> event = states.getOrCreate(key).consumeEnqueueReason();
+            String trigger =
+                    event.orElse(requeued.remove(key) ? "a scheduled requeue was due" : "the operator started");
             Instant start = shared.clock().now();
             switch (reconciler.reconcile(key, start)) {
-                case ReconcileResult.Completed completed -> complete(key, completed, trigger, start);
+                case ReconcileResult.Completed completed -> complete(key, completed, trigger, event.isEmpty(), start);
                 case ReconcileResult.Postponed(Requeue requeue) -> schedule(key, requeue);
                 case ReconcileResult.Gone ignored -> forget(key);
             }

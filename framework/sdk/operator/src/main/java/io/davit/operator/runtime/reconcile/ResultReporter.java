@@ -20,11 +20,19 @@ record ResultReporter(
     /** Users set the log level by this name. */
     private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
 
-    void report(HasMetadata resource, Explanation explanation) {
-        explanations.put(Key.of(resource).toString(), explanation);
-        if (ReconcileEvents.isEnabledFor(resource)) {
+    /** @param polled whether only a timer caused the reconciliation, which is then no news unless it has another result */
+    void report(HasMetadata resource, Explanation explanation, boolean polled) {
+        String key = Key.of(resource).toString();
+        if (ReconcileEvents.isEnabledFor(resource)
+                && !(polled
+                        && explanation.actions().isEmpty()
+                        && explanations
+                                .find(key)
+                                .filter(last -> last.waitingFor().equals(explanation.waitingFor()))
+                                .isPresent())) {
             ReconcileEvents.record(events, operatorName, resource, explanation);
         }
+        explanations.put(key, explanation);
         if (!explanation.actions().isEmpty()) {
             LOG.info("{}: {}", explanation.resource(), summarize(explanation.actions()));
         }

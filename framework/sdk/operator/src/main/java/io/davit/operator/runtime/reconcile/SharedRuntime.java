@@ -81,9 +81,10 @@ public record SharedRuntime(
     }
 
     /** Creates the running operator for a bean. */
-    public RunningOperator newOperator(OperatorPlan plan, Object bean, ExternalCallInterceptor externalCalls) {
+    public RunningOperator newOperator(
+            OperatorPlan plan, Object bean, ExternalCallInterceptor externalCalls, int maxConcurrentDisruptions) {
         MethodInvoker invoker = OperatorFactory.newInvoker(plan, bean, api, leaderGuard, externalCalls);
         return new OperatorFactory(plan, invoker, api, informerFactory.newView(), namespaces, eventRecorder, clock)
-                .newOperator(this);
+                .newOperator(this, maxConcurrentDisruptions);
     }
 }

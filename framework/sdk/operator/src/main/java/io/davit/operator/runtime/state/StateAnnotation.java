@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * restore changes it. The owner is a hash of the same data, which distinguishes a copied value from a corrupt one.
  */
 public final class StateAnnotation {
+    /** The suffix of the annotation with a resource's members, which methods must not see either. */
+    public static final String MEMBER_STATE_SUFFIX = "/member-state";
+
     private static final String ANNOTATION_SUFFIX = "/external-state";
     private static final Pattern VALUE_PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -48,7 +51,7 @@ public final class StateAnnotation {
     public static Map<String, String> annotationsWithoutState(ObjectMeta metadata) {
         Map<String, String> annotations =
                 new LinkedHashMap<>(Objects.requireNonNullElse(metadata.getAnnotations(), Map.of()));
-        annotations.keySet().removeIf(name -> name.endsWith(ANNOTATION_SUFFIX));
+        annotations.keySet().removeIf(name -> name.endsWith(ANNOTATION_SUFFIX) || name.endsWith(MEMBER_STATE_SUFFIX));
         return annotations;
     }
 

@@ -3,9 +3,11 @@ package io.davit.operator.runtime.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.operator.BeforeDisruption;
 import io.davit.operator.Desired;
 import io.davit.operator.Events;
 import io.davit.operator.External;
+import io.davit.operator.Observed;
 import io.davit.operator.Operator;
 import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.TestServer;
@@ -134,6 +136,32 @@ class UpgradePreviewTest {
         }
     }
 
+    @Operator
+    static class Guarded extends First {
+        @Observed
+        int servers(Item item, Optional<Deployment> server) {
+            return server.isPresent() ? 1 : 0;
+        }
+
+        @Desired
+        Optional<ServiceAccount> account(Item item, Optional<Integer> servers) {
+            return servers.filter(count -> count > 0).map(any -> new ServiceAccount());
+        }
+
+        @BeforeDisruption("server")
+        void release(Item item, Deployment member) {
+            throw new AssertionError("called");
+        }
+    }
+
+    @Operator
+    static class GuardedUpgrade extends Guarded {
+        @Override
+        String image() {
+            return "shop:2";
+        }
+    }
+
     @Operator(selector = "tier=gold")
     static class Narrowed extends First {}
 
@@ -200,6 +228,14 @@ class UpgradePreviewTest {
     void reportsDependentsOfAnExternalMethodAsUnknown() {
         assertThat(runPreview(WithExternal.class, 4))
                 .contains("unknown bucket: not called", "unknown account: depends on bucket");
+    }
+
+    @Test
+    void observesAndReportsTheRestartsOfGuardedMembers() {
+        assertThat(runPreview(Guarded.class, 2))
+                .contains("create  ServiceAccount default/a")
+                .doesNotContain("restart ");
+        assertThat(runPreview(GuardedUpgrade.class, 3)).contains("restart member default/a, one at a time");
     }
 
     @Test

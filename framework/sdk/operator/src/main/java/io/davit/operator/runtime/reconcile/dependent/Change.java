@@ -8,6 +8,16 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 /** What must happen to one object that a {@code @Desired} method has returned. */
 public sealed interface Change {
 
+    /** Returns this change, unless it would update an object of the resource. */
+    default Change withoutUpdate() {
+        return switch (this) {
+            case Apply(ApplyPlan<?> plan)
+            when plan.isUpdate() -> new None(plan.live().orElseThrow());
+            case Adopt adopt -> new None(adopt.live());
+            default -> this;
+        };
+    }
+
     /** The live object stays as it is. */
     record None(HasMetadata live) implements Change {}
 

@@ -15,34 +15,51 @@ import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Carries out planned changes. In an upgrade preview, its client sends dry runs. */
 public record ChangeExecutor(Applier applier, Ownership ownership, DependentCaches caches) {
 
-    /** Returns the live objects after the changes. An object that waits, as for a name conflict, does not block the others. */
+    /**
+     * Returns the live objects after the changes. An object that waits, as for a name conflict, does not block the
+     * others. A rejection holds back the remaining updates, but missing objects are still created.
+     */
     public Outcome execute(Arguments arguments, List<Change> changes) {
         Step step = arguments.step();
         List<HasMetadata> live = new ArrayList<>();
         List<Report> reports = new ArrayList<>();
+        Problem heldBy = arguments.heldBy();
         Failure failure = null;
         for (Change change : changes) {
             try {
-                execute(step, change, reports::add).ifPresent(live::add);
+                execute(step, heldBy == null ? change : change.withoutUpdate(), reports::add)
+                        .ifPresent(live::add);
             } catch (Waiting e) {
                 failure = failure == null ? Failure.of(arguments.resource(), step.name(), e) : failure;
             } catch (RuntimeException e) {
-                failure = Failure.of(arguments.resource(), step.name(), e);
-                break;
+                Failure rejection = Failure.of(arguments.resource(), step.name(), e);
+                if (!(e instanceof KubernetesClientException rejected) || rejected.getCode() / 100 != 4) {
+                    failure = rejection;
+                    break;
+                }
+                if (change.withoutUpdate() instanceof Change.None existing) {
+                    live.add(existing.live());
+                }
+                reports.add(Objects.equals(heldBy, arguments.heldBy()) ? rejection.report() : Report.EMPTY);
+                heldBy = rejection.problem();
             }
         }
-        Outcome outcome =
-                failure == null ? Outcome.of(new StepResult.Objects(live, arguments.complete())) : failure.outcome();
-        return outcome.after(Report.of(reports));
+        StepResult result = heldBy == null
+                ? new StepResult.Objects(live, arguments.complete())
+                : new StepResult.HeldBack(heldBy, live);
+        return (failure == null ? Outcome.of(result) : failure.outcome()).after(Report.of(reports));
     }
 
     private Optional<HasMetadata> execute(Step step, Change change, Consumer<Report> writes) {
@@ -80,7 +97,7 @@ public record ChangeExecutor(Applier applier, Ownership ownership, DependentCach
                         applied.changedFields()));
     }
 
-    Report adopt(Step step, ComponentSettings settings, HasMetadata object, HasMetadata owner) {
+    public Report adopt(Step step, ComponentSettings settings, HasMetadata object, HasMetadata owner) {
         return ownership.adopt(
                         object, owner, settings, caches.cacheFor(Kind.of(object).type()))
                 ? Report.of(new Action(step.name(), "adopted", Kind.describe(object), List.of()))

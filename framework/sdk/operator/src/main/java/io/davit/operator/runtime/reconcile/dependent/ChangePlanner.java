@@ -107,7 +107,7 @@ public record ChangePlanner(
             throw new InvalidResultException("%s returned %s, which the operator does not manage; return a new object"
                     .formatted(method, Kind.describe(returned)));
         }
-        return ReturnedObjects.prepareForApply(api, plan.name(), method, arguments, returned);
+        return ReturnedObjects.prepareForApply(api, plan, method, arguments, returned);
     }
 
     private static void claim(Kind<?> kind, Key key, String method, Map<String, String> claims) {

@@ -6,5 +6,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
  * The planned deletion of a dependent.
  *
  * @param method the method or the activity that causes it
+ * @param cause completes "because" in an Event
  */
-public record Deletion(String method, HasMetadata object) {}
+public record Deletion(String method, HasMetadata object, String cause) {}

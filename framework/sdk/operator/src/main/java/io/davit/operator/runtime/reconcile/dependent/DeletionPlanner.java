@@ -8,7 +8,11 @@ import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +39,35 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
         return deletions;
     }
 
+    /**
+     * Returns the deletions that need not wait. A PVC outlives every pod that may mount it. Any other object waits only
+     * for a consumer that is not up to date, because its method waits or has a guard.
+     */
+    public List<Deletion> withoutUsedObjects(
+            List<Deletion> deletions, StepScope scope, List<? extends HasMetadata> dependents) {
+        Set<ObjectId> used = new HashSet<>();
+        Set<Class<?>> possiblyUsed = new HashSet<>();
+        for (HasMetadata consumer : dependents) {
+            Optional<Step> step = findStep(consumer);
+            boolean guarded = step.filter(plan::isGuarded).isPresent();
+            boolean waiting = guarded
+                    || step.filter(it -> !(scope.resultOf(it.name()) instanceof StepResult.Objects result
+                                    && result.complete()))
+                            .isPresent();
+            ObjectUsage.usedBy(consumer).stream()
+                    .filter(id -> waiting || id.type() == PersistentVolumeClaim.class)
+                    .forEach(used::add);
+            if (ObjectUsage.hasOutdatedPods(consumer)) {
+                possiblyUsed.add(PersistentVolumeClaim.class);
+                possiblyUsed.addAll(guarded ? List.of(ConfigMap.class, Secret.class, ServiceAccount.class) : List.of());
+            }
+        }
+        return deletions.stream()
+                .filter(each -> !used.contains(ObjectId.of(each.object()))
+                        && !possiblyUsed.contains(each.object().getClass()))
+                .toList();
+    }
+
     private List<Deletion> noLongerReturned(
             Step step, StepResult.Objects result, List<? extends HasMetadata> dependents) {
         Set<ObjectId> returned = new HashSet<>();
@@ -44,7 +77,7 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
                 .filter(object -> kinds.contains(object.getClass())
                         && !returned.contains(ObjectId.of(object))
                         && hasComponentOf(step, object))
-                .map(object -> new Deletion(step.name(), object))
+                .map(object -> new Deletion(step.name(), object, step.name() + " no longer returns it"))
                 .toList();
     }
 
@@ -56,7 +89,7 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
                         .filter(step -> returnsKindOf(step, object))
                         .allMatch(step ->
                                 scope.resultOf(step.name()) instanceof StepResult.Objects result && result.complete()))
-                .map(object -> new Deletion("retired", object))
+                .map(object -> new Deletion("retired", object, "only an earlier release of the operator returned it"))
                 .toList();
     }
 
@@ -68,7 +101,7 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
     public List<Deletion> all(@Nullable HasMetadata owner, List<? extends HasMetadata> dependents) {
         return dependents.stream()
                 .filter(object -> isDeletable(object, owner))
-                .map(object -> new Deletion("deletion", object))
+                .map(object -> new Deletion("deletion", object, "its resource is being finalized"))
                 .toList();
     }
 
@@ -104,7 +137,7 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
     }
 
     /** Returns the method that returns such objects; empty if only an earlier release did. */
-    private Optional<Step> findStep(HasMetadata object) {
+    public Optional<Step> findStep(HasMetadata object) {
         for (Step step : plan.steps()) {
             if (step.role() == Role.DESIRED && returnsKindOf(step, object) && hasComponentOf(step, object)) {
                 return Optional.of(step);

@@ -71,6 +71,10 @@ public record DesiredObjects(
                     .and(Requeue.IMMEDIATELY);
         }
         Outcome first = executor.execute(arguments, changes);
+        if (plan.dependsOnObservation(step)) {
+            // An observation permits one change. The next reconciliation makes another.
+            return first.report().actions().isEmpty() ? first : first.and(Requeue.IMMEDIATELY);
+        }
         return first.result() instanceof StepResult.Objects applied
                         && !first.report().actions().isEmpty()
                 ? runAgain(planner.withPreviousResult(arguments, applied.objects()), scope, owner, claims)

@@ -6,11 +6,13 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.apply.Applier;
+import io.davit.operator.runtime.apply.DeletionLog;
 import io.davit.operator.runtime.apply.Ownership;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -19,6 +21,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Carries out the decisions of the {@link DeletionPlanner}. */
 public record Pruner(
@@ -28,16 +32,54 @@ public record Pruner(
         Applier applier,
         Ownership ownership,
         DependentCaches caches,
-        OptionalKinds optionalKinds) {
+        OptionalKinds optionalKinds,
+        DeletionLog log) {
 
-    /** Deletes the objects that are no longer desired, after the API server has confirmed that the resource is unchanged. */
-    public Report prune(HasMetadata owner, StepScope scope) {
-        List<Deletion> deletions = planner.prune(owner, scope, dependentsOf(Key.of(owner)));
+    /**
+     * Deletes the objects that are no longer desired, after the API server has confirmed that the resource is unchanged.
+     *
+     * @param retention selects, from all dependents, those that a guarded procedure still needs
+     */
+    public Report prune(
+            HasMetadata owner,
+            StepScope scope,
+            Function<List<? extends HasMetadata>, Predicate<HasMetadata>> retention) {
+        List<? extends HasMetadata> dependents = dependentsOf(Key.of(owner));
+        List<Deletion> undesired = planner.prune(owner, scope, dependents);
+        if (undesired.isEmpty()) {
+            return Report.EMPTY;
+        }
+        Predicate<HasMetadata> retained = retention.apply(dependents);
+        List<Deletion> deletions = planner.withoutUsedObjects(undesired, scope, dependents).stream()
+                .filter(each -> !retained.test(each.object()))
+                .toList();
         if (deletions.isEmpty()) {
             return Report.EMPTY;
         }
         ownership.requireOwnerUnchanged(owner);
-        return delete(owner, deletions);
+        Report report = delete(owner, deletions);
+        // The operator's own deletion of a consumer causes no watch event.
+        return deletions.size() < undesired.size() && !report.actions().isEmpty()
+                ? report.and(Requeue.IMMEDIATELY)
+                : report;
+    }
+
+    /** For a preview: also deletes the objects that are still in use, but no guarded ones. */
+    public Report pruneEventually(HasMetadata owner, StepScope scope) {
+        return delete(
+                owner,
+                planner.prune(owner, scope, dependentsOf(Key.of(owner))).stream()
+                        .filter(each -> planner.findStep(each.object())
+                                .filter(planner.plan()::isGuarded)
+                                .isEmpty())
+                        .toList());
+    }
+
+    /** Returns the objects that are no longer desired, including those that are still in use. */
+    public List<HasMetadata> undesired(HasMetadata owner, StepScope scope) {
+        return planner.prune(owner, scope, dependentsOf(Key.of(owner))).stream()
+                .map(Deletion::object)
+                .toList();
     }
 
     /** @param resourceRemains whether the resource continues to exist, so that its dependents are not garbage collected */
@@ -71,7 +113,7 @@ public record Pruner(
                     if (!api.deleteUnchanged(object, DeletionPropagation.FOREGROUND)) {
                         throw new StaleObjectException(Kind.describe(object));
                     }
-                    reports.add(deleted(new Deletion("deletion", object)));
+                    reports.add(deleted(resource, new Deletion("deletion", object, "its resource is being finalized")));
                 }
                 reports.add(Report.retrying(List.of(new Problem(
                         "deletion", Severity.WAITING, "Terminating", Kind.describe(object) + " is being deleted"))));
@@ -88,7 +130,7 @@ public record Pruner(
             try {
                 applier.delete(
                         deletion.object(), caches.cacheFor(deletion.object().getClass()));
-                reports.add(deleted(deletion));
+                reports.add(deleted(resource, deletion));
             } catch (KubernetesClientException e) {
                 reports.add(Failure.of(resource, deletion.method(), e).report());
             }
@@ -96,7 +138,8 @@ public record Pruner(
         return Report.of(reports);
     }
 
-    private static Report deleted(Deletion deletion) {
+    private Report deleted(HasMetadata resource, Deletion deletion) {
+        log.deleted(resource, deletion.object(), deletion.cause());
         return Report.of(new Action(deletion.method(), "deleted", Kind.describe(deletion.object()), List.of()));
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.RestartOnChange;
+import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Digest;
@@ -12,6 +13,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -27,7 +29,7 @@ final class ReturnedObjects {
     private ReturnedObjects() {}
 
     static HasMetadata prepareForApply(
-            ApiClient api, String operatorName, String method, Arguments arguments, HasMetadata returned) {
+            ApiClient api, OperatorPlan plan, String method, Arguments arguments, HasMetadata returned) {
         Step step = arguments.step();
         HasMetadata object = toDeclaredType(api, step, returned, method);
         boolean once = step.desiredAnnotation().once();
@@ -42,8 +44,12 @@ final class ReturnedObjects {
         int[] restartTriggerIndexes = IntStream.range(0, parameters.length)
                 .filter(i -> parameters[i].isAnnotationPresent(RestartOnChange.class))
                 .toArray();
-        boolean restartable =
-                once || object instanceof Deployment || object instanceof StatefulSet || object instanceof DaemonSet;
+        boolean guardedPod = object instanceof Pod && plan.isGuarded(step);
+        boolean restartable = guardedPod
+                || once
+                || object instanceof Deployment
+                || object instanceof StatefulSet
+                || object instanceof DaemonSet;
         if (restartTriggerIndexes.length == 0 || !restartable) {
             return object;
         }
@@ -53,8 +59,8 @@ final class ReturnedObjects {
                     .forEach(each -> data.add(checksumInput(api, (HasMetadata) each)));
         }
         ObjectNode tree = api.tree(object);
-        tree.withObject("/spec/template/metadata/annotations")
-                .put(operatorName + "/checksum", HexFormat.of().toHexDigits(Digest.compute(data)));
+        tree.withObject(guardedPod ? "/metadata/annotations" : "/spec/template/metadata/annotations")
+                .put(plan.name() + "/checksum", HexFormat.of().toHexDigits(Digest.compute(data)));
         return api.value(tree, object.getClass());
     }
 

@@ -65,7 +65,7 @@ public record Finalization(
         return backgroundWork
                 .activeCallsFor(key)
                 .map(Call::step)
-                .filter(step -> step.role() != Role.CLEANUP)
+                .filter(step -> step.role().hasSideEffects() && step.role() != Role.CLEANUP)
                 .findFirst()
                 .map(step -> Report.of(
                         new Problem(step.name(), Severity.WAITING, "Stopping", "the call has not stopped yet")))

@@ -7,6 +7,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.DeletionLog;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
@@ -46,7 +47,11 @@ public final class RelatedObjects {
 
     private final Map<String, Source> sourcesByMethod = new LinkedHashMap<>();
 
-    public RelatedObjects(OperatorPlan plan, InformerFactory informerFactory, Set<String> namespaces) {
+    private final DeletionLog deletions;
+
+    public RelatedObjects(
+            OperatorPlan plan, InformerFactory informerFactory, Set<String> namespaces, DeletionLog deletions) {
+        this.deletions = deletions;
         plan.steps(Role.RELATED).forEach(step -> {
             Class<? extends HasMetadata> type = step.resultShape().type().asSubclass(HasMetadata.class);
             Set<String> watchedNamespaces =
@@ -101,7 +106,10 @@ public final class RelatedObjects {
                         ? null
                         : resource.namespace();
                 yield new StepResult.Objects(
-                        source.relatedCache().listByLabels(resource, namespace, selection.labels()), true);
+                        source.relatedCache().listByLabels(resource, namespace, selection.labels()).stream()
+                                .filter(object -> !deletions.isStale(object))
+                                .toList(),
+                        true);
             }
             default ->
                 throw new InvalidResultException(

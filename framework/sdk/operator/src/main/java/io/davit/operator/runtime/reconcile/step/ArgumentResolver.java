@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.step;
 
+import io.davit.operator.Done;
 import io.davit.operator.Events;
 import io.davit.operator.Now;
 import io.davit.operator.TaskState;
@@ -12,6 +13,8 @@ import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,6 +33,8 @@ public final class ArgumentResolver {
     private sealed interface Argument {}
 
     private record Resolved(Object value, boolean complete) implements Argument {}
+
+    private record ForRepair(Object value, Problem cause) implements Argument {}
 
     private record Blocked(Problem cause, boolean inherited) implements Argument {}
 
@@ -73,10 +78,16 @@ public final class ArgumentResolver {
     private Resolution resolve(Step step, StepScope scope, Now now) throws Exception {
         List<Object> values = new ArrayList<>(step.inputs().size());
         boolean complete = true;
+        Problem heldBy = null;
         for (Input input : step.inputs()) {
             switch (resolve(step, input, scope, now)) {
                 case Blocked blocked -> {
                     return new Resolution.Blocked(blocked.cause(), blocked.inherited());
+                }
+                case ForRepair repair -> {
+                    values.add(repair.value());
+                    complete = false;
+                    heldBy = repair.cause();
                 }
                 case Resolved resolved -> {
                     values.add(resolved.value());
@@ -85,7 +96,7 @@ public final class ArgumentResolver {
             }
         }
         UnreadableObjects.requireReadable(values);
-        return new Arguments(step, values, complete);
+        return new Arguments(step, values, complete, heldBy);
     }
 
     private Argument resolve(Step step, Input input, StepScope scope, Now now) throws Exception {
@@ -95,6 +106,15 @@ public final class ArgumentResolver {
             case Input.EventRecorderInput ignored -> new Resolved(events, true);
             case Input.Progress placeholder -> new Resolved(placeholder, true);
             case Input.ExternalIdentityInput placeholder -> new Resolved(placeholder, true);
+            case Input.MemberInput placeholder -> new Resolved(placeholder, true);
+            case Input.DisruptionInput placeholder -> new Resolved(placeholder, true);
+            case Input.Live(String source, Cardinality cardinality) ->
+                resolveItems(
+                        step,
+                        new Input.Result(source, cardinality, false),
+                        scope,
+                        scope.previousResultOf(plan.step(source)),
+                        true);
             case Input.AdmissionInput ignored ->
                 throw new IllegalStateException(step + " can be called only during admission");
             case Input.TaskStateInput(String task) ->
@@ -117,6 +137,9 @@ public final class ArgumentResolver {
             return resolveItems(step, input, scope, scope.previousResultOf(source), true);
         }
         return switch (result) {
+            case StepResult.Objects present
+            when input.requiresReady() && present.procedure() instanceof Problem progress ->
+                new Blocked(progress, true);
             case StepResult.Objects present -> resolveItems(step, input, scope, present.objects(), present.complete());
             case StepResult.Value(Object value, boolean complete)
             when optional ->
@@ -125,6 +148,14 @@ public final class ArgumentResolver {
                 value == null ? waitFor(step, "Waiting", source.name()) : new Resolved(value, complete);
             case StepResult.Absent absent ->
                 required ? new Blocked(absent.cause(), false) : new Resolved(Optional.empty(), true);
+            case StepResult.HeldBack held
+            when required && repairs(step) ->
+                resolveItems(step, input, scope, held.objects(), false) instanceof Resolved live
+                        ? new ForRepair(live.value(), held.cause())
+                        : new Blocked(held.cause(), true);
+            case StepResult.Unknown unknown
+            when required && source.role() == Role.OBSERVED && step.role() == Role.DESIRED ->
+                new ForRepair(Done.INSTANCE, unknown.cause());
             case StepResult.Unknown unknown
             when required || input.requiresReady() -> new Blocked(unknown.cause(), true);
             case StepResult.Unknown ignored -> {
@@ -132,6 +163,13 @@ public final class ArgumentResolver {
                 yield new Resolved(copy(previous, Cardinality.OPTIONAL), !previous.isEmpty());
             }
         };
+    }
+
+    /** Returns whether a method recreates its missing objects while a change of its inputs is held back. A Job could act on that change. */
+    private boolean repairs(Step step) {
+        return step.role() == Role.DESIRED
+                && !step.kinds().contains(Job.class)
+                && (step.kinds().equals(List.of(Pod.class)) || plan.has(Role.GUARD) || plan.has(Role.OBSERVED));
     }
 
     private Argument resolveItems(Step step, Input.Result input, StepScope scope, List<?> items, boolean complete)

@@ -4,6 +4,7 @@ import io.davit.operator.plan.Input;
 import io.davit.operator.plan.Shape.Cardinality;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,8 +17,17 @@ import org.jspecify.annotations.Nullable;
  * The arguments of one call. Those that exist only once the call starts are represented by their {@link Input}.
  *
  * @param complete false if an argument may lack something only because a result is unknown
+ * @param heldBy why the method may only create missing objects, if that is so
  */
-public record Arguments(Step step, List<Object> values, boolean complete) implements Resolution {
+public record Arguments(
+        Step step,
+        List<Object> values,
+        boolean complete,
+        @Nullable Problem heldBy) implements Resolution {
+
+    public Arguments(Step step, List<Object> values, boolean complete) {
+        this(step, values, complete, null);
+    }
 
     public HasMetadata resource() {
         return (HasMetadata) values.getFirst();
@@ -35,7 +45,7 @@ public record Arguments(Step step, List<Object> values, boolean complete) implem
                 replaced.set(i, value);
             }
         }
-        return new Arguments(step, replaced, complete);
+        return new Arguments(step, replaced, complete, heldBy);
     }
 
     public Arguments withPreviousResult(List<?> previous) {

@@ -71,6 +71,9 @@ public final class MethodInvoker {
         if (arguments[0] instanceof HasMetadata resource) {
             arguments[0] = copier.apply(resource);
         }
+        if (step.role() == Role.OBSERVED) {
+            return AsyncResults.await(invoke(step.method(), arguments));
+        }
         return step.role().hasSideEffects()
                 ? leaderGuard.<@Nullable Object>callAsLeader(() -> interceptor.intercept(
                         qualifiedName(step),

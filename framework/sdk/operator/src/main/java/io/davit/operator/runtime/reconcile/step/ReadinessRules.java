@@ -30,6 +30,20 @@ public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOper
         return Report.of(reports);
     }
 
+    /** Returns whether an object is ready by the rules of its method. */
+    public boolean isReady(StepScope scope, Step step, HasMetadata object) {
+        return !check(scope, step, object, true).hasProblems();
+    }
+
+    /** Calls a {@code @Ready} method that takes an observation. */
+    public Outcome checkObservation(Arguments arguments, StepScope scope) throws Exception {
+        Step step = arguments.step();
+        return Boolean.TRUE.equals(invoker.callForValue(arguments, scope))
+                ? Outcome.of(new StepResult.Value(true, true))
+                : Outcome.unavailable(new Problem(
+                        step.name(), Severity.WAITING, "Progressing", invoker.qualifiedName(step) + " returned false"));
+    }
+
     private Report check(StepScope scope, Step step, HasMetadata object, boolean awaited) {
         Optional<Problem> unreadable = UnreadableObjects.findProblem(step.name(), object);
         try {

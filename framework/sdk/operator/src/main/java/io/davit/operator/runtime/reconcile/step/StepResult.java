@@ -16,8 +16,19 @@ public sealed interface StepResult {
         boolean complete();
     }
 
-    /** Zero or more live objects. */
-    record Objects(List<? extends HasMetadata> objects, boolean complete) implements Present {}
+    /**
+     * Zero or more live objects.
+     *
+     * @param procedure the progress of a guarded procedure, for which {@code @Ready} parameters wait
+     */
+    record Objects(
+            List<? extends HasMetadata> objects,
+            boolean complete,
+            @Nullable Problem procedure) implements Present {
+        public Objects(List<? extends HasMetadata> objects, boolean complete) {
+            this(objects, complete, null);
+        }
+    }
 
     /** Any other return value. */
     record Value(@Nullable Object value, boolean complete) implements Present {}
@@ -36,6 +47,9 @@ public sealed interface StepResult {
 
     /** The method failed, waits, or could not be called. */
     record Unavailable(Problem cause) implements Unknown {}
+
+    /** A change was rejected or must wait. The objects that exist are still usable for repairs. */
+    record HeldBack(Problem cause, List<? extends HasMetadata> objects) implements Unknown {}
 
     /**
      * The method is running.

@@ -3,11 +3,13 @@ package io.davit.operator.runtime.reconcile.task;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.StatusWrite;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The tasks of a resource in one reconciliation. */
@@ -54,8 +57,12 @@ public final class Tasks {
         return report;
     }
 
-    /** Runs a task's step. Its arguments are resolved only if an attempt may start, so a finished task does not depend on them. */
-    public Outcome run(Step step, StepScope scope, ArgumentResolver resolver) {
+    /**
+     * Runs a task's step. Its arguments are resolved only if an attempt may start, so a finished task does not depend on them.
+     *
+     * @param obstacle finds a reason why no attempt may start now
+     */
+    public Outcome run(Step step, StepScope scope, ArgumentResolver resolver, Supplier<Optional<Problem>> obstacle) {
         TaskMethod task = method(step.name());
         TaskMethod.Decision decision = decisions.get(step.name());
         if (decision == null) {
@@ -66,10 +73,20 @@ public final class Tasks {
             return task.outcome(decision, resource);
         }
         return resolver.withArguments(step, scope, arguments -> {
+            if (obstacle.get().orElse(null) instanceof Problem problem) {
+                return Outcome.unavailable(problem);
+            }
             TaskMethod.Decision announced = task.announce(decision, arguments);
             decisions.put(step.name(), announced);
             return task.outcome(announced, resource);
         });
+    }
+
+    /** Returns whether an attempt is running or about to start. */
+    public boolean isActive() {
+        return decisions.values().stream()
+                .anyMatch(each ->
+                        each.transition().startsAttempt() || each.facts().call() instanceof CallState.Active);
     }
 
     public List<Condition> conditions() {

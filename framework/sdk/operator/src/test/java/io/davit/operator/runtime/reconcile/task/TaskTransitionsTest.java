@@ -75,8 +75,8 @@ class TaskTransitionsTest {
 
     @Test
     void readsAttemptsWhateverTheMessageSays() {
-        TaskRecord record =
-                TaskRecord.initial(TaskRecord.Run.ONLY, Instant.EPOCH).withFailedAttempt(false, "the operator stopped the export");
+        TaskRecord record = TaskRecord.initial(TaskRecord.Run.ONLY, Instant.EPOCH)
+                .withFailedAttempt(false, "the operator stopped the export");
         List<Condition> conditions = TaskCondition.write(STEP, record, List.of());
         conditions.forEach(each -> each.setLastTransitionTime(Instant.EPOCH.toString()));
         assertThat(TaskCondition.read(STEP, conditions)).contains(record);

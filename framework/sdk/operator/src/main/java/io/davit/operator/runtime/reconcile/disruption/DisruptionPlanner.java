@@ -1,0 +1,199 @@
+package io.davit.operator.runtime.reconcile.disruption;
+
+import io.davit.operator.runtime.reconcile.disruption.Member.Health;
+import io.davit.operator.runtime.reconcile.disruption.Member.Trait;
+import io.davit.operator.runtime.reconcile.disruption.Roster.Entry;
+import io.davit.operator.runtime.reconcile.disruption.Roster.Phase;
+import io.davit.operator.runtime.reconcile.disruption.Roster.Request;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which steps a resource's members need, and which of them are safe now. All methods are pure. */
+final class DisruptionPlanner {
+
+    /** A step that must wait, and what for. */
+    record Blocked(Offer step, String cause) {}
+
+    /** @param offers in the order in which they are tried */
+    record Plan(List<Offer> offers, List<Blocked> blocked) {}
+
+    private final Roster roster;
+    private final List<Member> members;
+
+    /** The members that keep another from being disrupted or admitted. There are few, even among many members. */
+    private final List<Member> unsettled;
+
+    DisruptionPlanner(Roster roster, List<Member> members) {
+        this.roster = roster;
+        this.members = members;
+        this.unsettled = members.stream()
+                .filter(each -> roster.phaseOf(each.id()) instanceof Phase phase
+                        && (each.health() != Health.READY || (phase != Phase.ACTIVE && phase != Phase.DEFERRED)))
+                .toList();
+    }
+
+    /** Returns the roster with what has happened to the members since it was stored. */
+    static Roster synchronize(Roster stored, List<Member> members) {
+        Roster roster = stored;
+        for (Member member : members) {
+            Entry before = stored.entries().get(member.id());
+            Entry after = before == null
+                    ? (member.is(Trait.PROVISIONED) ? admitted(member) : null)
+                    : synchronize(before, member, stored);
+            roster = Objects.equals(before, after) ? roster : roster.with(member, after);
+            // A bypass that lingered would apply to a disruption that nobody has considered.
+            if (roster.isRequested(Request.BYPASS, member)
+                    && !member.is(Trait.UNCERTAIN)
+                    && neededSteps(roster, member).isEmpty()) {
+                roster = roster.consume(Request.BYPASS, member);
+            }
+        }
+        return roster;
+    }
+
+    private static @Nullable Entry synchronize(Entry entry, Member member, Roster roster) {
+        return switch (entry.phase()) {
+            case JOINING -> member.is(Trait.NEEDS_JOIN) ? entry : admitted(member);
+            case DEFERRED ->
+                member.is(Trait.DESIRED) && !roster.isRequested(Request.REPLACE, member) ? admitted(member) : entry;
+            case REMOVED ->
+                member.health() == Health.MISSING && !member.is(Trait.PROVISIONED) && !member.is(Trait.VOLUMES_LEFT)
+                        ? null
+                        : entry;
+            case REPLACED -> member.is(Trait.VOLUMES_LEFT) || mustEnd(entry, member) ? entry : admitted(member);
+            case ACTIVE, REMOVING, REPLACING -> entry;
+        };
+    }
+
+    static Entry admitted(Member member) {
+        return Entry.of(member.is(Trait.NEEDS_JOIN) ? Phase.JOINING : Phase.ACTIVE);
+    }
+
+    /** Returns the steps that a member needs, whether or not they are safe now. */
+    static List<Offer.Type> neededSteps(Roster roster, Member member) {
+        Entry entry = roster.entries().get(member.id());
+        if (entry == null) {
+            return member.is(Trait.DESIRED) ? List.of(Offer.Type.ADMIT) : List.of();
+        }
+        Phase phase = entry.phase();
+        if (phase.isReleased()) {
+            return List.of();
+        }
+        List<Offer.Type> steps = new ArrayList<>();
+        if (phase == Phase.REMOVING || (phase != Phase.REPLACING && !member.is(Trait.DESIRED))) {
+            steps.add(Offer.Type.REMOVE);
+        } else if (phase == Phase.REPLACING
+                || (member.is(Trait.REPLACEABLE) && roster.isRequested(Request.REPLACE, member))) {
+            steps.add(Offer.Type.REPLACE);
+        }
+        boolean stays = steps.isEmpty();
+        // A member that is out of turn must work until it is its turn, or it would block the others.
+        if (phase == Phase.JOINING && (stays || member.is(Trait.OUT_OF_TURN))) {
+            steps.add(Offer.Type.JOIN);
+        }
+        if ((member.is(Trait.OUTDATED) && (stays || member.isDown()))
+                || roster.isRequested(Request.RESTART, member)
+                || mustEnd(entry, member)) {
+            steps.add(Offer.Type.RESTART);
+        }
+        return steps;
+    }
+
+    /** Returns whether a member is as desired, and no step is needed or under way. */
+    static boolean isUpToDate(Roster roster, Member member) {
+        return roster.phaseOf(member.id()) == Phase.ACTIVE
+                && member.isRunnable()
+                && neededSteps(roster, member).isEmpty();
+    }
+
+    private static boolean mustEnd(Entry entry, Member member) {
+        return !entry.incarnation().isEmpty() && entry.incarnation().equals(member.incarnation());
+    }
+
+    /** @param busy whether a task, or a call that acts on an observation, is running */
+    Plan plan(boolean busy) {
+        List<Offer> offers = new ArrayList<>();
+        List<Blocked> blocked = new ArrayList<>();
+        for (Member member : members) {
+            for (Offer.Type type : neededSteps(roster, member)) {
+                Offer step = new Offer(type, member, roster.isRequested(Request.BYPASS, member));
+                if (isPossible(step)) {
+                    Optional<String> obstacle = step.bypass() ? Optional.empty() : findObstacle(step, busy);
+                    obstacle.ifPresentOrElse(cause -> blocked.add(new Blocked(step, cause)), () -> offers.add(step));
+                }
+            }
+        }
+        offers.sort(Comparator.comparingInt(this::rank).thenComparing(Offer::type));
+        return new Plan(offers, blocked);
+    }
+
+    /** Members that are down go first. A removal whose guard keeps failing must not hold up their repair. */
+    private int rank(Offer offer) {
+        if (offer.isRemoval() && roster.entryOf(offer.member()).phase().hasBegun()) {
+            return 2;
+        }
+        return offer.member().isDown() && (offer.isRemoval() || offer.type() == Offer.Type.RESTART) ? 0 : 1;
+    }
+
+    private boolean isPossible(Offer step) {
+        Member member = step.member();
+        boolean missing = member.health() == Health.MISSING;
+        return switch (step.type()) {
+            case ADMIT -> missing && !member.is(Trait.OUT_OF_TURN);
+            case JOIN, RESTART -> member.isRunnable();
+            case REPLACE -> member.isRunnable() || missing;
+            case REMOVE -> (member.isRunnable() || missing) && !member.is(Trait.OUT_OF_TURN);
+        };
+    }
+
+    private Optional<String> findObstacle(Offer step, boolean busy) {
+        Member member = step.member();
+        if (step.type() == Offer.Type.JOIN || (step.type() == Offer.Type.RESTART && member.isDown())) {
+            return Optional.empty();
+        }
+        boolean begun = roster.phaseOf(member.id()) instanceof Phase phase && phase.hasBegun();
+        if (step.type() != Offer.Type.ADMIT && !begun && (busy || member.is(Trait.UNCERTAIN))) {
+            return Optional.of(busy ? "a task or an external call is running" : "its desired state is not known yet");
+        }
+        boolean needsOthers = step.lowersAvailability() || step.type() == Offer.Type.ADMIT;
+        for (Member other : unsettled) {
+            Phase phase = roster.entryOf(other).phase();
+            if (other.id().equals(member.id())) {
+                continue;
+            }
+            if (phase.isReleased() || (phase.hasBegun() && !begun)) {
+                return Optional.of(other.id().name() + " is being removed");
+            }
+            if (needsOthers && other.id().group().equals(member.id().group())) {
+                if (other.health() != Health.READY) {
+                    return Optional.of(other.id().name() + " is not ready");
+                }
+                if (phase == Phase.JOINING && !begun && roster.phaseOf(member.id()) != Phase.JOINING) {
+                    return Optional.of(other.id().name() + " has not joined yet");
+                }
+            }
+        }
+        // The last disruption may be in another group.
+        return needsOthers
+                        && roster.last() instanceof Roster.LastDisruption last
+                        && last.slotSince() != null
+                        && !last.member().equals(member.id())
+                        && !hasRecovered()
+                ? Optional.of(last.member().name() + " is not ready")
+                : Optional.empty();
+    }
+
+    /** Returns whether the member of the last disruption is known to be back, or gone. */
+    boolean hasRecovered() {
+        return !(roster.last() instanceof Roster.LastDisruption last)
+                || !(roster.phaseOf(last.member()) instanceof Phase phase)
+                || (!phase.hasBegun()
+                        && !phase.isReleased()
+                        && members.stream()
+                                .anyMatch(each -> each.id().equals(last.member()) && each.health() == Health.READY));
+    }
+}

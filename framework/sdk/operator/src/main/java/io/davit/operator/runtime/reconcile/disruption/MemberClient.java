@@ -1,0 +1,127 @@
+package io.davit.operator.runtime.reconcile.disruption;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.DeletionLog;
+import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.explain.Explanation.Action;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The requests that act on members. None of them shortens a pod's grace period. */
+public record MemberClient(String operatorName, ApiClient api, DeletionLog log) {
+
+    /**
+     * Deletes a member. A pod that may serve is evicted, so that it counts toward its PodDisruptionBudget. One that is
+     * down is deleted if it is unchanged, because an exhausted budget would block its repair.
+     */
+    void stop(HasMetadata object, Member member) {
+        if (object instanceof Pod pod && !member.isDown() && member.isRunnable()) {
+            evict(pod, false);
+        } else if (!api.deleteUnchanged(
+                object, object instanceof Pod ? DeletionPropagation.BACKGROUND : DeletionPropagation.FOREGROUND)) {
+            throw new StaleObjectException(Kind.describe(object));
+        }
+        log.remember(object);
+    }
+
+    /** @throws Waiting if a PodDisruptionBudget forbids it */
+    void evict(Pod pod, boolean dryRun) {
+        Key key = Key.of(pod);
+        ObjectNode eviction = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", "policy/v1")
+                .put("kind", "Eviction");
+        eviction.putObject("metadata").put("name", key.name()).put("namespace", key.namespace());
+        eviction.putObject("deleteOptions")
+                .putObject("preconditions")
+                .put("uid", pod.getMetadata().getUid());
+        try {
+            api.sendIgnoringResponse(
+                    "POST",
+                    Kind.of(pod).path(key.namespace(), key.name()) + "/eviction" + (dryRun ? "?dryRun=All" : ""),
+                    "application/json",
+                    eviction);
+        } catch (KubernetesClientException e) {
+            throw switch (e.getCode()) {
+                case 404, 409 -> new StaleObjectException(Kind.describe(pod));
+                case 429 ->
+                    new Waiting(
+                                    "DisruptionBudget",
+                                    "a PodDisruptionBudget does not allow the eviction of %s (see kubectl get pdb -n %s)"
+                                            .formatted(key.name(), key.namespace()))
+                            .retryAfter(Objects.requireNonNull(Procedure.POLL.delay()));
+                default -> e;
+            };
+        }
+    }
+
+    Report deleteVolume(HasMetadata resource, Step step, HasMetadata claim, Member member) {
+        if (claim.isMarkedForDeletion()) {
+            return Report.EMPTY;
+        }
+        api.delete(claim);
+        log.deleted(resource, claim, "the member " + member.id().name() + " was removed");
+        return report(step, "deleted", claim);
+    }
+
+    /** Sends a merge patch for exactly this version of an object. */
+    <T extends HasMetadata> T patch(T live, ObjectNode patch, InformerCache<T> cache) {
+        patch.withObjectProperty("metadata")
+                .put("resourceVersion", live.getMetadata().getResourceVersion());
+        try {
+            return cache.write(Key.of(live), () -> api.merge(Kind.of(live), live.getMetadata(), patch, operatorName));
+        } catch (KubernetesClientException e) {
+            throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(live)) : e;
+        }
+    }
+
+    /** Returns whether the API server has these versions of the objects, and none of those that are empty. */
+    boolean areCurrent(Kind<?> kind, String labelSelector, Map<Key, Optional<? extends HasMetadata>> objects) {
+        Map<Key, String> versions = new HashMap<>();
+        objects.keySet().stream()
+                .map(Key::namespace)
+                .distinct()
+                .forEach(namespace -> api.list(
+                                kind.path(namespace) + "?labelSelector="
+                                        + URLEncoder.encode(labelSelector, StandardCharsets.UTF_8),
+                                PartialObjectMetadata.class)
+                        .items()
+                        .forEach(each ->
+                                versions.put(Key.of(each), each.getMetadata().getResourceVersion())));
+        return objects.entrySet().stream()
+                .allMatch(each -> each.getValue()
+                        .map(object -> object.getMetadata().getResourceVersion())
+                        .equals(Optional.ofNullable(versions.get(each.getKey()))));
+    }
+
+    /** Returns what a guard receives for a member that does not exist. */
+    HasMetadata placeholder(Class<? extends HasMetadata> type, Key key) {
+        ObjectNode tree = JsonNodeFactory.instance.objectNode();
+        tree.putObject("metadata").put("name", key.name()).put("namespace", key.namespace());
+        tree.putObject("spec");
+        tree.putObject("status");
+        return api.value(tree, type);
+    }
+
+    static Report report(Step step, String verb, HasMetadata object) {
+        return Report.of(new Action(step.name(), verb, Kind.describe(object), List.of()));
+    }
+}

@@ -1,0 +1,275 @@
+package io.davit.operator.runtime.reconcile.disruption;
+
+import io.davit.operator.runtime.reconcile.disruption.ProcedureEffects.Verdict;
+import io.davit.operator.runtime.reconcile.disruption.Roster.Entry;
+import io.davit.operator.runtime.reconcile.disruption.Roster.Phase;
+import io.davit.operator.runtime.reconcile.disruption.Roster.Request;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes at most one step in a reconciliation. It orders the writes of the {@link Roster} around the effects, so that a
+ * crash between any two of them is safe.
+ */
+public final class Procedure {
+    /** PodDisruptionBudgets, slots and the PVCs of a StatefulSet are not watched. */
+    static final Requeue POLL = Requeue.after(Duration.ofSeconds(2));
+
+    private static final Report STALE = Report.of(Requeue.after(Duration.ofMillis(100)));
+
+    /** @param ends whether no other offer may follow */
+    private record Attempt(boolean ends, Report report) {}
+
+    private final List<Member> members;
+    private final ProcedureEffects effects;
+    private final String annotateCommand;
+    private final Instant now;
+    private Roster roster;
+
+    /** @param annotateCommand such as {@code kubectl annotate -n shop etcdclusters.example.com main} */
+    public Procedure(
+            Roster roster, List<Member> members, ProcedureEffects effects, String annotateCommand, Instant now) {
+        this.roster = roster;
+        this.members = members;
+        this.effects = effects;
+        this.annotateCommand = annotateCommand;
+        this.now = now;
+    }
+
+    /**
+     * Reports a problem until all members are up to date.
+     *
+     * @param busy whether a task, or a call that acts on an observation, is running
+     */
+    public Report run(boolean busy) {
+        Roster synced = DisruptionPlanner.synchronize(roster, members);
+        Report progress = findProgress(synced, members).map(Report::of).orElse(Report.EMPTY);
+        DisruptionPlanner planner = new DisruptionPlanner(synced, members);
+        DisruptionPlanner.Plan plan = planner.plan(busy);
+        List<Member> repairs =
+                members.stream().filter(member -> needsRepair(synced, member)).toList();
+        boolean recovered = synced.last() != null && planner.hasRecovered();
+        Report waiting =
+                plan.blocked().isEmpty() ? Report.EMPTY : blocked(plan.blocked().getFirst());
+        if (synced.equals(roster) && repairs.isEmpty() && plan.offers().isEmpty() && !recovered) {
+            return waiting.and(progress);
+        }
+        if (!effects.isCurrent()) {
+            // The last disruption may be what the cache has not seen.
+            return STALE.and(
+                    progress.hasProblems()
+                            ? progress
+                            : Report.of(problem("Progressing", "waits for the state of the members")));
+        }
+        if (!synced.equals(roster)) {
+            // The snapshot of the members is based on the former roster.
+            store(synced);
+            return progress.and(Requeue.IMMEDIATELY);
+        }
+        Report report = Report.EMPTY;
+        for (Member member : repairs) {
+            report = report.and(effects.repair(member, roster.entryOf(member))).and(POLL);
+        }
+        if (!report.actions().isEmpty()) {
+            return report.and(progress);
+        }
+        Attempt attempt = tryOffers(plan.offers());
+        if (!attempt.ends() && recovered) {
+            store(roster.withLast(null));
+            report = report.and(Requeue.IMMEDIATELY); // tasks may start
+        }
+        return report.and(attempt.report())
+                .and(attempt.ends() ? Report.EMPTY : waiting)
+                .and(progress);
+    }
+
+    /** Describes how far the procedure is; empty if all members are up to date. */
+    static Optional<Problem> findProgress(Roster roster, List<Member> members) {
+        int desired = 0;
+        int upToDate = 0;
+        int leaving = 0;
+        for (Member member : members) {
+            desired += member.is(Member.Trait.DESIRED) ? 1 : 0;
+            upToDate += DisruptionPlanner.isUpToDate(roster, member) ? 1 : 0;
+            leaving += !member.is(Member.Trait.DESIRED) && roster.phaseOf(member.id()) != null ? 1 : 0;
+        }
+        return upToDate == desired && leaving == 0
+                ? Optional.empty()
+                : Optional.of(problem(
+                        "Progressing",
+                        upToDate + " of " + desired + " members are up to date"
+                                + (leaving == 0 ? "" : ", " + leaving + " to remove")));
+    }
+
+    private static boolean needsRepair(Roster roster, Member member) {
+        return roster.phaseOf(member.id()) instanceof Phase phase
+                && (phase.isReleased()
+                        || member.health() == Member.Health.FAILED
+                        || (member.health() != Member.Health.TERMINATING && !member.is(Member.Trait.PROVISIONED)));
+    }
+
+    private Attempt tryOffers(List<Offer> offers) {
+        Report deferrals = Report.EMPTY;
+        for (Offer offer : offers) {
+            boolean othersEligible = offers.stream()
+                    .anyMatch(other -> other.type() == offer.type()
+                            && !other.equals(offer)
+                            && other.member()
+                                    .id()
+                                    .group()
+                                    .equals(offer.member().id().group()));
+            Attempt attempt = switch (offer.type()) {
+                case ADMIT -> advance(offer, DisruptionPlanner.admitted(offer.member()));
+                case JOIN -> join(offer);
+                case RESTART, REMOVE, REPLACE -> disrupt(offer, othersEligible);
+            };
+            if (attempt.ends()) {
+                return attempt;
+            }
+            deferrals = deferrals.and(attempt.report());
+        }
+        return new Attempt(false, deferrals);
+    }
+
+    private Attempt join(Offer offer) {
+        Verdict verdict = consult(offer, false);
+        return verdict.type() == Verdict.Type.PERMITTED
+                ? advance(
+                        offer,
+                        new Entry(
+                                Phase.ACTIVE,
+                                List.of(),
+                                roster.entryOf(offer.member()).incarnation()))
+                : declined(offer, verdict);
+    }
+
+    private Attempt advance(Offer offer, Entry entry) {
+        store(roster.with(offer.member(), entry).consume(Request.BYPASS, offer.member()));
+        return new Attempt(true, Report.of(Requeue.IMMEDIATELY));
+    }
+
+    private Attempt disrupt(Offer offer, boolean othersEligible) {
+        boolean begun = roster.entryOf(offer.member()).phase().hasBegun();
+        if (offer.lowersAvailability() && !offer.bypass() && !begun && !effects.acquireSlot()) {
+            return new Attempt(
+                    false,
+                    blocked(new DisruptionPlanner.Blocked(
+                            offer, "other resources are being disrupted (davit.operator.max-concurrent-disruptions)")));
+        }
+        Report rehearsal = effects.rehearse(offer);
+        if (rehearsal.hasProblems()) {
+            return new Attempt(false, rehearsal);
+        }
+        return offer.isRemoval() ? remove(offer, othersEligible, begun) : restart(offer, othersEligible);
+    }
+
+    private Attempt restart(Offer offer, boolean othersEligible) {
+        Verdict verdict = consult(offer, othersEligible);
+        if (verdict.type() != Verdict.Type.PERMITTED) {
+            return declined(offer, verdict);
+        }
+        Member member = offer.member();
+        Entry entry = roster.entryOf(member);
+        Roster next = withDisruption(offer).consume(Request.BYPASS, member);
+        // The request becomes part of the entry, so that it takes effect exactly once.
+        store(
+                roster.isRequested(Request.RESTART, member)
+                        ? next.consume(Request.RESTART, member)
+                                .with(member, new Entry(entry.phase(), entry.volumes(), member.incarnation()))
+                        : next);
+        return new Attempt(true, effects.disrupt(offer));
+    }
+
+    private Attempt remove(Offer offer, boolean othersEligible, boolean begun) {
+        Member member = offer.member();
+        boolean replace = offer.type() == Offer.Type.REPLACE;
+        Roster before = roster;
+        if (!begun) {
+            store(withDisruption(offer)
+                    .with(member, new Entry(replace ? Phase.REPLACING : Phase.REMOVING, effects.volumesOf(offer), "")));
+        }
+        Verdict verdict = consult(offer, othersEligible);
+        if (verdict.type() == Verdict.Type.DEFERRED && !begun) {
+            store(
+                    before.phaseOf(member.id()) == Phase.JOINING
+                            ? before
+                            : before.with(
+                                    member,
+                                    new Entry(
+                                            Phase.DEFERRED,
+                                            List.of(),
+                                            before.entryOf(member).incarnation())));
+            return declined(offer, verdict);
+        }
+        if (verdict.type() != Verdict.Type.PERMITTED) {
+            return new Attempt(
+                    !begun || verdict.type() == Verdict.Type.HUNG,
+                    declined(offer, verdict).report());
+        }
+        Report report = effects.disrupt(offer);
+        Entry released = new Entry(
+                replace ? Phase.REPLACED : Phase.REMOVED, roster.entryOf(member).volumes(), member.incarnation());
+        store(roster.with(member, released)
+                .consume(Request.BYPASS, member)
+                .consume(Request.REPLACE, member)
+                .consume(Request.RESTART, member));
+        return new Attempt(true, report.and(Requeue.IMMEDIATELY));
+    }
+
+    private Roster withDisruption(Offer offer) {
+        if (offer.lowersAvailability()) {
+            return roster.withLast(new Roster.LastDisruption(offer.member().id(), now));
+        }
+        return roster.last() == null
+                ? roster.withLast(new Roster.LastDisruption(offer.member().id(), null))
+                : roster;
+    }
+
+    private Verdict consult(Offer offer, boolean othersEligible) {
+        return offer.bypass() ? Verdict.PERMITTED : effects.consult(offer, othersEligible);
+    }
+
+    private Attempt declined(Offer offer, Verdict verdict) {
+        Report report = verdict.report().withoutProblems();
+        for (Problem cause : verdict.report().problems()) {
+            report = report.and(Report.of(
+                    new Problem(cause.method(), cause.severity(), cause.reason(), describe(offer, cause.message()))));
+        }
+        return new Attempt(verdict.type() == Verdict.Type.HUNG, report);
+    }
+
+    private Report blocked(DisruptionPlanner.Blocked blocked) {
+        return Report.of(problem("Progressing", describe(blocked.step(), blocked.cause())))
+                .and(Requeue.after(Duration.ofSeconds(5)));
+    }
+
+    private String describe(Offer offer, String cause) {
+        String name = offer.member().id().name();
+        String step = switch (offer.type()) {
+            case ADMIT -> "be created";
+            case JOIN -> "join";
+            case REPLACE -> "be replaced";
+            case REMOVE -> "be removed";
+            case RESTART -> "restart";
+        };
+        return name + " waits to " + step + ": " + cause + " (to proceed anyway: " + annotateCommand + " "
+                + Request.BYPASS.annotation + "=" + name + ")";
+    }
+
+    private void store(Roster next) {
+        if (!next.equals(roster)) {
+            effects.store(next);
+            roster = next;
+        }
+    }
+
+    private static Problem problem(String reason, String message) {
+        return new Problem(null, Severity.WAITING, reason, message);
+    }
+}

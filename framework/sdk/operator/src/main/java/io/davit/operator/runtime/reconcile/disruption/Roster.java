@@ -1,0 +1,125 @@
+package io.davit.operator.runtime.reconcile.disruption;
+
+import io.davit.operator.cache.Key;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The durable record of a resource's members. It tells a repair from a join, and lets a removal outlast a crash.
+ *
+ * @param last the latest disruption, until that member is ready or gone and no other follows
+ * @param requests the name of the member in each of an administrator's annotations
+ */
+public record Roster(
+        Map<Member.Id, Entry> entries, @Nullable LastDisruption last, Map<Request, String> requests) {
+
+    /** So many entries fit into an annotation. */
+    static final int MAX_MEMBERS = 500;
+
+    /** Where a member is in its life. */
+    public enum Phase {
+        JOINING,
+        ACTIVE,
+        /** The guard has deferred a removal, for which it may have made preparations. */
+        DEFERRED,
+        /** The guard may have removed the member from the system, so the removal must be completed. */
+        REMOVING,
+        /** The guard has permitted the removal. Its objects are being deleted. */
+        REMOVED,
+        REPLACING,
+        REPLACED;
+
+        boolean hasBegun() {
+            return this == REMOVING || this == REPLACING;
+        }
+
+        public boolean isReleased() {
+            return this == REMOVED || this == REPLACED;
+        }
+    }
+
+    /** An annotation with which an administrator names a member. The operator removes it when it has acted on it. */
+    public enum Request {
+        RESTART("davit.io/restart"),
+        REPLACE("davit.io/replace"),
+        BYPASS("davit.io/bypass-guard");
+
+        final String annotation;
+
+        Request(String annotation) {
+            this.annotation = annotation;
+        }
+    }
+
+    /**
+     * @param volumes the UIDs of the PVCs that are deleted with the member
+     * @param incarnation one that must end, or empty
+     */
+    public record Entry(Phase phase, List<String> volumes, String incarnation) {
+        static Entry of(Phase phase) {
+            return new Entry(phase, List.of(), "");
+        }
+    }
+
+    /** @param slotSince when a ready member was disrupted; null for the repair of one that was down */
+    public record LastDisruption(Member.Id member, @Nullable Instant slotSince) {}
+
+    /** Returns null unless the member has been admitted. */
+    public @Nullable Phase phaseOf(Member.Id member) {
+        Entry entry = entries.get(member);
+        return entry == null ? null : entry.phase();
+    }
+
+    Entry entryOf(Member member) {
+        return Objects.requireNonNull(entries.get(member.id()));
+    }
+
+    Stream<Key> keysOf(String group) {
+        return entries.keySet().stream().filter(id -> id.group().equals(group)).map(Member.Id::key);
+    }
+
+    /** Returns whether the group has no members yet, so that all of them are created together. */
+    public boolean isBootstrapping(String group) {
+        return keysOf(group).findAny().isEmpty();
+    }
+
+    /** Returns whether a missing member is created at once, because that is a repair or the bootstrap. */
+    public boolean permitsCreation(Member.Id member) {
+        return phaseOf(member) instanceof Phase phase ? !phase.isReleased() : isBootstrapping(member.group());
+    }
+
+    /** Returns whether a disruption has begun and not ended. */
+    public boolean isDisrupted() {
+        return last != null
+                || entries.values().stream()
+                        .anyMatch(entry ->
+                                entry.phase().hasBegun() || entry.phase().isReleased());
+    }
+
+    boolean isRequested(Request request, Member member) {
+        return member.id().name().equals(requests.get(request));
+    }
+
+    /** @param entry null to remove the member */
+    Roster with(Member member, @Nullable Entry entry) {
+        Map<Member.Id, Entry> changed = new LinkedHashMap<>(entries);
+        changed.compute(member.id(), (id, before) -> entry);
+        return new Roster(changed, last, requests);
+    }
+
+    Roster withLast(@Nullable LastDisruption disruption) {
+        return new Roster(entries, disruption, requests);
+    }
+
+    /** Removes a request if it names this member. */
+    Roster consume(Request request, Member member) {
+        Map<Request, String> remaining = new HashMap<>(requests);
+        return remaining.remove(request, member.id().name()) ? new Roster(entries, last, remaining) : this;
+    }
+}

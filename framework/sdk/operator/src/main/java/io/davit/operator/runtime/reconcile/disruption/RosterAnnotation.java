@@ -1,0 +1,156 @@
+package io.davit.operator.runtime.reconcile.disruption;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Resources;
+import io.davit.operator.Stalled;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.step.Annotations;
+import io.davit.operator.runtime.state.StateAnnotation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Stores the {@link Roster} as JSON in the annotation {@code <operator>/member-state}. It includes the resource's UID, so
+ * that a copied or restored resource does not continue the removals of the original.
+ */
+public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<HasMetadata> resources) {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    /** Returns the name under which the members of a method are stored. */
+    static String groupOf(Step guarded) {
+        return Kind.of(guarded.kinds().getFirst()).name() + "/"
+                + guarded.desiredAnnotation().value();
+    }
+
+    /** @throws Stalled if the annotation is malformed */
+    Roster read(HasMetadata resource) {
+        Map<Roster.Request, String> requests = new HashMap<>();
+        for (Roster.Request request : Roster.Request.values()) {
+            Annotations.get(resource, request.annotation).ifPresent(name -> requests.put(request, name.strip()));
+        }
+        try {
+            JsonNode json = MAPPER.readTree(Annotations.get(resource, key()).orElse("{}"));
+            if (!json.path("uid").asText().equals(resource.getMetadata().getUid())) {
+                return new Roster(Map.of(), null, requests);
+            }
+            Set<String> groups = plan.steps(Role.DESIRED)
+                    .filter(plan::isGuarded)
+                    .map(RosterAnnotation::groupOf)
+                    .collect(Collectors.toSet());
+            Map<Member.Id, Roster.Entry> entries = new LinkedHashMap<>();
+            for (JsonNode each : json.path("members")) {
+                if (groups.contains(each.path("group").asText())) {
+                    entries.put(
+                            readId(each, resource),
+                            new Roster.Entry(
+                                    Roster.Phase.valueOf(each.path("phase").asText()),
+                                    each.path("volumes")
+                                            .valueStream()
+                                            .map(JsonNode::asText)
+                                            .toList(),
+                                    each.path("incarnation").asText()));
+                }
+            }
+            JsonNode last = json.path("last");
+            return new Roster(
+                    entries,
+                    last.isObject()
+                            ? new Roster.LastDisruption(
+                                    readId(last, resource),
+                                    last.has("since")
+                                            ? Instant.parse(last.path("since").asText())
+                                            : null)
+                            : null,
+                    requests);
+        } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
+            throw new Stalled(
+                    "MemberStateCorrupt",
+                    "the annotation %s was modified; to rebuild it from the live members, run %s %s-"
+                            .formatted(key(), annotateCommand(resource), key()));
+        }
+    }
+
+    /** Stores the roster and removes the requests that it has consumed, in one write. */
+    HasMetadata write(HasMetadata resource, Roster roster) {
+        ObjectNode patch = MAPPER.createObjectNode();
+        ObjectNode annotations = patch.putObject("metadata")
+                .put("resourceVersion", resource.getMetadata().getResourceVersion())
+                .putObject("annotations")
+                .put(key(), toJson(resource, roster));
+        Stream.of(Roster.Request.values())
+                .filter(request -> !roster.requests().containsKey(request))
+                .forEach(request -> annotations.putNull(request.annotation));
+        try {
+            return resources.write(
+                    Key.of(resource), () -> api.merge(Kind.of(resource), resource.getMetadata(), patch, plan.name()));
+        } catch (KubernetesClientException e) {
+            throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(resource)) : e;
+        }
+    }
+
+    static String annotateCommand(HasMetadata resource) {
+        String namespace = resource.getMetadata().getNamespace();
+        return "kubectl annotate " + (namespace == null ? "" : "-n " + namespace + " ") + resource.getFullResourceName()
+                + " " + Resources.name(resource);
+    }
+
+    private String toJson(HasMetadata resource, Roster roster) {
+        ObjectNode json =
+                MAPPER.createObjectNode().put("uid", resource.getMetadata().getUid());
+        ArrayNode members = json.putArray("members");
+        roster.entries().forEach((id, entry) -> {
+            ObjectNode member =
+                    writeId(id, members.addObject()).put("phase", entry.phase().name());
+            entry.volumes().forEach(uid -> member.withArrayProperty("volumes").add(uid));
+            if (!entry.incarnation().isEmpty()) {
+                member.put("incarnation", entry.incarnation());
+            }
+        });
+        if (roster.last() instanceof Roster.LastDisruption last) {
+            ObjectNode node = writeId(last.member(), json.putObject("last"));
+            if (last.slotSince() instanceof Instant since) {
+                node.put("since", since.toString());
+            }
+        }
+        return json.toString();
+    }
+
+    private ObjectNode writeId(Member.Id id, ObjectNode json) {
+        json.put("group", id.group()).put("name", id.name());
+        return plan.namespaced() ? json : json.put("namespace", id.key().namespace());
+    }
+
+    /** Whoever can edit a namespaced resource must not be able to name a member in another namespace. */
+    private Member.Id readId(JsonNode json, HasMetadata resource) {
+        return new Member.Id(
+                json.path("group").asText(),
+                new Key(
+                        plan.namespaced()
+                                ? resource.getMetadata().getNamespace()
+                                : json.path("namespace").asText(),
+                        json.path("name").asText()));
+    }
+
+    private String key() {
+        return plan.name() + StateAnnotation.MEMBER_STATE_SUFFIX;
+    }
+}
