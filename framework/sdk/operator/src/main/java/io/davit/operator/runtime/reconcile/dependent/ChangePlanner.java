@@ -65,6 +65,9 @@ public record ChangePlanner(
                     it -> cache.get(it)
                             .filter(live -> metadata.canAdopt(live, owner, settings))
                             .isPresent());
+            if (!previousHashes.containsKey(returned)) {
+                object = InitContainerOrder.preserve(api, plan.name(), object, cache.get(key), owner);
+            }
             if (desired.put(
                             new ObjectId(object.getClass(), key),
                             new DesiredObject<>(object, key, owner, settings, previous, method, cache))

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -39,7 +40,7 @@ public final class ObjectUsage {
                 used.add(new ObjectId(type, new Key(consumer.getMetadata().getNamespace(), name)));
             }
         };
-        if (podSpecOf(consumer) instanceof PodSpec spec) {
+        if (!hasCompleted(consumer) && podSpecOf(consumer) instanceof PodSpec spec) {
             add.accept(ServiceAccount.class, spec.getServiceAccountName());
             spec.getImagePullSecrets().forEach(secret -> add.accept(Secret.class, secret.getName()));
             spec.getVolumes().forEach(volume -> addVolume(volume, add));
@@ -98,26 +99,33 @@ public final class ObjectUsage {
                 && (!Objects.equals(observed, workload.getMetadata().getGeneration()) || count(updated) < count(pods));
     }
 
-    private static @Nullable PodSpec podSpecOf(HasMetadata object) {
+    private static boolean hasCompleted(HasMetadata object) {
         return switch (object) {
             case Pod pod ->
                 pod.getStatus() != null
-                                && "Succeeded".equals(pod.getStatus().getPhase())
-                                && !"Always".equals(pod.getSpec().getRestartPolicy())
-                        ? null
-                        : pod.getSpec();
-            case Job job ->
-                job.getStatus() != null && job.getStatus().getCompletionTime() != null
-                        ? null
-                        : job.getSpec().getTemplate().getSpec();
-            case Deployment deployment -> deployment.getSpec().getTemplate().getSpec();
-            case StatefulSet set -> set.getSpec().getTemplate().getSpec();
-            case DaemonSet set -> set.getSpec().getTemplate().getSpec();
-            case ReplicaSet set -> set.getSpec().getTemplate().getSpec();
-            case CronJob job ->
-                job.getSpec().getJobTemplate().getSpec().getTemplate().getSpec();
-            default -> null;
+                        && "Succeeded".equals(pod.getStatus().getPhase())
+                        && !"Always".equals(pod.getSpec().getRestartPolicy());
+            case Job job -> job.getStatus() != null && job.getStatus().getCompletionTime() != null;
+            default -> false;
         };
+    }
+
+    static @Nullable PodSpec podSpecOf(HasMetadata object) {
+        Optional<PodTemplateSpec> template = switch (object) {
+            case Pod it -> Optional.of(new PodTemplateSpec(null, it.getSpec()));
+            case Job it -> Optional.ofNullable(it.getSpec()).map(spec -> spec.getTemplate());
+            case Deployment it -> Optional.ofNullable(it.getSpec()).map(spec -> spec.getTemplate());
+            case StatefulSet it -> Optional.ofNullable(it.getSpec()).map(spec -> spec.getTemplate());
+            case DaemonSet it -> Optional.ofNullable(it.getSpec()).map(spec -> spec.getTemplate());
+            case ReplicaSet it -> Optional.ofNullable(it.getSpec()).map(spec -> spec.getTemplate());
+            case CronJob it ->
+                Optional.ofNullable(it.getSpec())
+                        .map(spec -> spec.getJobTemplate())
+                        .map(job -> job.getSpec())
+                        .map(spec -> spec.getTemplate());
+            default -> Optional.empty();
+        };
+        return template.map(PodTemplateSpec::getSpec).orElse(null);
     }
 
     private static void addVolume(Volume volume, BiConsumer<Class<?>, @Nullable String> add) {
