@@ -139,8 +139,9 @@ public record StatefulSetMembers(
         public List<Member> snapshot(Roster roster) {
             sets.clear();
             cachedPods.clear();
-            dependents
-                    .listDependents(Key.of(arguments.resource()), arguments.step())
+            dependents.listDependents(Key.of(arguments.resource()), arguments.step()).stream()
+                    .filter(set -> set.hasOwnerReferenceFor(
+                            arguments.resource().getMetadata().getUid()))
                     .forEach(set -> sets.put(Key.of(set), (StatefulSet) set));
             Map<Key, Integer> desiredSizes = new LinkedHashMap<>();
             desired.forEach(each -> desiredSizes.put(
