@@ -1,7 +1,9 @@
 package io.davit.operator.runtime.api;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
+import java.util.List;
 import java.util.Objects;
 
 /** Copies cached objects, so that an operator method cannot modify the shared cache through its arguments. */
@@ -48,9 +50,11 @@ public final class DeepCopy {
 
     /** Returns true only if a copy of a custom resource certainly still has the content of the original. */
     public static boolean isUnmodified(HasMetadata copy, HasMetadata original) {
+        ObjectMeta metadata = new ObservedMeta(original.getMetadata());
+        metadata.setManagedFields(List.of()); // null in the cache, and empty in a copy
         return copy instanceof CustomResource<?, ?> one
                 && original instanceof CustomResource<?, ?> other
-                && one.getMetadata().equals(other.getMetadata())
+                && one.getMetadata().equals(metadata)
                 && Objects.equals(one.getSpec(), other.getSpec())
                 && Objects.equals(one.getStatus(), other.getStatus());
     }

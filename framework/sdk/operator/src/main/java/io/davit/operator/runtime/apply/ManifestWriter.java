@@ -59,7 +59,7 @@ final class ManifestWriter {
         metadata.withObjectProperty("labels").put(ownershipMetadata.componentLabelKey(), settings.name());
         applyAnnotations(metadata, ownershipMetadata.desiredAnnotations(key, resource, settings, existing));
         if (settings.isOwned()) {
-            metadata.putArray("ownerReferences").add(api.valueTree(ownershipMetadata.createOwnerReference(resource)));
+            metadata.putArray("ownerReferences").add(ownershipMetadata.ownerReferenceTo(resource));
         } else if (settings.keep() && metadata.get("ownerReferences") instanceof ArrayNode owners) {
             // An edited copy of the previous result may still have it.
             owners.removeIf(owner -> owner.path("controller").asBoolean()

@@ -161,10 +161,10 @@ public final class Ownership {
             List<OwnerReference> owners = new ArrayList<>(OwnershipMetadata.ownerReferences(object));
             owners.removeIf(
                     owner -> owner.getUid().equals(resource.getMetadata().getUid()));
-            if (settings.isOwned()) {
-                owners.add(ownershipMetadata.createOwnerReference(resource));
-            }
             metadata.set("ownerReferences", api.valueTree(owners));
+            if (settings.isOwned()) {
+                metadata.withArrayProperty("ownerReferences").add(ownershipMetadata.ownerReferenceTo(resource));
+            }
         }
         return metadata;
     }

@@ -1,11 +1,12 @@
 package io.davit.operator.runtime.apply;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Resources;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,15 +155,15 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         return annotations;
     }
 
-    OwnerReference createOwnerReference(HasMetadata owner) {
-        return new OwnerReferenceBuilder()
-                .withApiVersion(resourceKind.apiVersion())
-                .withKind(resourceKind.name())
-                .withName(Resources.name(owner))
-                .withUid(owner.getMetadata().getUid())
-                .withController(true)
-                .withBlockOwnerDeletion(true)
-                .build();
+    ObjectNode ownerReferenceTo(HasMetadata owner) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", resourceKind.apiVersion())
+                .put("kind", resourceKind.name())
+                .put("name", Resources.name(owner))
+                .put("uid", owner.getMetadata().getUid())
+                .put("controller", true)
+                .put("blockOwnerDeletion", true);
     }
 
     @Nullable

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetStatus;
@@ -119,6 +120,9 @@ public final class Readiness {
                     case Job job -> jobNotReadyReason(job);
                     case PersistentVolumeClaim pvc -> pvcNotReadyReason(pvc);
                     case CustomResourceDefinition crd -> crdNotReadyReason(crd);
+                    case Service service
+                    when service.getStatus() == null
+                            || service.getStatus().getConditions().isEmpty() -> null;
                     default -> notReadyReasonFromConditions(object);
                 });
     }
