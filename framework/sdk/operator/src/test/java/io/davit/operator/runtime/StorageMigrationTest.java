@@ -39,6 +39,7 @@ class StorageMigrationTest {
             for (String name : List.of("a", "b")) {
                 Item item = new Item();
                 item.getMetadata().setName(name);
+                item.addFinalizer("example.com/old");
                 server.client().resource(item).create();
             }
             var crd = server.client().resources(CustomResourceDefinition.class).withName("items.example.com");
@@ -67,6 +68,12 @@ class StorageMigrationTest {
                     operators.advanceClock(Duration.ofMinutes(1));
                     return crd.require().getStatus().getStoredVersions().equals(List.of("v2"));
                 });
+                assertThat(second.require().getMetadata().getManagedFields())
+                        .singleElement()
+                        .satisfies(entry -> {
+                            assertThat(entry.getApiVersion()).isEqualTo("example.com/v2");
+                            assertThat(entry.getFieldsV1().toString()).contains("example.com/old");
+                        });
             }
         }
     }

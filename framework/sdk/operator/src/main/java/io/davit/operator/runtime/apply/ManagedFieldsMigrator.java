@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * @param subresource the subresource whose entries are transferred, or empty for the object itself
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/#transferring-ownership">Transferring ownership</a>
  */
-record ManagedFieldsMigrator(ApiClient api, String operatorName, String subresource) {
+public record ManagedFieldsMigrator(ApiClient api, String operatorName, String subresource) {
 
     /** A record of a past restart, not desired state. Removing it would restart the pods again. */
     private static final List<String> RESTARTED_AT_PATH =
@@ -87,7 +87,7 @@ record ManagedFieldsMigrator(ApiClient api, String operatorName, String subresou
     }
 
     /** Forms the union of two {@code FieldsV1} sets, in which a member is either empty or has the child {@code "."}. */
-    private static void mergeFieldSets(ObjectNode set, JsonNode other) {
+    public static void mergeFieldSets(ObjectNode set, JsonNode other) {
         other.properties().forEach(field -> {
             if (set.get(field.getKey()) instanceof ObjectNode existing) {
                 if (existing.isEmpty() != field.getValue().isEmpty()) {

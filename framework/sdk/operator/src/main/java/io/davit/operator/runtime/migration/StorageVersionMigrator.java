@@ -5,6 +5,8 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.api.model.StatusDetails;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -17,14 +19,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Rewrites the objects of a CRD in its storage version, and then removes all other versions from {@code
- * status.storedVersions}. An interrupted migration starts over.
+ * status.storedVersions}. An interrupted migration starts over. It also moves the {@code managedFields} of
+ * the migrated versions, and of those that are no longer served.
  *
  * @param crdNames the names of the CRDs
  * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#upgrade-existing-objects-to-a-new-stored-version">Upgrade
@@ -34,6 +39,7 @@ public record StorageVersionMigrator(Set<String> crdNames) implements Controller
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageVersionMigrator.class);
     private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
+    private static final int MAX_CONFLICT_ATTEMPTS = 5;
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
 
     /** API servers load a changed CRD asynchronously, and write the former version until then. */
@@ -49,6 +55,7 @@ public record StorageVersionMigrator(Set<String> crdNames) implements Controller
     @Override
     public Reconciler start(Cluster cluster) {
         Map<String, ObservedCrd> observed = new ConcurrentHashMap<>();
+        Map<String, Long> cleanedGenerations = new ConcurrentHashMap<>();
         crdNames.forEach(name -> cluster.enqueue(new Key(null, name)));
         return key -> {
             CustomResourceDefinition crd = cluster.api()
@@ -56,7 +63,10 @@ public record StorageVersionMigrator(Set<String> crdNames) implements Controller
                     .orElse(null);
             if (crd == null
                     || crd.getStatus() == null
-                    || crd.getStatus().getStoredVersions().size() < 2) {
+                    || (!hasOldStoredVersions(crd)
+                            && Objects.equals(
+                                    cleanedGenerations.get(key.name()),
+                                    crd.getMetadata().getGeneration()))) {
                 return Result.requeueAfter(RESYNC_PERIOD);
             }
             ObservedCrd first = observed.merge(
@@ -69,8 +79,13 @@ public record StorageVersionMigrator(Set<String> crdNames) implements Controller
                 return Result.requeueAfter(remaining);
             }
             migrate(cluster.api(), crd);
+            cleanedGenerations.put(key.name(), crd.getMetadata().getGeneration());
             return Result.requeueAfter(RESYNC_PERIOD);
         };
+    }
+
+    private static boolean hasOldStoredVersions(CustomResourceDefinition crd) {
+        return crd.getStatus().getStoredVersions().size() > 1;
     }
 
     private static void migrate(ClusterClient api, CustomResourceDefinition crd) {
@@ -80,7 +95,17 @@ public record StorageVersionMigrator(Set<String> crdNames) implements Controller
                 .findFirst()
                 .orElseThrow()
                 .getName();
-        int count = rewriteAll(api, servedKind(crd));
+        Kind<PartialObjectMetadata> kind = servedKind(crd);
+        Set<String> retained = crd.getSpec().getVersions().stream()
+                .filter(version -> version.getServed()
+                        && !crd.getStatus().getStoredVersions().contains(version.getName()))
+                .map(version -> crd.getSpec().getGroup() + "/" + version.getName())
+                .collect(Collectors.toSet());
+        int count = rewriteAll(
+                api, kind, new ManagedFieldsVersions(retained, kind.apiVersion()), hasOldStoredVersions(crd));
+        if (!hasOldStoredVersions(crd)) {
+            return;
+        }
         // The precondition proves that the storage version was the same throughout.
         api.send(
                 "PATCH",
@@ -93,14 +118,46 @@ public record StorageVersionMigrator(Set<String> crdNames) implements Controller
     }
 
     /** An empty patch changes no field, but makes the API server store the object again if its encoding differs. */
-    private static int rewriteAll(ClusterClient api, Kind<PartialObjectMetadata> kind) {
+    private static void rewrite(ClusterClient api, String path, ManagedFieldsVersions versions) {
+        for (int attempt = 1; ; attempt++) {
+            ObjectMeta live = api.send("PATCH", path, MERGE_PATCH_MEDIA_TYPE, Map.of(), GenericKubernetesResource.class)
+                    .getMetadata();
+            try {
+                versions.migrate(live.getManagedFields())
+                        .ifPresent(entries -> api.send(
+                                "PATCH",
+                                path,
+                                MERGE_PATCH_MEDIA_TYPE,
+                                Map.of(
+                                        "metadata",
+                                        Map.of(
+                                                "resourceVersion",
+                                                live.getResourceVersion(),
+                                                "managedFields",
+                                                entries))));
+                return;
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != 409 || attempt == MAX_CONFLICT_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** @param everyObject false to skip the objects whose managed fields are up to date */
+    private static int rewriteAll(
+            ClusterClient api, Kind<PartialObjectMetadata> kind, ManagedFieldsVersions versions, boolean everyObject) {
         // The list completes first, because its continue token could expire during the writes.
-        List<Key> keys =
-                api.list(kind.path(null), kind.type()).stream().map(Key::of).toList();
+        List<Key> keys = api.list(kind.path(null), kind.type()).stream()
+                .filter(each -> everyObject
+                        || versions.migrate(each.getMetadata().getManagedFields())
+                                .isPresent())
+                .map(Key::of)
+                .toList();
         List<String> failures = new ArrayList<>();
         for (Key key : keys) {
             try {
-                api.send("PATCH", kind.path(key.namespace(), key.name()), MERGE_PATCH_MEDIA_TYPE, Map.of());
+                rewrite(api, kind.path(key.namespace(), key.name()), versions);
             } catch (KubernetesClientException e) {
                 if (e.getStatus() == null) {
                     throw e;
