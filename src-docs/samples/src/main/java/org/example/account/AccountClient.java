@@ -32,6 +32,10 @@ class AccountClient {
         return send(token, account(id)).orElseThrow(() -> notFound(id));
     }
 
+    boolean exists(String token, String id) throws IOException, InterruptedException {
+        return send(token, account(id)).isPresent();
+    }
+
     void setPlan(String token, String id, String plan) throws IOException, InterruptedException {
         if (send(token, account(id).PUT(BodyPublishers.ofString(plan))).isEmpty()) throw notFound(id);
     }

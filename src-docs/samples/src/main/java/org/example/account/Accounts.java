@@ -5,6 +5,7 @@ import static io.davit.operator.Resources.text;
 import io.davit.operator.Cleanup;
 import io.davit.operator.External;
 import io.davit.operator.ExternalIdentity;
+import io.davit.operator.Gone;
 import io.davit.operator.Operator;
 import io.davit.operator.Ref;
 import io.davit.operator.Related;
@@ -26,11 +27,13 @@ class Accounts {
         return Ref.to(account.getSpec().secretName());
     }
 
-    @External(timeout = "30s") String id(Account account, Secret login, Optional<String> id, ExternalIdentity identity) throws Exception {
-        if (id.isPresent()) return id.get();
+    @External(timeout = "30s", verifies = true) String id(Account account, Secret login, Optional<String> id, ExternalIdentity identity) throws Exception {
+        String token = text(login, "token");
         // The service finds only the accounts that the tenant's own token may manage.
-        if (identity.externalName().isPresent()) return service.find(text(login, "token"), identity.externalName().get());
-        return service.create(text(login, "token"), account.getMetadata().getName(), identity.idempotencyKey());
+        if (id.isEmpty() && identity.externalName().isPresent()) return service.find(token, identity.externalName().get());
+        String current = id.isPresent() ? id.get() : service.create(token, account.getMetadata().getName(), identity.idempotencyKey());
+        if (identity.restored() && !service.exists(token, current)) throw new Gone("account " + current + " was closed");
+        return current;
     }
 
     @External(timeout = "30s", keep = true) void plan(Account account, Secret login, String id) throws Exception {

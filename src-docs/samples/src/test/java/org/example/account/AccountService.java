@@ -45,6 +45,10 @@ final class AccountService implements AutoCloseable {
         faults.put(name, fault);
     }
 
+    synchronized void expireKeys() {
+        idsByKey.clear();
+    }
+
     /** Returns how many accounts were ever created with this name. */
     synchronized int created(String name) {
         return idsByName.getOrDefault(name, List.of()).size();

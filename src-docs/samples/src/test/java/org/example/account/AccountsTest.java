@@ -2,7 +2,12 @@ package org.example.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.External;
+import io.davit.operator.ExternalIdentity;
+import io.davit.operator.Operator;
 import io.davit.operator.Resources;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.StandardStatus;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -12,12 +17,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.Lifecycle;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
@@ -74,6 +83,53 @@ class AccountsTest {
             var batch = LongStream.range(seed, Math.min(seed + BATCH_SIZE, end)).mapToObj(each -> new AccountSequence(each, client, SERVICE)).toList();
             run(batch, new SplittableRandom(seed), cluster);
         }
+    }
+
+    /** A release that renames {@code id} without declaring it. */
+    @Operator @EnableAutoConfiguration static class RenamedRelease {
+        @Autowired private AccountClient service;
+
+        @External(keep = true) String number(Account account, ExternalIdentity identity) throws Exception {
+            return service.create("login", Resources.name(account), identity.idempotencyKey());
+        }
+    }
+
+    /** After a bad release is rolled back, each round has one event for each account, and loses and restores the key. */
+    @Test void survivesRenamesReplacementsRestoresAndALostKey(TestCluster cluster, KubernetesClient client) {
+        cluster.apply(login("login"));
+        var accounts = LongStream.range(0, Long.getLong("davit.lifecycles", 10)).mapToObj(seed -> new AccountLifecycle(seed, cluster, client, SERVICE)).toList();
+        cluster.awaitIdle();
+        var secret = client.resource(client.secrets().inAnyNamespace().withField("metadata.name", "accounts.example.org-state-key").list().getItems().getFirst());
+
+        operators.stop();
+        try (var _ = new SpringApplicationBuilder(RenamedRelease.class, AccountClient.class).web(WebApplicationType.NONE)
+                .initializers(context -> context.getBeanFactory().registerSingleton("config", client.getConfiguration()))
+                .run("--accounts.url=" + SERVICE.url(), "--davit.operator.namespaces=" + cluster.namespace(), "--davit.operator.state.key-secret=" + Key.of(secret.item()))) {
+            for (Account account : cluster.list(Account.class)) {
+                client.resource(account).waitUntilCondition(it -> StandardStatus.of(it).conditions().stream().anyMatch(each -> each.getReason().equals("UnknownMethod")), 30, TimeUnit.SECONDS);
+            }
+        }
+        operators.start();
+        cluster.awaitIdle();
+
+        for (int round = 0; round < 3; round++) {
+            accounts.forEach(AccountLifecycle::beforeDowntime);
+            operators.stop();
+            SERVICE.expireKeys();
+            accounts.forEach(AccountLifecycle::duringDowntime);
+            Secret backup = secret.require();
+            secret.delete();
+            operators.start();
+            cluster.awaitIdle();
+
+            backup.getMetadata().setResourceVersion(null);
+            client.resource(backup).create();
+            cluster.advance(Duration.ofMinutes(5));
+            accounts.forEach(AccountLifecycle::applyRemedy);
+            cluster.awaitIdle();
+            accounts.forEach(AccountLifecycle::verify);
+        }
+        accounts.forEach(AccountLifecycle::delete);
     }
 
     private void run(List<AccountSequence> batch, SplittableRandom random, TestCluster cluster) {

@@ -51,6 +51,12 @@ public @interface External {
     boolean awaited() default true;
 
     /**
+     * Whether the method checks that a {@linkplain ExternalIdentity#restored restored} result still exists, and throws
+     * {@link Gone} otherwise. If false, an administrator must decide that after an interrupted cleanup.
+     */
+    boolean verifies() default false;
+
+    /**
      * The name under which the method's result and idempotency key are stored. Defaults to the method's name, so set it
      * to the old name when you rename the method.
      */

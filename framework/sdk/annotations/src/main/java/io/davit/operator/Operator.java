@@ -57,6 +57,12 @@ public @interface Operator {
     Class<?>[] retired() default {};
 
     /**
+     * The names of {@link External} and {@link Task} methods that another release has and this one does not. Their records
+     * then block nothing. Only a {@link Cleanup} method without a name can still undo their work.
+     */
+    String[] retiredMethods() default {};
+
+    /**
      * Whether a deleted resource's objects are deleted in reverse dependency order, after the {@link Cleanup} method.
      * The objects of a method are then deleted only when those of all methods that take it are gone, with their pods.
      */

@@ -2,11 +2,14 @@ package io.davit.operator.plan;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.lang.reflect.Type;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.core.GenericTypeResolver;
 
 /** What an operator must store about its external work, and the order in which that work is cleaned up. */
 public final class ExternalPlan {
@@ -36,7 +39,11 @@ public final class ExternalPlan {
 
     /** Returns the name of the Secret, in the operator's namespace, with the keys that encrypt the state. */
     public String encryptionKeySecretName() {
-        return plan.name() + "-state-key";
+        return encryptionKeySecretName(plan.name());
+    }
+
+    public static String encryptionKeySecretName(String operatorName) {
+        return operatorName + "-state-key";
     }
 
     /** Returns whether the operator stores state in its resources. Otherwise it needs no key and sends no request for it. */
@@ -59,6 +66,31 @@ public final class ExternalPlan {
     public boolean hasStoredState(Step step) {
         return step.role() == Role.EXTERNAL
                 && (!step.externalAnnotation().keep() || step.hasExternalIdentityParameter() || storesResult(step));
+    }
+
+    /** Returns whether a call is unsafe without the record, because it reads or writes a result or an idempotency key. */
+    public boolean needsStoredValue(Step step) {
+        return step.hasExternalIdentityParameter() || storesResult(step);
+    }
+
+    /** Returns the stored names of this release's methods with a role, and those that it declares as retired. */
+    public Set<String> declaredNames(Role role) {
+        return Stream.concat(plan.steps(role).map(Step::stateKey), retiredNames().stream())
+                .collect(Collectors.toSet());
+    }
+
+    public List<String> retiredNames() {
+        return OperatorPlan.findOperatorAnnotation(plan.type())
+                .map(each -> List.of(each.retiredMethods()))
+                .orElse(List.of());
+    }
+
+    /** Returns whether the operator marks its resources, because it acts on those that leave its selector. */
+    public boolean marksResources() {
+        return !plan.selector().isEmpty()
+                && (plan.needsFinalizer()
+                        || (!plan.releasesResourcesLeavingSelector()
+                                && plan.steps(Role.DESIRED).anyMatch(plan::hasOwnerReference)));
     }
 
     public boolean storesResult(Step step) {
@@ -90,5 +122,10 @@ public final class ExternalPlan {
                 .filter(step -> cleanupSteps.stream()
                         .noneMatch(other -> other.cleanupAnnotation().value().equals(step.name())))
                 .toList();
+    }
+
+    /** Returns the generic return type of a method, which may be inherited. */
+    public static Type returnType(OperatorPlan plan, Step step) {
+        return GenericTypeResolver.resolveType(step.method().getGenericReturnType(), plan.type());
     }
 }

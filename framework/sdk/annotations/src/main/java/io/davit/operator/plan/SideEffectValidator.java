@@ -60,6 +60,9 @@ record SideEffectValidator(Class<?> operatorClass, Class<?> resourceType, List<S
         if (!external.timeout().isEmpty()) {
             validateInterval(step, "timeout", external.timeout());
         }
+        if (external.verifies() && !step.hasExternalIdentityParameter() && !step.hasPreviousResultParameter()) {
+            addError(step, " has nothing to verify; take its previous result or an ExternalIdentity");
+        }
         if (external.endless() && !step.runsInBackground()) {
             addError(step, " is endless; add a Progress parameter to report its result");
         }

@@ -47,6 +47,8 @@ final class OperatorPermissions {
         }
         if (plan.needsFinalizer()) {
             add(Permission.forKind(resource, "", operatorName() + ", finalizer", "patch"));
+        } else if (new ExternalPlan(plan).marksResources()) {
+            add(Permission.forKind(resource, "", operatorName() + ", selector", "patch"));
         }
         if (!plan.formerFieldManagers().isEmpty() || !plan.formerFinalizers().isEmpty()) {
             add(Permission.forKind(resource, "", operatorName() + ", migration", "patch"));

@@ -1,6 +1,7 @@
 package io.davit.test.ending;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.runtime.state.StateAnnotation;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,9 @@ public final class ClusterObject {
             }
         });
         // The ciphertext is random, and a crash is meant to use up an attempt of a task.
-        fields.keySet().removeIf(path -> path.startsWith(".metadata.annotations.") && path.endsWith("/external-state"));
+        fields.keySet()
+                .removeIf(path -> path.startsWith(".metadata.annotations.") && StateAnnotation.isBookkeeping(path));
+        fields.keySet().removeIf(path -> path.contains("/StateRecorded]."));
         fields.replaceAll((path, value) ->
                 path.endsWith("Succeeded].message") ? value.replaceFirst("^\\[failed attempts: \\d+] ", "") : value);
         return new Item(object.path("kind").asText(), name, fields, isSecret);

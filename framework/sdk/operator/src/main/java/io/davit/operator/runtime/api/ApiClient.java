@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.api.model.Preconditions;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -167,6 +168,14 @@ public final class ApiClient {
     public <T extends HasMetadata> T merge(Kind<T> kind, ObjectMeta objectMeta, ObjectNode patch, String manager) {
         String path =
                 kind.path(objectMeta.getNamespace(), objectMeta.getName()) + "?fieldManager=" + urlEncode(manager);
+        return observed(patch(path, MERGE_PATCH_MEDIA_TYPE, patch, kind), manager);
+    }
+
+    /** Sends a JSON merge patch to the status subresource. */
+    public <T extends HasMetadata> T mergeStatus(
+            Kind<T> kind, ObjectMeta objectMeta, ObjectNode patch, String manager) {
+        String path = kind.path(objectMeta.getNamespace(), objectMeta.getName()) + "/status?fieldManager="
+                + urlEncode(manager);
         return observed(patch(path, MERGE_PATCH_MEDIA_TYPE, patch, kind), manager);
     }
 
@@ -411,6 +420,9 @@ public final class ApiClient {
         ObservedMeta meta = ObservedMeta.of(object);
         List<ManagedFieldsEntry> managedFields = meta.getManagedFields();
         if (managedFields != null && !managedFields.isEmpty()) {
+            if (object instanceof CustomResource<?, ?>) {
+                meta.recordStatusManagers(StatusManagers.of(object));
+            }
             meta.setManagedFields(null); // first, because the digest serializes the object
             meta.recordAppliedDigest(appliedFields.computeDigest(object, managedFields, manager));
         }

@@ -63,11 +63,13 @@ public final class CachedJson {
     }
 
     /** Decodes an object as {@link ApiClient#observed} returned it, with the digest of its applied fields. */
-    public static <T extends HasMetadata> T decode(ApiClient api, byte[] json, Class<T> type, long appliedDigest) {
+    public static <T extends HasMetadata> T decode(
+            ApiClient api, byte[] json, Class<T> type, long appliedDigest, StatusManagers statusManagers) {
         try {
             T object = api.decoder(type).decode(json, 0, json.length);
             ObservedMeta meta = ObservedMeta.of(object);
             meta.setManagedFields(null);
+            meta.recordStatusManagers(statusManagers);
             meta.recordAppliedDigest(appliedDigest);
             return object;
         } catch (IOException e) {

@@ -27,6 +27,7 @@ public final class DeepCopy {
         if (object.getMetadata() instanceof ObservedMeta observed) {
             ObservedMeta meta = ObservedMeta.of(copy);
             meta.recordStatus(observed.conditions(), observed.observedGeneration());
+            meta.recordStatusManagers(observed.statusManagers());
             meta.recordAppliedDigest(observed.appliedDigest());
         }
         return copy;

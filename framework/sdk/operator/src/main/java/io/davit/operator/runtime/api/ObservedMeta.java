@@ -16,6 +16,7 @@ public final class ObservedMeta extends ObjectMeta {
     private static final long serialVersionUID = 1;
 
     private transient long appliedDigest;
+    private transient StatusManagers statusManagers = StatusManagers.NONE;
     private transient List<Condition> conditions = List.of();
     private transient @Nullable Long observedGeneration;
 
@@ -73,5 +74,13 @@ public final class ObservedMeta extends ObjectMeta {
 
     void recordAppliedDigest(long digest) {
         appliedDigest = digest;
+    }
+
+    StatusManagers statusManagers() {
+        return statusManagers;
+    }
+
+    void recordStatusManagers(StatusManagers managers) {
+        statusManagers = managers;
     }
 }

@@ -96,7 +96,8 @@ record ClusterFactory(
                 new Settings.Retry(retry.initialInterval(), retry.maxInterval(), retry.multiplier()),
                 leaseSettings(client),
                 ControllerTokens.NONE,
-                properties.maxConcurrentDisruptions());
+                properties.maxConcurrentDisruptions(),
+                properties.state().keySecret());
     }
 
     private Optional<Settings.Lease> leaseSettings(KubernetesClient client) {

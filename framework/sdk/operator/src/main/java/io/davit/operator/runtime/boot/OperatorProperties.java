@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -30,6 +31,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param retry Backoff for failed reconciliations.
  * @param leaderElection Leader election among replicas.
  * @param sharding Distribution of resources among replicas.
+ * @param state Stored state of external resources.
  */
 @ConfigurationProperties("davit.operator")
 public record OperatorProperties(
@@ -47,7 +49,8 @@ public record OperatorProperties(
         @DefaultValue("false") boolean shrinkHeap,
         @DefaultValue Retry retry,
         @DefaultValue LeaderElection leaderElection,
-        @DefaultValue Sharding sharding) {
+        @DefaultValue Sharding sharding,
+        @DefaultValue State state) {
 
     public OperatorProperties {
         if (maxConcurrentDisruptions < 1) {
@@ -105,4 +108,21 @@ public record OperatorProperties(
      *     election, and has no effect if leader election is explicitly disabled.
      */
     public record Sharding(@DefaultValue("false") boolean enabled) {}
+
+    /**
+     * Stored state of external resources.
+     *
+     * @param keySecret Secret with the encryption keys, as name or namespace/name. Defaults to the operator's name followed by
+     *     -state-key, in the namespace of the pod or the kubeconfig.
+     */
+    public record State(@DefaultValue("") String keySecret) {
+        private static final Pattern SECRET_PATTERN = Pattern.compile("(([-a-z0-9]+/)?[-.a-z0-9]+)?");
+
+        public State {
+            if (!SECRET_PATTERN.matcher(keySecret).matches()) {
+                throw new IllegalArgumentException(
+                        "davit.operator.state.key-secret must be a name or namespace/name, not " + keySecret);
+            }
+        }
+    }
 }

@@ -47,8 +47,8 @@ record UpgradePreview(ClusterFactory clusterFactory) {
         OperatorProperties properties = clusterFactory.properties();
         ApiClient api = new ApiClient(client, clusterFactory.kubernetesJson(), properties.requestTimeout());
         String heading = "Operator " + plan.name();
-        try (OperatorPreview preview =
-                OperatorPreview.of(plan, bean, api, properties.namespaces(), clusterFactory.clock())) {
+        try (OperatorPreview preview = OperatorPreview.of(
+                plan, bean, api, properties.namespaces(), properties.state().keySecret(), clusterFactory.clock())) {
             List<String> missing = MissingKinds.find(List.of(plan), client);
             if (missing.isEmpty()) {
                 preview.run(properties.cacheSyncTimeout(), report);

@@ -115,7 +115,8 @@ public final class OperatorCluster implements AutoCloseable {
                         each.getKey(),
                         each.getValue(),
                         beans.externalCallInterceptor(),
-                        settings.maxConcurrentDisruptions()))
+                        settings.maxConcurrentDisruptions(),
+                        settings.stateKeySecret()))
                 .toList();
         controllers = beans.controllers().stream()
                 .map(controller -> new RunningController(

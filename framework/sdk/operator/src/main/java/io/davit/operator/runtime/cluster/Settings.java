@@ -16,6 +16,7 @@ import java.util.Set;
  * @param lease empty if leader election is disabled
  * @param controllerTokens the per-controller credentials
  * @param maxConcurrentDisruptions the maximum number of an operator's resources that are disrupted at once
+ * @param stateKeySecret the Secret with the keys of the external state, or empty for the default
  */
 public record Settings(
         Set<String> namespaces,
@@ -26,7 +27,8 @@ public record Settings(
         Retry retry,
         Optional<Lease> lease,
         ControllerTokens controllerTokens,
-        int maxConcurrentDisruptions) {
+        int maxConcurrentDisruptions,
+        String stateKeySecret) {
 
     public Settings(
             Set<String> namespaces,
@@ -46,7 +48,8 @@ public record Settings(
                 retry,
                 lease,
                 controllerTokens,
-                1);
+                1,
+                "");
     }
 
     /** The retry backoff. */

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.informer;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.CachedJson;
 import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.api.StatusManagers;
 import io.davit.operator.runtime.api.Unreadable;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.ref.WeakReference;
@@ -95,11 +96,13 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
         private final byte[] compressed;
         private final long appliedDigest;
+        private final StatusManagers statusManagers;
         private volatile WeakReference<T> decoded;
 
         Entry(T object, byte[] compressed) {
             this.compressed = compressed;
             this.appliedDigest = object.getMetadata() instanceof ObservedMeta meta ? meta.appliedDigest() : 0;
+            this.statusManagers = StatusManagers.of(object);
             this.decoded = new WeakReference<>(object);
         }
 
@@ -107,7 +110,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T> {
         public T get() {
             T object = decoded.get();
             if (object == null) {
-                object = CachedJson.decode(api, compressor.decompress(compressed), type, appliedDigest);
+                object = CachedJson.decode(api, compressor.decompress(compressed), type, appliedDigest, statusManagers);
                 decoded = new WeakReference<>(object);
             }
             return object;

@@ -47,6 +47,7 @@ import io.davit.operator.runtime.reconcile.finalization.CleanupRules;
 import io.davit.operator.runtime.reconcile.finalization.ExternalCleanup;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.Finalizer;
+import io.davit.operator.runtime.reconcile.finalization.Installation;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
 import io.davit.operator.runtime.reconcile.observation.Observer;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
@@ -60,6 +61,7 @@ import io.davit.operator.runtime.reconcile.task.TaskCondition;
 import io.davit.operator.runtime.reconcile.task.TaskMethod;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions;
 import io.davit.operator.runtime.state.StateAnnotation;
+import io.davit.operator.runtime.state.StateCondition;
 import io.davit.operator.runtime.state.StateKeys;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.davit.operator.runtime.workqueue.Backoff;
@@ -67,6 +69,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.micrometer.observation.ObservationRegistry;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -105,7 +108,10 @@ final class OperatorFactory {
     private final MemberClient memberClient;
     private final @Nullable InformerCache<Pod> memberPods;
 
-    /** @param namespaces the namespaces to watch, or empty for all */
+    /**
+     * @param namespaces the namespaces to watch, or empty for all
+     * @param stateKeySecret empty for the default
+     */
     @SuppressWarnings("unchecked") // the caches and writers only ever see instances of the resource's class
     OperatorFactory(
             OperatorPlan plan,
@@ -113,6 +119,7 @@ final class OperatorFactory {
             ApiClient api,
             InformerFactory informers,
             Set<String> namespaces,
+            String stateKeySecret,
             EventRecorder recorder,
             InstantSource clock) {
         Kind<HasMetadata> kind = Kind.of((Class<HasMetadata>) plan.resource());
@@ -146,14 +153,22 @@ final class OperatorFactory {
         this.readiness = new ReadinessRules(plan, invoker, copier);
         this.resolver = new ArgumentResolver(plan, readiness, copier, events);
         this.checks = new SpecChecks(plan, invoker);
+        this.stateAnnotation = new StateAnnotation(
+                plan.name(),
+                HasMetadata.getFullResourceName(plan.resource()),
+                new StateKeys(
+                        api,
+                        stateKeySecret.isEmpty() ? externalPlan.encryptionKeySecretName() : stateKeySecret,
+                        clock));
         this.statusWriter = new StatusWriter<>(
                 api.withCacheFieldManager(""),
                 kind,
                 plan.name(),
                 ownership::takeOverStatusFields,
+                new OperatorConditions(
+                        plan.name(), plan.formerFieldManagers(), new StateCondition(stateAnnotation).type()),
                 plan.steps(Role.TASK).flatMap(TaskCondition::conditionTypes).collect(Collectors.toSet()));
-        this.stateAnnotation = new StateAnnotation(
-                plan.name(), plan.resource(), new StateKeys(api, externalPlan.encryptionKeySecretName(), clock));
+
         this.finalizer = new Finalizer(api, plan.name(), plan.formerFinalizers());
         this.calls = new BackgroundWork(clock);
         this.boundedCalls = new BoundedCalls(calls, clock);
@@ -193,6 +208,7 @@ final class OperatorFactory {
                 newMethodStates(shared.backoffFactory().get(), tracing),
                 reconciliation,
                 newFinalization(objects.pruner()),
+                new Installation(plan, api),
                 objects,
                 calls,
                 statusWriter,
@@ -200,7 +216,13 @@ final class OperatorFactory {
         ResourceQueue queue =
                 new ResourceQueue(plan.name(), caches, states, reconciler, reporter, newUnwatchedResources(), shared);
         subscribe(queue, shared.eventRecorder());
-        return new RunningOperator(plan, caches, queue, calls, reporter.explanations());
+        return new RunningOperator(
+                plan,
+                caches,
+                queue,
+                calls,
+                reporter.explanations(),
+                new TaskShutdown(api, caches.resources().scope().kind(), states, statusWriter, shared.clock()));
     }
 
     OperatorPreview newPreview(DryRunWrites writes, InformerFactory informers, InstantSource clock) {
@@ -212,13 +234,24 @@ final class OperatorFactory {
                 caches,
                 newUnwatchedResources(),
                 new PreviewReconciliation(
-                        plan, checks, resolver, objects, newObserver(), newFinalization(objects.pruner()), clock));
+                        plan,
+                        checks,
+                        resolver,
+                        objects,
+                        newObserver(),
+                        newFinalization(objects.pruner()),
+                        new Installation(plan, api),
+                        newExternalStates(
+                                new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(1), 1),
+                                ObservationRegistry.NOOP),
+                        clock));
     }
 
     private void subscribe(ResourceQueue queue, EventRecorder recorder) {
         EventMapper mapper = new EventMapper(metadata, applier, recorder, queue::enqueue);
         queue.subscribe();
         caches.resources().onChange(mapper::onResourceChange);
+        caches.resources().onChange(new StatusChanges(plan.name(), statusWriter, queue::enqueue)::onResourceChange);
         for (InformerCache<?> cache : dependents.caches()) {
             cache.onChange(mapper::onDependentChange);
             cache.onEviction(applier::forget);
@@ -284,8 +317,7 @@ final class OperatorFactory {
     }
 
     private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff, ObservationRegistry tracing) {
-        ExternalStates external = new ExternalStates(
-                plan, api, stateAnnotation, new ExternalCalls(invoker, calls, api, tracing), events, backoff);
+        ExternalStates external = newExternalStates(backoff, tracing);
         TaskCalls taskCalls = new TaskCalls(plan, invoker, calls, api, statusWriter, caches.resources());
         Map<Step, TaskTransitions> transitions = new LinkedHashMap<>();
         plan.steps(Role.TASK).forEach(step -> transitions.put(step, new TaskTransitions(step, backoff)));
@@ -296,13 +328,24 @@ final class OperatorFactory {
         };
     }
 
+    private ExternalStates newExternalStates(Backoff<?> backoff, ObservationRegistry tracing) {
+        return new ExternalStates(
+                plan,
+                api,
+                stateAnnotation,
+                new ExternalCalls(invoker, calls, api, tracing),
+                events,
+                caches.resources(),
+                statusWriter,
+                backoff);
+    }
+
     private Finalization newFinalization(Pruner pruner) {
         CleanupRules rules = new CleanupRules(plan, externalPlan);
         CleanupArguments inputs = new CleanupArguments(plan, rules, resolver, invoker, dependents, related, events);
         return new Finalization(
                 plan.name(),
                 finalizer,
-                stateAnnotation,
                 calls,
                 new ExternalCleanup(externalPlan, rules, inputs, resolver, checks, statusWriter, events),
                 pruner);

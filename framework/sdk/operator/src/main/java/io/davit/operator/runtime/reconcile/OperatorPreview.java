@@ -51,14 +51,20 @@ public final class OperatorPreview implements AutoCloseable {
 
     /** @param namespaces the namespaces to watch, or empty for all */
     public static OperatorPreview of(
-            OperatorPlan plan, Object bean, ApiClient liveClient, Set<String> namespaces, OperatorClock clock) {
+            OperatorPlan plan,
+            Object bean,
+            ApiClient liveClient,
+            Set<String> namespaces,
+            String stateKeySecret,
+            OperatorClock clock) {
         DryRunWrites writes = new DryRunWrites(liveClient);
         ApiClient api = liveClient.withWriteHandler(writes);
         InformerFactory informers = new InformerFactory(api);
         // The guard would reject any method with side effects.
         MethodInvoker invoker = OperatorFactory.newInvoker(
                 plan, bean, api, new LeaderCallGuard(() -> false), ExternalCallInterceptor.NONE);
-        return new OperatorFactory(plan, invoker, api, informers, namespaces, new EventRecorder(api, clock), clock)
+        return new OperatorFactory(
+                        plan, invoker, api, informers, namespaces, stateKeySecret, new EventRecorder(api, clock), clock)
                 .newPreview(writes, informers, clock);
     }
 

@@ -5,6 +5,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.external.ExternalState;
+import io.davit.operator.runtime.reconcile.external.StateRules;
 import io.davit.operator.runtime.reconcile.finalization.DeletionPolicy;
 import io.davit.operator.runtime.reconcile.finalization.Finalizer;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
@@ -25,6 +26,11 @@ record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, Ba
         HasMetadata defaulted;
         try {
             state.load(resource.get());
+            if (plan.needsFinalizer()
+                    && !finalizer.isPresentOn(resource.get())
+                    && StateRules.mayHaveWork(state.store().state())) {
+                add(finalizer, resource, state); // a replacement has removed it, and its spec may be rejected
+            }
             SpecChecks.Verdict verdict = checks.evaluate(resource.get());
             if (!(verdict instanceof SpecChecks.Accepted accepted)) {
                 return verdict;

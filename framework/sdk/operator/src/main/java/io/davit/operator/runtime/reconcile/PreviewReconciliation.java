@@ -5,8 +5,10 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.preview.Finding;
+import io.davit.operator.runtime.reconcile.external.ExternalStates;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage;
+import io.davit.operator.runtime.reconcile.finalization.Installation;
 import io.davit.operator.runtime.reconcile.observation.Observations;
 import io.davit.operator.runtime.reconcile.observation.Observer;
 import io.davit.operator.runtime.reconcile.step.Annotations;
@@ -16,6 +18,7 @@ import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.SpecChecks;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.davit.operator.runtime.state.InstallationMark;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.InstantSource;
@@ -34,6 +37,8 @@ record PreviewReconciliation(
         ObjectSteps objects,
         Observer observer,
         Finalization finalization,
+        Installation installation,
+        ExternalStates externalStates,
         InstantSource clock) {
 
     List<Finding> preview(HasMetadata resource) {
@@ -56,6 +61,8 @@ record PreviewReconciliation(
         Observations observations = observer.begin(scope);
         List<Finding> findings = new ArrayList<>();
         Report report = adoptions;
+        findings.addAll(
+                toFindings(Report.retrying(externalStates.create(resource).inspect(resource))));
         for (Step step : plan.steps()) {
             List<String> unknown = step.inputStepNames()
                     .filter(name -> scope.resultOf(name) == null)
@@ -88,6 +95,10 @@ record PreviewReconciliation(
 
     /** Previews the finalization of a resource that the selector no longer matches. */
     List<Finding> previewUnselected(HasMetadata resource) {
+        if (installation.ownerOfUnselected(resource, false) != InstallationMark.Owner.THIS_INSTALLATION) {
+            return List.of(Finding.unknown(
+                    "left as it is, because it is outside the selector and may belong to another installation"));
+        }
         List<Finding> findings = new ArrayList<>();
         for (FinalizationStage stage : finalization.plan(resource, FinalizationStage.Cause.forUnselected(plan))) {
             switch (stage) {

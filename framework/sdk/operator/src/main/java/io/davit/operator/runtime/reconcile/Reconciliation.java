@@ -79,7 +79,8 @@ record Reconciliation(
             this.states = states;
             this.now = now;
             this.reportConflicts = reportConflicts;
-            this.tasks = new Tasks(states.tasks(), resource.get());
+            this.tasks =
+                    new Tasks(states.tasks(), resource.get(), states.external().guard()::requireNewWorkPermitted);
         }
 
         Result run() {
@@ -187,7 +188,11 @@ record Reconciliation(
                     reported.status() != null
                             ? reported.status()
                             : tasks.reportedStatus().orElse(null),
-                    Stream.concat(tasks.conditions().stream(), reported.conditions().stream())
+                    Stream.concat(
+                                    Stream.concat(
+                                            states.external().proofCondition(resource.get()).stream(),
+                                            tasks.conditions().stream()),
+                                    reported.conditions().stream())
                             .toList(),
                     report.problems(),
                     now);
@@ -200,8 +205,7 @@ record Reconciliation(
             return new StepScope(defaulted, now, step -> switch (step.role()) {
                 case EXTERNAL ->
                     states.external()
-                            .methodFor(step)
-                            .latestResult()
+                            .latestResult(step, defaulted)
                             .<List<?>>map(Arguments::asList)
                             .orElse(List.of());
                 case TASK ->

@@ -13,9 +13,11 @@ import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
+import io.davit.operator.runtime.reconcile.finalization.Installation;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.state.InstallationMark;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.status.StatusWrite;
@@ -41,6 +43,7 @@ record ResourceReconciler(
         Function<HasMetadata, MethodStates> methodStates,
         Reconciliation reconciliation,
         Finalization finalization,
+        Installation installation,
         ObjectSteps objects,
         BackgroundWork backgroundWork,
         StatusWriter<HasMetadata> statusWriter,
@@ -55,6 +58,8 @@ record ResourceReconciler(
     private static final ReconcileResult RETRY_WITH_BACKOFF = new ReconcileResult.Postponed(Requeue.WITH_BACKOFF);
 
     ReconcileResult reconcile(Key key, Instant now) {
+        ResourceState state = states.getOrCreate(key);
+        state.setReconciling(true);
         try {
             return resources
                     .get(key)
@@ -71,6 +76,8 @@ record ResourceReconciler(
             return RETRY_SOON;
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             return fail(key, e, now);
+        } finally {
+            state.setReconciling(false);
         }
     }
 
@@ -97,6 +104,10 @@ record ResourceReconciler(
         }
         ResourceState state = states.getOrCreate(Key.of(resource));
         CurrentResource current = track(resource, methods);
+        state.markWatched();
+        if (!resource.isMarkedForDeletion()) {
+            installation.adopt(current);
+        }
         Reconciliation.Result result = resource.isMarkedForDeletion()
                 ? finalizeDeleted(current, methods, now)
                 : reconciliation.run(current, methods, now, state.conflictCount() >= MAX_CONSECUTIVE_CONFLICTS);
@@ -142,11 +153,29 @@ record ResourceReconciler(
         if (methods == null) {
             return RETRY_WITH_BACKOFF;
         }
-        Report report = finalization.run(
-                track(resource, methods), Cause.forUnselected(plan), methods.external(), methods.tasks(), now);
+        Report report = finalizeUnselected(resource, methods, now);
         report.problems().forEach(problem -> reporter.warn(resource, problem));
         // No watch reports a change that would solve a problem.
         return report.hasProblems() ? RETRY_WITH_BACKOFF : new ReconcileResult.Gone();
+    }
+
+    private Report finalizeUnselected(HasMetadata resource, MethodStates methods, Instant now) {
+        Cause cause = Cause.forUnselected(plan);
+        boolean watched = states.getOrCreate(Key.of(resource)).wasWatched();
+        InstallationMark.Owner owner = installation.ownerOfUnselected(resource, watched);
+        if (owner != InstallationMark.Owner.THIS_INSTALLATION) {
+            if (watched || (owner == InstallationMark.Owner.UNKNOWN && finalization.hasOwnFinalizer(resource, cause))) {
+                reporter.warn(resource, installation.describeUnowned(resource));
+            }
+            return finalization.leave(resource, methods.external(), now);
+        }
+        CurrentResource current = track(resource, methods);
+        Report report = finalization.run(current, cause, methods.external(), methods.tasks(), now);
+        if (!report.hasProblems()) {
+            statusWriter.withdraw(current.get()).ifPresent(current::wrote);
+            installation.release(current);
+        }
+        return report;
     }
 
     /** Discards the state of an earlier resource with this name. Returns null while its calls are still running. */

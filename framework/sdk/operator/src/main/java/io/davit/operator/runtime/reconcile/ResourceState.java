@@ -15,6 +15,8 @@ final class ResourceState {
     private @Nullable String uid;
     private @Nullable String enqueueReason;
     private boolean triggered;
+    private boolean watched;
+    private boolean reconciling;
     private int conflictCount;
     private @Nullable MethodStates methodStates;
     private Instant rateWindowEnd = Instant.MIN;
@@ -50,6 +52,24 @@ final class ResourceState {
             state.external().triggerExternalMethods();
         }
         return state;
+    }
+
+    synchronized void setReconciling(boolean value) {
+        reconciling = value;
+    }
+
+    /** Returns the state of the methods, unless a reconciliation is using it. */
+    synchronized @Nullable MethodStates idleMethodStates() {
+        return reconciling ? null : methodStates;
+    }
+
+    /** Records that the resource was reconciled while it matched the selector. */
+    synchronized void markWatched() {
+        watched = true;
+    }
+
+    synchronized boolean wasWatched() {
+        return watched;
     }
 
     synchronized Optional<String> consumeEnqueueReason() {

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.cache.Key;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -38,5 +39,9 @@ final class ResourceStates {
 
     void remove(Key key) {
         statesByKey.remove(key);
+    }
+
+    List<Map.Entry<Key, ResourceState>> entries() {
+        return List.copyOf(statesByKey.entrySet());
     }
 }

@@ -18,13 +18,16 @@ public final class RunningOperator implements AutoCloseable {
     private final ResourceQueue queue;
     private final BackgroundWork calls;
     private final Explanations explanations;
+    private final TaskShutdown taskShutdown;
 
     RunningOperator(
             OperatorPlan plan,
             OperatorCaches caches,
             ResourceQueue queue,
             BackgroundWork calls,
-            Explanations explanations) {
+            Explanations explanations,
+            TaskShutdown taskShutdown) {
+        this.taskShutdown = taskShutdown;
         this.plan = plan;
         this.caches = caches;
         this.queue = queue;
@@ -75,6 +78,7 @@ public final class RunningOperator implements AutoCloseable {
     public void close() {
         queue.close();
         calls.stopAll();
+        taskShutdown.storeOutcomes();
         caches.optionalKinds().close();
     }
 }

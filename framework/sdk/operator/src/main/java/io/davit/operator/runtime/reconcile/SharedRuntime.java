@@ -82,9 +82,14 @@ public record SharedRuntime(
 
     /** Creates the running operator for a bean. */
     public RunningOperator newOperator(
-            OperatorPlan plan, Object bean, ExternalCallInterceptor externalCalls, int maxConcurrentDisruptions) {
+            OperatorPlan plan,
+            Object bean,
+            ExternalCallInterceptor externalCalls,
+            int maxConcurrentDisruptions,
+            String stateKeySecret) {
         MethodInvoker invoker = OperatorFactory.newInvoker(plan, bean, api, leaderGuard, externalCalls);
-        return new OperatorFactory(plan, invoker, api, informerFactory.newView(), namespaces, eventRecorder, clock)
+        return new OperatorFactory(
+                        plan, invoker, api, informerFactory.newView(), namespaces, stateKeySecret, eventRecorder, clock)
                 .newOperator(this, maxConcurrentDisruptions);
     }
 }

@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.state;
 
-import io.davit.operator.Stalled;
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -18,6 +17,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Cipher;
+import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +32,7 @@ public final class StateAnnotation {
     public static final String MEMBER_STATE_SUFFIX = "/member-state";
 
     private static final String ANNOTATION_SUFFIX = "/external-state";
+    private static final String UNRECORDED_SUFFIX = "/unrecorded-calls";
     private static final Pattern VALUE_PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int NONCE_BYTES = 12;
@@ -41,9 +42,10 @@ public final class StateAnnotation {
     private final String kind;
     private final StateKeys encryptionKeys;
 
-    public StateAnnotation(String operatorName, Class<? extends HasMetadata> kind, StateKeys encryptionKeys) {
+    /** @param kind such as {@code accounts.example.org} */
+    public StateAnnotation(String operatorName, String kind, StateKeys encryptionKeys) {
         this.operatorName = operatorName;
-        this.kind = HasMetadata.getFullResourceName(kind);
+        this.kind = kind;
         this.encryptionKeys = encryptionKeys;
     }
 
@@ -51,15 +53,44 @@ public final class StateAnnotation {
     public static Map<String, String> annotationsWithoutState(ObjectMeta metadata) {
         Map<String, String> annotations =
                 new LinkedHashMap<>(Objects.requireNonNullElse(metadata.getAnnotations(), Map.of()));
-        annotations.keySet().removeIf(name -> name.endsWith(ANNOTATION_SUFFIX) || name.endsWith(MEMBER_STATE_SUFFIX));
+        annotations.keySet().removeIf(StateAnnotation::isBookkeeping);
         return annotations;
     }
 
-    String operatorName() {
+    /** Returns whether the runtime writes this annotation for itself. */
+    public static boolean isBookkeeping(String name) {
+        return name.endsWith(ANNOTATION_SUFFIX)
+                || name.endsWith(UNRECORDED_SUFFIX)
+                || name.endsWith(MEMBER_STATE_SUFFIX)
+                || name.endsWith(InstallationMark.ANNOTATION_SUFFIX);
+    }
+
+    public StateKeys keys() {
+        return encryptionKeys;
+    }
+
+    public String kind() {
+        return kind;
+    }
+
+    /** Returns the annotation that lists the methods which were begun while the record was unknown. */
+    String unrecordedCallsKey() {
+        return operatorName + UNRECORDED_SUFFIX;
+    }
+
+    /** Returns the name of the key that has encrypted the resource's own record. */
+    public Optional<String> keyNameOf(HasMetadata resource) {
+        return Optional.ofNullable(rawValue(resource.getMetadata()))
+                .map(VALUE_PATTERN::matcher)
+                .filter(parts -> parts.matches() && parts.group(1).equals(resourceFingerprint(Key.of(resource))))
+                .map(parts -> parts.group(2));
+    }
+
+    public String operatorName() {
         return operatorName;
     }
 
-    String annotationKey() {
+    public String annotationKey() {
         return operatorName + ANNOTATION_SUFFIX;
     }
 
@@ -70,13 +101,14 @@ public final class StateAnnotation {
                 : metadata.getAnnotations().get(annotationKey());
     }
 
-    String encrypt(Key resource, StateRecord state) {
+    public String encrypt(Key resource, StateRecord state) {
         String key = encryptionKeys.currentKeyName();
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
         try {
-            byte[] ciphertext =
-                    newCipher(Cipher.ENCRYPT_MODE, key, nonce, resource).doFinal(state.toBytes());
+            byte[] ciphertext = newCipher(
+                            Cipher.ENCRYPT_MODE, encryptionKeys.findKey(key).orElseThrow(), nonce, resource)
+                    .doFinal(state.toBytes());
             byte[] data = ByteBuffer.allocate(NONCE_BYTES + ciphertext.length)
                     .put(nonce)
                     .put(ciphertext)
@@ -92,43 +124,40 @@ public final class StateAnnotation {
         }
     }
 
-    /**
-     * Returns the state, or nothing if the value was copied from another resource.
-     *
-     * @throws Stalled if the value was modified
-     */
-    Optional<StateRecord> decrypt(Key resource, String value) {
+    /** Reads the record. One that was copied from another resource counts as empty. */
+    public StoredState read(Key resource, ObjectMeta metadata) {
+        String value = rawValue(metadata);
+        if (value == null) {
+            return new StoredState.Known(StateRecord.empty());
+        }
         Matcher parts = VALUE_PATTERN.matcher(value);
         if (!parts.matches()) {
-            throw corruptStateException();
+            return new StoredState.Corrupt();
         }
         if (!parts.group(1).equals(resourceFingerprint(resource))) {
-            return Optional.empty();
+            return new StoredState.Known(StateRecord.empty());
+        }
+        SecretKey key = encryptionKeys.findKey(parts.group(2)).orElse(null);
+        if (key == null) {
+            return new StoredState.KeyMissing(parts.group(2));
         }
         try {
             byte[] data = Base64.getDecoder().decode(parts.group(3));
-            return Optional.of(StateRecord.parse(newCipher(Cipher.DECRYPT_MODE, parts.group(2), data, resource)
+            return new StoredState.Known(StateRecord.parse(newCipher(Cipher.DECRYPT_MODE, key, data, resource)
                     .doFinal(data, NONCE_BYTES, data.length - NONCE_BYTES)));
         } catch (GeneralSecurityException | IllegalArgumentException | IOException e) {
-            throw corruptStateException();
+            return new StoredState.Corrupt();
         }
     }
 
-    private Stalled corruptStateException() {
-        return new Stalled(
-                "StateCorrupt",
-                "the annotation %s was modified; restore its value, or remove it to discard the stored results"
-                        .formatted(annotationKey()));
-    }
-
-    private Cipher newCipher(int mode, String key, byte[] nonce, Key resource) throws GeneralSecurityException {
+    private Cipher newCipher(int mode, SecretKey key, byte[] nonce, Key resource) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, encryptionKeys.requireKey(key), new GCMParameterSpec(GCM_TAG_BITS, nonce, 0, NONCE_BYTES));
+        cipher.init(mode, key, new GCMParameterSpec(GCM_TAG_BITS, nonce, 0, NONCE_BYTES));
         cipher.updateAAD(associatedData(resource));
         return cipher;
     }
 
-    private String resourceFingerprint(Key resource) {
+    String resourceFingerprint(Key resource) {
         return UUID.nameUUIDFromBytes(associatedData(resource)).toString();
     }
 

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.state;
 
 import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -23,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys that encrypt an operator's state: the entries of a Secret in the operator's namespace. The entry whose name
+ * The keys that encrypt an operator's state: the entries of a Secret. The entry whose name
  * sorts last encrypts, and all of them decrypt.
  */
 public final class StateKeys {
@@ -33,46 +34,85 @@ public final class StateKeys {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int KEY_BYTES = 32;
 
+    /** Keeps Argo CD, Flux and Helm from deleting the Secret, also after it has been exported to Git and removed there. */
+    private static final Map<String, String> KEEP_ANNOTATIONS = Map.of(
+            "argocd.argoproj.io/sync-options",
+            "Prune=false,Delete=false",
+            "argocd.argoproj.io/compare-options",
+            "IgnoreExtraneous",
+            "kustomize.toolkit.fluxcd.io/prune",
+            "disabled",
+            "helm.sh/resource-policy",
+            "keep");
+
     private final ApiClient api;
-    private final String secretName;
+    private final Key location;
     private final InstantSource clock;
     private final Lock lock = new ReentrantLock();
     private volatile NavigableMap<String, String> encodedKeysByName = new TreeMap<>();
     private Instant nextRefreshAt = Instant.MIN;
 
-    public StateKeys(ApiClient api, String secretName, InstantSource clock) {
+    /** @param secret {@code namespace/name}, or a name in the client's namespace */
+    public StateKeys(ApiClient api, String secret, InstantSource clock) {
         this.api = api;
-        this.secretName = secretName;
+        this.location = secret.contains("/") ? Key.parse(secret) : new Key(api.namespace(), secret);
         this.clock = clock;
     }
 
+    public Key location() {
+        return location;
+    }
+
+    /** Returns whether there is a key, without creating one. */
+    public boolean exist() {
+        return !encodedKeysByName.isEmpty() || readSecret();
+    }
+
     /** Returns the name of the key that encrypts. Creates the Secret if it is missing, with the known keys if there are any. */
-    String currentKeyName() {
+    public String currentKeyName() {
         lock.lock();
         try {
             if (!clock.instant().isBefore(nextRefreshAt)) {
                 refresh();
                 nextRefreshAt = clock.instant().plus(REFRESH_INTERVAL);
             }
-            return encodedKeysByName.lastKey();
+            String name = encodedKeysByName.lastKey();
+            if (findKey(name).isEmpty()) {
+                throw new Waiting(
+                        "StateKeyMissing",
+                        "the entry %s of %s must have %d bytes".formatted(name, describeSecret(), KEY_BYTES));
+            }
+            return name;
         } finally {
             lock.unlock();
         }
     }
 
-    /** @throws Waiting if the Secret has no such key */
-    SecretKey requireKey(String id) {
-        if (!encodedKeysByName.containsKey(id)) {
-            readSecret();
+    /** Adds a key that encrypts from now on, and returns its name. */
+    public String addKey() {
+        if (!readSecret()) {
+            return currentKeyName();
         }
-        byte[] key = Base64.getDecoder().decode(encodedKeysByName.getOrDefault(id, ""));
-        if (key.length != KEY_BYTES) {
-            throw new Waiting(
-                    "StateKeyMissing",
-                    "the external state needs the %d-byte entry %s of %s; restore it from a backup"
-                            .formatted(KEY_BYTES, id, describeSecret()));
-        }
-        return new SecretKeySpec(key, "AES");
+        Map.Entry<String, String> generated =
+                generateKey().entrySet().iterator().next();
+        String last = encodedKeysByName.lastKey();
+        String name = generated.getKey().compareTo(last) > 0 ? generated.getKey() : last + "-" + generated.getKey();
+        api.sendIgnoringResponse(
+                "PATCH",
+                SECRET_KIND.path(location.namespace(), location.name()),
+                "application/merge-patch+json",
+                Map.of("data", Map.of(name, generated.getValue())));
+        readSecret();
+        return name;
+    }
+
+    Optional<SecretKey> findKey(String name) {
+        return cachedKey(name).or(() -> readSecret() ? cachedKey(name) : Optional.empty());
+    }
+
+    private Optional<SecretKey> cachedKey(String name) {
+        byte[] key = Base64.getDecoder().decode(encodedKeysByName.getOrDefault(name, ""));
+        return key.length == KEY_BYTES ? Optional.of(new SecretKeySpec(key, "AES")) : Optional.empty();
     }
 
     private void refresh() {
@@ -89,7 +129,7 @@ public final class StateKeys {
     }
 
     private boolean readSecret() {
-        Optional<Map<String, String>> data = api.get(SECRET_KIND, api.namespace(), secretName)
+        Optional<Map<String, String>> data = api.get(SECRET_KIND, location.namespace(), location.name())
                 .map(Secret::getData)
                 .filter(each -> !each.isEmpty());
         data.ifPresent(found -> encodedKeysByName = new TreeMap<>(found));
@@ -100,12 +140,13 @@ public final class StateKeys {
         Map<String, String> data = encodedKeysByName.isEmpty() ? generateKey() : encodedKeysByName;
         Secret secret = new SecretBuilder()
                 .withNewMetadata()
-                .withName(secretName)
+                .withName(location.name())
+                .withAnnotations(KEEP_ANNOTATIONS)
                 .endMetadata()
                 .withData(data)
                 .build();
         try {
-            api.sendIgnoringResponse("POST", SECRET_KIND.path(api.namespace()), "application/json", secret);
+            api.sendIgnoringResponse("POST", SECRET_KIND.path(location.namespace()), "application/json", secret);
             encodedKeysByName = new TreeMap<>(data);
             LOG.info("Created {}, which encrypts the external state; include it in your backups", describeSecret());
         } catch (KubernetesClientException e) {
@@ -126,6 +167,6 @@ public final class StateKeys {
     }
 
     private String describeSecret() {
-        return SECRET_KIND.describe(api.namespace(), secretName);
+        return SECRET_KIND.describe(location.namespace(), location.name());
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.Digest;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,13 @@ public final class StateRecord {
     private static final String RESULT_FIELD = "result";
     private static final String REVISION_FIELD = "revision";
 
+    private static final String MILESTONE_FIELD = "milestone";
+    private static final String RESETS_FIELD = "resets";
+    private static final String REPLACES_LOST_FIELD = "replacesLost";
+    private static final String CONFIRMED_UID_FIELD = "uid";
+    private static final String CLEANING_FIELD = "cleaning";
+    private static final String UNSTORABLE_FIELD = "unstorable";
+
     private final ObjectNode json;
 
     private StateRecord(ObjectNode json) {
@@ -40,6 +49,16 @@ public final class StateRecord {
 
     public static StateRecord empty() {
         return new StateRecord(JsonNodeFactory.instance.objectNode());
+    }
+
+    /** Returns an empty record that supersedes a lost one. Its first idempotency keys are those of the lost one. */
+    public static StateRecord replacingLost(long lostMilestone) {
+        StateRecord record = empty();
+        record.json
+                .put(REPLACES_LOST_FIELD, true)
+                .put(MILESTONE_FIELD, lostMilestone + 1)
+                .put(RESETS_FIELD, lostMilestone + 1);
+        return record;
     }
 
     static StateRecord parse(byte[] bytes) throws IOException {
@@ -71,6 +90,24 @@ public final class StateRecord {
         return json.path(REVISION_FIELD).asLong();
     }
 
+    /** Returns a number that grows whenever an older copy of the record could cause a duplicate or a leak. */
+    public long milestone() {
+        return json.path(MILESTONE_FIELD).asLong();
+    }
+
+    boolean isOlderThan(StateRecord other) {
+        return milestone() == other.milestone() ? revision() < other.revision() : milestone() < other.milestone();
+    }
+
+    /** Returns a number that changes whenever the results that a replica holds in memory become invalid. */
+    public long resetCount() {
+        return json.path(RESETS_FIELD).asLong();
+    }
+
+    private void increment(String counter) {
+        json.put(counter, json.path(counter).asLong() + 1);
+    }
+
     /** Returns whether the record has been stored, which happens when the operator first accepts the resource. */
     public boolean isPersisted() {
         return revision() > 0;
@@ -93,13 +130,68 @@ public final class StateRecord {
     /** Records the intent to call a method. The key is derived from the UID, so that it survives even the loss of the record. */
     public void markStarted(String method, String uid) {
         if (!hasStarted(method)) {
-            String seed = uid + "/" + method + "/" + json.path(EPOCH_FIELD).asInt();
-            getOrCreateCallNode(method)
+            ObjectNode call = getOrCreateCallNode(method)
                     .put(
                             IDEMPOTENCY_KEY_FIELD,
-                            UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8))
-                                    .toString());
+                            deriveKey(uid, method, json.path(EPOCH_FIELD).asInt()));
+            if (json.has(REPLACES_LOST_FIELD)) {
+                call.put(CONFIRMED_UID_FIELD, "");
+            }
+            increment(MILESTONE_FIELD);
         }
+    }
+
+    private static String deriveKey(String uid, String method, int epoch) {
+        return UUID.nameUUIDFromBytes((uid + "/" + method + "/" + epoch).getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+
+    /** Returns whether the method's work may have been deleted: by an interrupted cleanup, or with a resource that had another UID. */
+    public boolean isRestored(String method, String uid) {
+        if (!hasStarted(method)) {
+            return false;
+        }
+        JsonNode confirmed = json.path(CALLS_FIELD).path(method).path(CONFIRMED_UID_FIELD);
+        boolean sameResource = confirmed.isTextual()
+                ? confirmed.asText().equals(uid)
+                : IntStream.rangeClosed(0, json.path(EPOCH_FIELD).asInt())
+                        .anyMatch(epoch -> deriveKey(uid, method, epoch).equals(idempotencyKey(method)));
+        return !sameResource || hasCleanupStarted(method);
+    }
+
+    /** Records that the method's work exists. */
+    public void confirm(String method, String uid) {
+        if (isRestored(method, uid)) {
+            getOrCreateCallNode(method).put(CONFIRMED_UID_FIELD, uid).remove(CLEANING_FIELD);
+        }
+    }
+
+    /** Discards the method's entry, so that it starts over with a new idempotency key. */
+    public void forget(String method) {
+        if (hasStarted(method)) {
+            discardGone(method);
+            increment(RESETS_FIELD);
+        }
+    }
+
+    /** Like {@link #forget}, but for a call that has just failed, whose retry delay still applies. */
+    public void discardGone(String method) {
+        json.withObjectProperty(CALLS_FIELD).remove(method);
+        increment(EPOCH_FIELD);
+        increment(MILESTONE_FIELD);
+    }
+
+    /** Moves an entry, with its result and idempotency key. */
+    public void rename(String method, String newName) {
+        ObjectNode calls = json.withObjectProperty(CALLS_FIELD);
+        calls.set(newName, calls.remove(method));
+        for (JsonNode undone : json.path(FINISHED_CLEANUPS_FIELD)) {
+            if (undone.valueStream().anyMatch(each -> each.asText().equals(method))) {
+                ((ArrayNode) undone).add(newName);
+            }
+        }
+        increment(EPOCH_FIELD);
+        increment(RESETS_FIELD);
     }
 
     public String idempotencyKey(String method) {
@@ -114,7 +206,24 @@ public final class StateRecord {
 
     /** @param result null if the last result cannot be stored, so that an older one does not stand in for it */
     public void setResult(String method, @Nullable String result) {
-        getOrCreateCallNode(method).put(RESULT_FIELD, result);
+        if (result != null && result(method).isEmpty()) {
+            increment(MILESTONE_FIELD);
+        }
+        getOrCreateCallNode(method).put(RESULT_FIELD, result).remove(UNSTORABLE_FIELD);
+    }
+
+    /** Records that the method has returned a result that cannot be stored. */
+    public void markResultUnstorable(String method) {
+        getOrCreateCallNode(method).put(UNSTORABLE_FIELD, true);
+    }
+
+    public boolean hasOnlyUnstorableResult(String method) {
+        return json.path(CALLS_FIELD).path(method).has(UNSTORABLE_FIELD)
+                && result(method).isEmpty();
+    }
+
+    public Stream<String> savedCleanupInputNames() {
+        return json.path(CLEANUP_INPUTS_FIELD).propertyStream().map(Map.Entry::getKey);
     }
 
     /** Returns a copy of something that a cleanup needs, and that may be changed or deleted first. */
@@ -131,6 +240,22 @@ public final class StateRecord {
         }
         copies.putNull(name);
         return alreadyTooLarge;
+    }
+
+    /** Records the intent to undo the method's work. */
+    public void markCleanupStarted(String method) {
+        if (hasStarted(method)) {
+            getOrCreateCallNode(method).put(CLEANING_FIELD, true);
+        }
+    }
+
+    public boolean hasCleanupStarted(String method) {
+        return json.path(CALLS_FIELD).path(method).has(CLEANING_FIELD);
+    }
+
+    /** Returns the methods whose work may exist. */
+    public Stream<String> methodsWithWork() {
+        return startedMethods().filter(method -> !isCleanedUp(method));
     }
 
     public boolean isCleanupFinished(String cleanup) {
@@ -154,10 +279,7 @@ public final class StateRecord {
     public void resetFinishedCleanups() {
         JsonNode cleaned = json.remove(FINISHED_CLEANUPS_FIELD);
         if (cleaned != null) {
-            cleaned.valueStream()
-                    .flatMap(JsonNode::valueStream)
-                    .forEach(method -> json.withObjectProperty(CALLS_FIELD).remove(method.asText()));
-            json.put(EPOCH_FIELD, json.path(EPOCH_FIELD).asInt() + 1);
+            cleaned.valueStream().flatMap(JsonNode::valueStream).forEach(method -> forget(method.asText()));
         }
     }
 

@@ -115,7 +115,7 @@ final class ResourceConditions {
         return conditions;
     }
 
-    private static String formatMessage(List<Problem> problems) {
+    static String formatMessage(List<Problem> problems) {
         String message = problems.stream()
                 .limit(MAX_PROBLEMS_IN_MESSAGE)
                 .map(Problem::toString)

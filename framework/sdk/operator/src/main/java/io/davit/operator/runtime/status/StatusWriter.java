@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.api.StatusManagers;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.apply.StaleObjectException;
@@ -18,6 +19,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,6 +39,7 @@ public final class StatusWriter<P extends HasMetadata> {
             Set.of(ResourceConditions.READY_TYPE, ResourceConditions.RECONCILING_TYPE, ResourceConditions.STALLED_TYPE);
 
     private final ApiClient api;
+    private final ConditionPolicy policy;
     private final Kind<P> kind;
     private final String fieldManager;
     private final UndeclaredFields undeclaredFields;
@@ -45,7 +48,7 @@ public final class StatusWriter<P extends HasMetadata> {
     private volatile boolean storesConditions;
 
     public StatusWriter(ApiClient api, Kind<P> kind, String manager) {
-        this(api, kind, manager, resource -> {}, Set.of());
+        this(api, kind, manager, resource -> {}, ConditionPolicy.NONE, Set.of());
     }
 
     /**
@@ -58,9 +61,11 @@ public final class StatusWriter<P extends HasMetadata> {
             Kind<P> kind,
             String fieldManager,
             Consumer<? super P> beforeWrite,
+            ConditionPolicy policy,
             Set<String> preservedConditionTypes) {
         this.preservedConditionTypes = preservedConditionTypes;
         this.beforeWrite = beforeWrite;
+        this.policy = policy;
         this.api = api;
         this.kind = kind;
         this.fieldManager = fieldManager;
@@ -145,7 +150,9 @@ public final class StatusWriter<P extends HasMetadata> {
         Object values = status;
         while (true) {
             try {
-                return applyIfChanged(resource, values, withPreservedConditions(resource, conditions), all, now);
+                List<Condition> stored = storedConditions(resource);
+                return applyWithOtherOperators(
+                        resource, stored, values, withPreservedConditions(resource, stored, conditions), all, now);
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
                     Optional<Problem> missing = findMissingSubresourceProblem(resource);
@@ -157,7 +164,7 @@ public final class StatusWriter<P extends HasMetadata> {
                 }
                 if (e instanceof KubernetesClientException conflict
                         && conflict.getCode() == 409
-                        && !preservedConditionTypes.isEmpty()) {
+                        && needsPrecondition(resource)) {
                     throw new StaleObjectException(Kind.describe(resource));
                 }
                 boolean isInvalid = !(e instanceof KubernetesClientException rejected) || ApiClient.isInvalid(rejected);
@@ -179,12 +186,10 @@ public final class StatusWriter<P extends HasMetadata> {
         return preservedConditionTypes.contains(String.valueOf(condition.getType()));
     }
 
-    private List<Condition> withPreservedConditions(P resource, List<Condition> reported) {
-        if (preservedConditionTypes.isEmpty()) {
-            return reported;
-        }
-        Stream<Condition> retained = storedConditions(resource).stream()
-                .filter(each -> isPreservedCondition(each)
+    private List<Condition> withPreservedConditions(P resource, List<Condition> stored, List<Condition> reported) {
+        Set<String> retainedTypes = policy.retainedTypes(stored, StatusManagers.of(resource));
+        Stream<Condition> retained = stored.stream()
+                .filter(each -> (isPreservedCondition(each) || retainedTypes.contains(String.valueOf(each.getType())))
                         && reported.stream().noneMatch(other -> other.getType().equals(each.getType())));
         return Stream.concat(retained, reported.stream()).toList();
     }
@@ -206,16 +211,72 @@ public final class StatusWriter<P extends HasMetadata> {
                         .formatted(kind.plural())));
     }
 
+    private boolean needsPrecondition(P resource) {
+        return !preservedConditionTypes.isEmpty() || policy.sharesReadiness(StatusManagers.of(resource));
+    }
+
+    /** Removes the operator's verdict from a resource that it no longer manages, and returns the response if there was one. */
+    public Optional<P> withdraw(P resource) {
+        return removeConditions(resource, Set.of(SharedReadiness.conditionType(fieldManager)));
+    }
+
+    private Optional<P> removeConditions(P resource, Set<String> types) {
+        List<Condition> remaining = new ArrayList<>(storedConditions(resource));
+        return remaining.removeIf(each -> types.contains(String.valueOf(each.getType())))
+                ? Optional.of(ConditionPatch.replace(api, kind, resource, remaining, fieldManager))
+                : Optional.empty();
+    }
+
+    private Optional<P> applyWithOtherOperators(
+            P resource,
+            List<Condition> stored,
+            @Nullable Object status,
+            List<Condition> reported,
+            List<Problem> problems,
+            Instant now) {
+        StatusManagers managers = StatusManagers.of(resource);
+        if (!policy.sharesReadiness(managers)) {
+            return applyIfChanged(resource, stored, status, reported, problems, now);
+        }
+        long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
+        Condition verdict = SharedReadiness.verdict(fieldManager, problems, generation);
+        List<Condition> others = SharedReadiness.verdictsOfOthers(fieldManager, stored, managers);
+        return applyIfChanged(
+                resource,
+                stored,
+                status,
+                Stream.concat(reported.stream(), Stream.of(verdict)).toList(),
+                others.isEmpty() ? problems : SharedReadiness.combine(verdict, others, generation),
+                now);
+    }
+
+    /** An apply would leave a condition that another manager owns, or be rejected for leaving a part of it. */
+    private P withoutObsoleteConditions(P resource, ObjectNode desired) {
+        if (!StatusManagers.of(resource).hasOtherThan(fieldManager)
+                || !desired.has(UndeclaredFields.CONDITIONS_FIELD)) {
+            return resource;
+        }
+        Set<String> obsolete = new HashSet<>(MANAGED_CONDITION_TYPES);
+        desired.path(UndeclaredFields.CONDITIONS_FIELD)
+                .forEach(each -> obsolete.remove(each.path("type").asText()));
+        return removeConditions(resource, obsolete).orElse(resource);
+    }
+
     private Optional<P> applyIfChanged(
-            P resource, @Nullable Object status, List<Condition> reported, List<Problem> problems, Instant now) {
+            P resource,
+            List<Condition> stored,
+            @Nullable Object status,
+            List<Condition> reported,
+            List<Problem> problems,
+            Instant now) {
         ObjectNode existing = currentStatus(resource);
         long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
         ObjectNode desired = status == null ? existing.deepCopy() : (ObjectNode) api.valueTree(status);
         desired.put(UndeclaredFields.OBSERVED_GENERATION_FIELD, generation);
         desired.set(
                 UndeclaredFields.CONDITIONS_FIELD,
-                api.valueTree(
-                        ResourceConditions.compute(problems, reported, storedConditions(resource), generation, now)));
+                api.valueTree(ResourceConditions.compute(problems, reported, stored, generation, now)));
+        P current = resource;
         for (int attempt = 1; ; attempt++) {
             undeclaredFields.removeFrom(desired, now);
             if (!desired.has(UndeclaredFields.CONDITIONS_FIELD)) {
@@ -224,16 +285,17 @@ public final class StatusWriter<P extends HasMetadata> {
             if (normalizeForComparison(desired, reported).equals(normalizeForComparison(existing, reported))) {
                 return Optional.empty();
             }
+            current = withoutObsoleteConditions(current, desired);
             beforeWrite.accept(resource);
             try {
-                P response = api.applyStatus(kind, buildApplyBody(resource, desired), fieldManager);
+                P response = api.applyStatus(kind, buildApplyBody(current, desired), fieldManager);
                 storesConditions = (response.getMetadata() instanceof ObservedMeta meta
                                 && !meta.conditions().isEmpty())
                         || !currentStatus(response).path("conditions").isEmpty();
                 if (!storesConditions && desired.has(UndeclaredFields.CONDITIONS_FIELD)) {
                     undeclaredFields.omitField(UndeclaredFields.CONDITIONS_FIELD, now);
                 }
-                return Optional.of(response);
+                return Optional.of(withoutObsoleteConditions(response, desired));
             } catch (KubernetesClientException e) {
                 if (attempt == MAX_APPLY_ATTEMPTS
                         || !undeclaredFields.recordRejectedFields(String.valueOf(e.getMessage()), now)) {
@@ -254,7 +316,7 @@ public final class StatusWriter<P extends HasMetadata> {
         // Built-in kinds reject the write if the resource was replaced. Custom resources accept it, until the new
         // resource is reconciled.
         metadata.put("uid", resource.getMetadata().getUid());
-        if (!preservedConditionTypes.isEmpty()) {
+        if (needsPrecondition(resource)) {
             metadata.put("resourceVersion", resource.getMetadata().getResourceVersion());
         }
         body.set("status", status);

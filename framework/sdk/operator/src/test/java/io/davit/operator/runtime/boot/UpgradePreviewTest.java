@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
@@ -245,7 +246,12 @@ class UpgradePreviewTest {
     }
 
     @Test
-    void reportsDeletionsForNarrowerSelector() {
+    void reportsDeletionsOutsideTheSelectorOnlyForMarkedResources() {
+        assertThat(runPreview(Narrowed.class, 4)).contains("may belong to another installation");
+        SERVER.client().resources(Item.class).withName("a").edit(item -> {
+            item.getMetadata().setAnnotations(Map.of("items.example.com/managed-by-selector", "tier=gold"));
+            return item;
+        });
         assertThat(runPreview(Narrowed.class, 3)).endsWith("Delete 3.");
     }
 

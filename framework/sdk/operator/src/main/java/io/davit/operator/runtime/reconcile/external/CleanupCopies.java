@@ -36,7 +36,7 @@ public record CleanupCopies(ExternalPlan plan, ApiClient api, Events events, Sta
         HasMetadata resource = scope.resource();
         Map<String, JsonNode> copies = new LinkedHashMap<>();
         if (plan.storesLastValidSpec()) {
-            copies.put(SPEC_KEY, contentToSave(resource));
+            copies.put(SPEC_KEY, contentToSave(stateStore.withoutStamps(resource)));
         }
         plan.cleanupCredentialSteps().forEach(step -> {
             if (scope.resultOf(step.name()) instanceof StepResult.Objects result
@@ -46,7 +46,7 @@ public record CleanupCopies(ExternalPlan plan, ApiClient api, Events events, Sta
                 copies.put(step.name(), list);
             }
         });
-        if (!copies.isEmpty()) {
+        if (!copies.isEmpty() && stateStore.isKnown()) {
             stateStore.update(state -> copies.forEach((name, copy) -> {
                 if (!state.trySaveCleanupInput(name, copy)) {
                     events.warning(

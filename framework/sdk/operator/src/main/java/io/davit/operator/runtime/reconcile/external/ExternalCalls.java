@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.external;
 
+import io.davit.operator.Gone;
 import io.davit.operator.Progress;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Input;
@@ -7,7 +8,6 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.Call;
 import io.davit.operator.runtime.reconcile.call.CallState;
-import io.davit.operator.runtime.reconcile.step.ArgumentDigest;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -18,12 +18,11 @@ import io.micrometer.observation.ObservationRegistry;
 public record ExternalCalls(
         MethodInvoker invoker, BackgroundWork backgroundWork, ApiClient api, ObservationRegistry observations) {
 
-    ExternalPhase.Inputs inputsOf(Arguments arguments) {
+    ExternalPhase.Inputs inputsOf(Arguments arguments, ExternalResult result) {
         Long generation = arguments.resource() instanceof CustomResource<?, ?> custom
                 ? custom.getMetadata().getGeneration()
                 : null;
-        return new ExternalPhase.Inputs(
-                ArgumentDigest.compute(api, arguments), generation, backgroundWork.leadershipTerm());
+        return new ExternalPhase.Inputs(result.digest(api, arguments), generation, backgroundWork.leadershipTerm());
     }
 
     /** Returns the state of a call that has outlived the in-memory state of its resource. */
@@ -35,16 +34,21 @@ public record ExternalCalls(
 
     /** Stores the intent, and then starts the call, which stores its result. */
     Call start(Arguments arguments, ExternalResult result) {
-        result.persistCallStart(arguments.resource());
+        ExternalResult.Intent intent = result.persistCallStart(arguments.resource());
         Observation parent = observations.getCurrentObservation();
         return backgroundWork.startCall(result.injectArguments(arguments), (call, injected) -> {
             Progress<Object> progress = call::reportProgress;
-            Object value = Observation.tryScopedChecked(
-                    parent, () -> invoker.callForValue(injected.with(Input.Progress.class, progress)));
+            Object value;
+            try {
+                value = Observation.tryScopedChecked(
+                        parent, () -> invoker.callForValue(injected.with(Input.Progress.class, progress)));
+            } catch (Gone gone) {
+                throw result.recordGone(intent, gone);
+            }
             // An interrupted background method returns early. Any other late result identifies what was created.
             if (!call.isInterrupted() || !arguments.step().runsInBackground()) {
                 Thread.interrupted();
-                result.recordResult(value);
+                result.recordResult(intent, value);
             }
             return value;
         });

@@ -33,7 +33,7 @@ public final class ExternalMethod {
 
     /** Returns the outcome for these arguments, and calls the method if that is due. */
     public Outcome run(Arguments arguments, Instant now) {
-        ExternalPhase.Inputs inputs = calls.inputsOf(arguments);
+        ExternalPhase.Inputs inputs = calls.inputsOf(arguments, result);
         Transition transition = transitions.next(phase, facts(arguments, inputs, now));
         Outcome outcome = enter(transition);
         return switch (transition.command()) {
@@ -68,6 +68,15 @@ public final class ExternalMethod {
                 inputs, state, new StepResult.Value(value, arguments.complete() && value != null), now);
     }
 
+    boolean hasResultInMemory() {
+        return result.returnedValue() != null;
+    }
+
+    /** Returns whether a call has succeeded since the last reconciliation. */
+    boolean hasJustReturned() {
+        return call != null && call.state() instanceof CallState.Returned;
+    }
+
     void trigger() {
         phase = transitions.trigger(phase);
     }
@@ -82,7 +91,7 @@ public final class ExternalMethod {
     }
 
     /** Returns the last result, which may be that of another replica. */
-    public Optional<Object> lastResult() {
+    Optional<Object> lastResult() {
         return result.lastResult();
     }
 

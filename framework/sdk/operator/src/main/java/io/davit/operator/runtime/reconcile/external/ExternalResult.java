@@ -1,21 +1,28 @@
 package io.davit.operator.runtime.reconcile.external;
 
 import io.davit.operator.ExternalIdentity;
+import io.davit.operator.Gone;
 import io.davit.operator.Stalled;
+import io.davit.operator.Waiting;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.Input;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.reconcile.step.Annotations;
+import io.davit.operator.runtime.reconcile.step.ArgumentDigest;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.state.ResultCodec;
+import io.davit.operator.runtime.state.StateRecord;
 import io.davit.operator.runtime.state.StateStore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +37,10 @@ final class ExternalResult {
     private final Step step;
     private final StateStore stateStore;
     private volatile @Nullable Object returnedValue;
-    private volatile boolean resultPersistFailed;
+
+    /** The idempotency key of the entry whose last result could not be stored. */
+    private volatile @Nullable String unstoredResultKey;
+
     private boolean callStartPersisted;
 
     ExternalResult(OperatorPlan plan, ExternalPlan externalPlan, Step step, StateStore stateStore) {
@@ -40,9 +50,24 @@ final class ExternalResult {
         this.stateStore = stateStore;
     }
 
+    /** The entry for which a call was made. An administrator may forget it before the call ends. */
+    record Intent(String uid, String idempotencyKey) {}
+
+    /** Returns a hash of what makes the method due when it changes. */
+    long digest(ApiClient api, Arguments arguments) {
+        long resets = step.role() == Role.EXTERNAL ? stateStore.currentState().resetCount() : 0;
+        return resets
+                + ArgumentDigest.compute(
+                        api, arguments.with(Input.Resource.class, stateStore.withoutStamps(arguments.resource())));
+    }
+
     /** Stores that the method is about to be called. */
-    void persistCallStart(HasMetadata resource) {
-        if (externalPlan.hasStoredState(step)) {
+    Intent persistCallStart(HasMetadata resource) {
+        if (step.role() == Role.CLEANUP) {
+            persistCleanupStart();
+        } else if (externalPlan.hasStoredState(step) && !externalPlan.needsStoredValue(step) && !stateStore.isKnown()) {
+            stateStore.noteUnrecordedCalls(List.of(step.stateKey()));
+        } else if (externalPlan.hasStoredState(step)) {
             stateStore.update(state -> {
                 state.markStarted(step.stateKey(), resource.getMetadata().getUid());
                 if (!callStartPersisted
@@ -54,6 +79,18 @@ final class ExternalResult {
                 }
             });
             callStartPersisted = true;
+        }
+        return new Intent(
+                resource.getMetadata().getUid(), stateStore.currentState().idempotencyKey(step.stateKey()));
+    }
+
+    private void persistCleanupStart() {
+        List<String> undone = externalPlan.stepsUndoneBy(step).stream()
+                .filter(externalPlan::needsStoredValue)
+                .map(Step::stateKey)
+                .toList();
+        if (!undone.isEmpty() && stateStore.isKnown()) {
+            stateStore.update(state -> undone.forEach(state::markCleanupStarted));
         }
     }
 
@@ -70,36 +107,69 @@ final class ExternalResult {
                     : step;
             Optional<String> name = Annotations.get(arguments.resource(), EXTERNAL_NAME_ANNOTATION)
                     .filter(each -> !each.isBlank());
+            StateRecord state = stateStore.currentState();
             injected = injected.with(
                     Input.ExternalIdentityInput.class,
-                    new ExternalIdentity(stateStore.currentState().idempotencyKey(owner.stateKey()), name));
+                    new ExternalIdentity(
+                            state.idempotencyKey(owner.stateKey()),
+                            name,
+                            step.role() == Role.EXTERNAL
+                                    && state.isRestored(
+                                            owner.stateKey(),
+                                            arguments.resource().getMetadata().getUid())));
         }
         return injected;
     }
 
     /** Stores a result. This runs on the call's thread, so it does not depend on another reconciliation. */
-    void recordResult(Object value) {
+    void recordResult(Intent intent, Object value) {
         returnedValue = value;
-        if (!externalPlan.storesResult(step)) {
+        if (step.role() != Role.EXTERNAL || !externalPlan.needsStoredValue(step)) {
             return;
         }
-        String json = encodeIfStorable(value);
+        String json = externalPlan.storesResult(step) ? encodeIfStorable(intent, value) : null;
+        updateEntry(intent, state -> {
+            state.confirm(step.stateKey(), intent.uid());
+            if (externalPlan.storesResult(step)) {
+                state.setResult(step.stateKey(), json);
+            }
+        });
+    }
+
+    /** Discards the entry, and returns the call's failure. Only a discarded result permits a retry without backoff. */
+    RuntimeException recordGone(Intent intent, Gone gone) {
+        if (!externalPlan.hasStoredState(step)) {
+            return gone;
+        }
+        boolean hadResult = stateStore.currentState().result(step.stateKey()).isPresent();
+        returnedValue = null;
+        updateEntry(intent, state -> state.discardGone(step.stateKey()));
+        Waiting retry = new Waiting("Gone", String.valueOf(gone.getMessage()));
+        return hadResult ? retry.retryAfter(Duration.ZERO) : retry;
+    }
+
+    private void updateEntry(Intent intent, Consumer<StateRecord> change) {
         try {
-            stateStore.updateUnconditionally(state -> state.setResult(step.stateKey(), json));
+            stateStore.updateUnconditionally(state -> {
+                if (state.idempotencyKey(step.stateKey()).equals(intent.idempotencyKey())) {
+                    change.accept(state);
+                }
+            });
         } catch (StaleObjectException | KubernetesClientException e) {
             LOG.debug("The result of {} is left to the reconciliation to store: {}", step.name(), e.getMessage());
         }
     }
 
-    private @Nullable String encodeIfStorable(Object value) {
+    private @Nullable String encodeIfStorable(Intent intent, Object value) {
         try {
             String json = ResultCodec.encode(plan, step, value);
             stateStore.checkSizeLimit(state -> state.setResult(step.stateKey(), json));
-            resultPersistFailed = false;
+            unstoredResultKey = null;
             return json;
         } catch (Stalled e) {
-            resultPersistFailed = true;
+            unstoredResultKey = intent.idempotencyKey();
             if (step.hasPreviousResultParameter()) {
+                updateEntry(intent, state -> state.markResultUnstorable(step.stateKey()));
                 throw e;
             }
             LOG.warn("After a restart, the cleanup must call {} again: {}", step.name(), e.getMessage());
@@ -115,9 +185,10 @@ final class ExternalResult {
 
     /** Returns the last result, which may be that of another replica. */
     Optional<Object> lastResult() {
-        Optional<String> stored = externalPlan.storesResult(step) && !resultPersistFailed
-                ? stateStore.currentState().result(step.stateKey())
-                : Optional.empty();
-        return stored.map(json -> ResultCodec.decode(plan, step, json)).or(() -> Optional.ofNullable(returnedValue));
+        StateRecord state = stateStore.currentState();
+        return externalPlan.storesResult(step)
+                        && !state.idempotencyKey(step.stateKey()).equals(unstoredResultKey)
+                ? state.result(step.stateKey()).flatMap(json -> ResultCodec.decode(plan, step, json))
+                : Optional.ofNullable(returnedValue);
     }
 }

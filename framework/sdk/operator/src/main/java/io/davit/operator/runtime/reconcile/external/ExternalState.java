@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.external;
 
+import io.davit.operator.Events;
 import io.davit.operator.Waiting;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.Step;
@@ -10,9 +11,13 @@ import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.davit.operator.runtime.state.StateRecord;
 import io.davit.operator.runtime.state.StateStore;
+import io.davit.operator.runtime.status.Problem;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The external work of one resource. Only its reconciliations use this class, one at a time. */
@@ -20,32 +25,110 @@ public final class ExternalState {
     private final ExternalPlan externalPlan;
     private final StateAnnotation annotation;
     private final StateStore store;
+    private final StateGuard guard;
+    private final StateProof proof;
+    private final CleanedKeys cleanedKeys;
+    private final Events events;
     private final CleanupCopies copies;
     private final Function<Step, ExternalMethod> methodFactory;
     private final Map<String, ExternalMethod> externalMethodsByName = new HashMap<>();
     private boolean cleaningUp;
+    private boolean reportedUnknown;
 
     ExternalState(
             ExternalPlan externalPlan,
             StateAnnotation annotation,
             StateStore store,
+            StateGuard guard,
+            StateProof proof,
+            CleanedKeys cleanedKeys,
+            Events events,
             CleanupCopies copies,
             Function<Step, ExternalMethod> methodFactory) {
         this.externalPlan = externalPlan;
         this.annotation = annotation;
         this.store = store;
+        this.guard = guard;
+        this.proof = proof;
+        this.cleanedKeys = cleanedKeys;
+        this.events = events;
         this.copies = copies;
         this.methodFactory = methodFactory;
     }
 
     /** Runs the step of an {@code @External} method. */
     public Outcome run(Arguments arguments, StepScope scope) {
+        requireCallable(arguments.step(), scope.resource());
         copies.save(scope);
         Outcome outcome = methodFor(arguments.step()).run(arguments, scope.now());
         if (outcome.result() instanceof StepResult.Present) {
             store.flush(); // nothing may depend on a result that a crash would lose
         }
-        return outcome;
+        // A Ready condition that was restored, or that predates a cleanup, says nothing about this call.
+        return outcome.result() instanceof StepResult.InProgress call
+                        && call.first()
+                        && isUnconfirmed(arguments.step(), scope.resource())
+                ? new Outcome(new StepResult.InProgress(call.cause(), false), outcome.report())
+                : outcome;
+    }
+
+    private boolean isUnconfirmed(Step step, HasMetadata resource) {
+        StateRecord record = store.currentState();
+        return externalPlan.needsStoredValue(step)
+                && (record.isRestored(step.stateKey(), resource.getMetadata().getUid())
+                        || (step.hasPreviousResultParameter()
+                                && record.result(step.stateKey()).isEmpty()));
+    }
+
+    private void requireCallable(Step step, HasMetadata resource) {
+        if (externalPlan.hasStoredState(step)) {
+            guard.requireCallable(step, resource, methodFor(step).hasResultInMemory());
+        }
+    }
+
+    /** Returns what an {@code Optional} parameter receives while the method has no outcome. An unknown result is not empty. */
+    public Optional<Object> latestResult(Step step, HasMetadata resource) {
+        requireCallable(step, resource);
+        return methodFor(step).latestResult();
+    }
+
+    /** Returns the result that a cleanup receives. */
+    public Optional<Object> lastResult(Step step, HasMetadata resource) {
+        guard.requireReadable(step, resource, methodFor(step).hasResultInMemory());
+        return methodFor(step).lastResult();
+    }
+
+    public StateGuard guard() {
+        return guard;
+    }
+
+    /** Returns the condition that proves that the resource has a record, if it must be written. */
+    public Optional<Condition> proofCondition(HasMetadata resource) {
+        return externalPlan.storesState() ? proof.compute(resource, store) : Optional.empty();
+    }
+
+    /** Returns what this release cannot read or does not declare, without writing anything. */
+    public List<Problem> inspect(HasMetadata resource) {
+        if (externalPlan.storesState() || hasUndeclaredRecord(resource)) {
+            read(resource);
+        }
+        return guard.findProblems(externalPlan.stepsWithStoredState(), resource);
+    }
+
+    /** Throws if the record has work that no cleanup of this release has undone. */
+    public void requireNothingLeft(HasMetadata resource) {
+        if (hasUndeclaredRecord(resource)) {
+            read(resource);
+            guard.requireKnown(resource);
+        }
+        guard.requireNothingLeft(resource);
+    }
+
+    /** A release without state has no permission to read the key, so any retired method stands for all of them. */
+    private boolean hasUndeclaredRecord(HasMetadata resource) {
+        return !externalPlan.storesState()
+                && annotation.keyNameOf(resource).isPresent()
+                && externalPlan.retiredNames().isEmpty();
     }
 
     public ExternalMethod methodFor(Step step) {
@@ -68,9 +151,19 @@ public final class ExternalState {
     /** Reads the stored state, and writes what an earlier attempt could not. */
     public void load(HasMetadata resource) {
         if (externalPlan.storesState()) {
-            store.loadIfNewer(resource.getMetadata());
+            read(resource);
             store.flush();
+            if (!reportedUnknown) {
+                guard.findUnknownRecord()
+                        .map(obstacle -> guard.describe(obstacle, resource))
+                        .ifPresent(problem -> events.warning(resource, problem.reason(), problem.message()));
+            }
+            reportedUnknown = !store.isKnown();
         }
+    }
+
+    private void read(HasMetadata resource) {
+        store.loadIfNewer(resource.getMetadata(), proof.provenMilestone(resource));
     }
 
     /**
@@ -81,23 +174,33 @@ public final class ExternalState {
         if (!externalPlan.storesState()) {
             return;
         }
-        store.update(state -> {
-            if (hasFinalizer && hasNoRecord(resource)) {
-                markAllStepsStarted(state, resource);
-            }
-            state.resetFinishedCleanups();
-        });
+        List<String> inherited = hasFinalizer && hasNoRecord(resource)
+                ? externalPlan.stepsWithStoredState().map(Step::stateKey).toList()
+                : List.of();
+        if (store.isKnown()) {
+            store.update(state -> {
+                inherited.forEach(method ->
+                        state.markStarted(method, resource.getMetadata().getUid()));
+                state.resetFinishedCleanups();
+                cleanedKeys.forgetIn(state);
+            });
+        } else if (!store.hasRecord()) {
+            store.noteUnrecordedCalls(inherited);
+        }
     }
 
     public boolean hasNoRecord(HasMetadata resource) {
-        return !store.currentState().isPersisted() && annotation.rawValue(resource.getMetadata()) == null;
+        return !store.hasRecord() && annotation.rawValue(resource.getMetadata()) == null;
     }
 
-    private void markAllStepsStarted(StateRecord state, HasMetadata resource) {
-        externalPlan
-                .stepsWithStoredState()
-                .forEach(step -> state.markStarted(
-                        step.stateKey(), resource.getMetadata().getUid()));
+    public void recordCleanupFinished(Step cleanup) {
+        if (externalPlan.storesState() && store.isKnown()) {
+            List<String> undone = externalPlan.stepsUndoneBy(cleanup).stream()
+                    .map(Step::stateKey)
+                    .toList();
+            undone.stream().map(store.currentState()::idempotencyKey).forEach(cleanedKeys::add);
+            store.updateUnconditionally(record -> record.markCleanupFinished(cleanup.name(), undone));
+        }
     }
 
     /** Ends the retry delays of earlier calls, which must not delay a deletion. */
@@ -118,6 +221,9 @@ public final class ExternalState {
             if (callsRunning) {
                 throw new Waiting("Stopping", "its cleanup has not finished yet");
             }
+            externalPlan.cleanupSteps().stream()
+                    .filter(step -> methodFor(step).hasJustReturned())
+                    .forEach(this::recordCleanupFinished);
             externalMethodsByName.clear();
             cleaningUp = false;
         }

@@ -6,8 +6,13 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.task.TaskNames;
+import io.davit.operator.runtime.reconcile.task.UnknownTasks;
 import io.davit.operator.runtime.state.StateAnnotation;
+import io.davit.operator.runtime.state.StateCondition;
 import io.davit.operator.runtime.state.StateStore;
+import io.davit.operator.runtime.status.StatusWriter;
 import io.davit.operator.runtime.workqueue.Backoff;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
@@ -23,6 +28,11 @@ public final class ExternalStates {
     private final StateAnnotation annotation;
     private final ExternalCalls calls;
     private final Events events;
+    private final InformerCache<HasMetadata> resources;
+    private final UnknownTasks unknownTasks;
+    private final StateRules rules;
+    private final StateProof proof;
+    private final CleanedKeys cleanedKeys = new CleanedKeys();
     private final Map<Step, ExternalTransitions> transitions;
 
     public ExternalStates(
@@ -31,7 +41,13 @@ public final class ExternalStates {
             StateAnnotation annotation,
             ExternalCalls calls,
             Events events,
+            InformerCache<HasMetadata> resources,
+            StatusWriter<?> statusWriter,
             Backoff<?> backoff) {
+        this.resources = resources;
+        this.unknownTasks = new UnknownTasks(new TaskNames(plan), statusWriter);
+        this.rules = new StateRules(plan);
+        this.proof = new StateProof(new StateCondition(annotation), rules, statusWriter);
         this.plan = plan;
         this.externalPlan = new ExternalPlan(plan);
         this.api = api;
@@ -45,15 +61,29 @@ public final class ExternalStates {
     }
 
     public ExternalState create(HasMetadata resource) {
-        StateStore store = new StateStore(api, annotation, resource);
+        StateStore store = new StateStore(api, annotation, this::canEncrypt, resource);
         return new ExternalState(
                 externalPlan,
                 annotation,
                 store,
+                new StateGuard(rules, new Remedies(annotation), store, unknownTasks),
+                proof,
+                cleanedKeys,
+                events,
                 new CleanupCopies(externalPlan, api, events, store),
                 step -> new ExternalMethod(
                         Objects.requireNonNull(transitions.get(step)),
                         calls,
                         new ExternalResult(plan, externalPlan, step, store)));
+    }
+
+    /** A second key would split the records between two Secrets, and keep a backup of the first from being restored. */
+    private boolean canEncrypt() {
+        // Another reconciliation may have created the key and a record during the scan.
+        return annotation.keys().exist()
+                || resources.keys().stream()
+                        .flatMap(key -> resources.get(key).stream())
+                        .allMatch(each -> annotation.keyNameOf(each).isEmpty())
+                || annotation.keys().exist();
     }
 }

@@ -85,11 +85,10 @@ public record CleanupArguments(
         private Found find(Step step) {
             return switch (step.role()) {
                 case DESIRED ->
-                    Found.of(state.copies()
-                            .withSavedCopies(step, dependents.listDependents(Key.of(scope.resource()), step)));
+                    Found.of(withSavedCopies(step, dependents.listDependents(Key.of(scope.resource()), step)));
                 case RELATED -> afterInputs(step, this::findRelated);
                 case EXTERNAL ->
-                    state.methodFor(step).lastResult().isEmpty()
+                    state.lastResult(step, scope.resource()).isEmpty()
                                     && rules.mustRepeat(
                                             step, cleanup, state.store().currentState())
                             ? afterInputs(step, this::repeatCall)
@@ -99,6 +98,19 @@ public record CleanupArguments(
                             .toList());
                 default -> Found.of(List.of());
             };
+        }
+
+        private List<?> withSavedCopies(Step step, List<?> live) {
+            if (live.isEmpty()) {
+                requireSavedCopies(step);
+            }
+            return state.copies().withSavedCopies(step, live);
+        }
+
+        private void requireSavedCopies(Step step) {
+            if (rules.externalPlan().cleanupCredentialSteps().anyMatch(step::equals)) {
+                state.guard().requireKnown(scope.resource());
+            }
         }
 
         private Found afterInputs(Step step, Function<Step, Found> finder) {
@@ -124,7 +136,7 @@ public record CleanupArguments(
             } catch (Exception e) {
                 live = List.of(); // an object on the way to it is gone
             }
-            return Found.of(state.copies().withSavedCopies(step, live));
+            return Found.of(withSavedCopies(step, live));
         }
 
         private Found repeatCall(Step step) {
@@ -162,8 +174,7 @@ public record CleanupArguments(
         }
 
         private List<?> lastResult(Step step) {
-            return state.methodFor(step)
-                    .lastResult()
+            return state.lastResult(step, scope.resource())
                     .<List<?>>map(Arguments::asList)
                     .orElse(List.of());
         }

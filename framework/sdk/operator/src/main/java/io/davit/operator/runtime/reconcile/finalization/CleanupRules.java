@@ -7,6 +7,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.external.ExternalPhase;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.state.StateRecord;
+import io.davit.operator.runtime.state.StoredState;
 import java.util.List;
 
 /** Decides from the stored record which cleanups run, and which calls they must repeat first. All methods are pure. */
@@ -21,6 +22,11 @@ public record CleanupRules(OperatorPlan plan, ExternalPlan externalPlan) {
                 || (cleanup.cleanupAnnotation().value().isEmpty()
                         && stored.startedMethods().anyMatch(this::isRemoved));
         return started && !stored.isCleanupFinished(cleanup.name());
+    }
+
+    /** Returns whether any of the work may have been begun, because there is a record that cannot be read. */
+    public static boolean isEverythingDue(StoredState state) {
+        return !(state instanceof StoredState.Known || state instanceof StoredState.NoKey);
     }
 
     /** Returns the stored names of the methods whose work a cleanup undoes. */

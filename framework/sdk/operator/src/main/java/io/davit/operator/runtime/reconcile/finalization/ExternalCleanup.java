@@ -33,7 +33,12 @@ public record ExternalCleanup(
     Report run(HasMetadata resource, ExternalState state, Map<String, TaskMethod> tasks, Instant now) {
         String method = "deletion";
         try {
-            if (plan.cleanupSteps().isEmpty() || DeletionPolicy.isRetain(resource)) {
+            if ((plan.cleanupSteps().isEmpty() && state.hasNoRecord(resource)) || DeletionPolicy.isRetain(resource)) {
+                return Report.EMPTY;
+            }
+            if (plan.cleanupSteps().isEmpty()) {
+                state.load(resource);
+                state.requireNothingLeft(resource);
                 return Report.EMPTY;
             }
             method = plan.cleanupSteps().getFirst().name();
@@ -51,7 +56,10 @@ public record ExternalCleanup(
         state.beginCleanup();
         Report report = Report.EMPTY;
         for (Step step : plan.cleanupSteps()) {
-            if (!report.hasProblems() && rules.isDue(step, state.store().currentState())) {
+            if (!report.hasProblems()
+                    && (CleanupRules.isEverythingDue(state.store().state())
+                            || rules.isDue(step, state.store().currentState()))) {
+                state.guard().requireCleanupPermitted(step, resource);
                 CleanupArguments.Collected collected = inputs.collect(step, resource, state, tasks, now);
                 report = report.and(collected.report());
                 if (!report.hasProblems()) {
@@ -61,6 +69,9 @@ public record ExternalCleanup(
                 }
             }
         }
+        if (!report.hasProblems()) {
+            state.requireNothingLeft(resource);
+        }
         return report;
     }
 
@@ -68,9 +79,8 @@ public record ExternalCleanup(
         Step step = arguments.step();
         state.store().flush();
         Outcome outcome = state.methodFor(step).run(arguments, now);
-        if (outcome.result() instanceof StepResult.Present && plan.storesState()) {
-            state.store()
-                    .updateUnconditionally(record -> record.markCleanupFinished(step.name(), rules.undoneBy(step)));
+        if (outcome.result() instanceof StepResult.Present) {
+            state.recordCleanupFinished(step);
         }
         return outcome;
     }
@@ -78,7 +88,7 @@ public record ExternalCleanup(
     /** Cleanup methods never receive a spec that the checks reject. A rejection without a problem means that nothing was begun. */
     private SpecChecks.Verdict findLastValidResource(HasMetadata resource, ExternalState state) {
         boolean inherited = state.hasNoRecord(resource);
-        if (plan.storesState() && !inherited && !state.store().currentState().isPersisted()) {
+        if (plan.storesState() && !inherited && !state.store().hasRecord()) {
             return new SpecChecks.Rejected(
                     Report.EMPTY); // the finalizer and the state were copied from another resource
         }
@@ -101,6 +111,7 @@ public record ExternalCleanup(
                     resource, "CleanupSkipped", "the resource fails its checks, and has no record of external work");
             return new SpecChecks.Rejected(Report.EMPTY);
         }
+        state.guard().requireKnown(resource);
         return state.copies()
                 .withLastValidSpec(resource)
                 .<SpecChecks.Verdict>map(SpecChecks.Accepted::new)

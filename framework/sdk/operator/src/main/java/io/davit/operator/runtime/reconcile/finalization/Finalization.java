@@ -19,13 +19,14 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Carries out the {@linkplain FinalizationStage stages} of a finalization. */
 public record Finalization(
         String operatorName,
         Finalizer finalizer,
-        StateAnnotation stateAnnotation,
+
         BackgroundWork backgroundWork,
         ExternalCleanup cleanup,
         Pruner pruner) {
@@ -59,6 +60,13 @@ public record Finalization(
         return report;
     }
 
+    /** Stops the work on a resource that another installation may manage, and changes nothing else. */
+    public Report leave(HasMetadata resource, ExternalState state, Instant now) {
+        Report report = stopCalls(Key.of(resource), now);
+        state.store().flush();
+        return report;
+    }
+
     private Report stopCalls(Key key, Instant now) {
         backgroundWork.interruptLongRunningCalls(key);
         Requeue timeouts = backgroundWork.enforceTimeouts(key, now);
@@ -82,16 +90,16 @@ public record Finalization(
     private Report release(CurrentResource resource, ExternalState state) {
         state.store().flush();
         HasMetadata current = resource.get();
-        finalizer
+        resource.wrote(finalizer
                 .teardownFinalizer()
                 .removeUnlessLegacyFinalizer(
                         hasOwnFinalizer(current, Cause.RELEASED)
                                 ? finalizer.removeUnlessLegacyFinalizer(current)
-                                : current);
+                                : current));
         return Report.EMPTY;
     }
 
-    private boolean hasOwnFinalizer(HasMetadata resource, Cause cause) {
+    public boolean hasOwnFinalizer(HasMetadata resource, Cause cause) {
         return finalizer.isPresentOn(resource) && (cause == Cause.DELETED || wasManaged(resource));
     }
 
@@ -102,7 +110,8 @@ public record Finalization(
     private boolean wasManaged(HasMetadata resource) {
         ObjectMeta metadata = resource.getMetadata();
         return !operatorName.equals(resource.getFullResourceName())
-                || stateAnnotation.rawValue(metadata) != null
+                || Objects.requireNonNullElse(metadata.getAnnotations(), Map.<String, String>of()).keySet().stream()
+                        .anyMatch(name -> name.startsWith(operatorName + "/") && StateAnnotation.isBookkeeping(name))
                 || Stream.ofNullable(metadata.getManagedFields())
                         .flatMap(List::stream)
                         .anyMatch(entry -> operatorName.equals(entry.getManager()));

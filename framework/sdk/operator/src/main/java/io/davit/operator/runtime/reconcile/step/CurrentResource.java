@@ -42,8 +42,8 @@ public final class CurrentResource {
     }
 
     private boolean differsOnlyInState(HasMetadata written) {
-        ObjectMeta before = resource.getMetadata();
-        ObjectMeta after = written.getMetadata();
+        ObjectMeta before = store.withoutStamps(resource).getMetadata();
+        ObjectMeta after = store.withoutStamps(written).getMetadata();
         return Objects.equals(before.getGeneration(), after.getGeneration())
                 && Objects.equals(before.getDeletionTimestamp(), after.getDeletionTimestamp())
                 && Objects.equals(before.getLabels(), after.getLabels())

@@ -23,6 +23,8 @@ public final class TaskCondition {
     static final String RUNNING_REASON = "Running";
     static final String PENDING_REASON = "Pending";
 
+    public static final String OUTCOME_SUFFIX = "Succeeded";
+
     private static final int MAX_MESSAGE_LENGTH = 2000;
     private static final Pattern ATTEMPTS_REASON =
             Pattern.compile("(?:Error|(?<crash>OperatorRestarted)):(?<count>\\d{1,9})");
@@ -36,19 +38,44 @@ public final class TaskCondition {
     private TaskCondition() {}
 
     public static Stream<String> conditionTypes(Step task) {
-        return Stream.of(conditionType(task), attemptsType(task), runType(task));
+        return conditionTypes(task.stateKey()).stream();
+    }
+
+    /** Returns the types for a task's stored name, starting with that of its outcome. */
+    public static List<String> conditionTypes(String name) {
+        String prefix = StringUtils.capitalize(name);
+        return List.of(prefix + OUTCOME_SUFFIX, prefix + "AttemptFailed", prefix + "Requested");
+    }
+
+    /** Returns the name of the task whose outcome this condition could be. */
+    public static Optional<String> taskNameOf(Condition condition) {
+        String type = String.valueOf(condition.getType());
+        return type.endsWith(OUTCOME_SUFFIX) && !type.equals(OUTCOME_SUFFIX)
+                ? Optional.of(StringUtils.uncapitalize(type.substring(0, type.length() - OUTCOME_SUFFIX.length())))
+                : Optional.empty();
+    }
+
+    /** Returns whether an outcome has a form that only the runtime writes. Released conditions have no other marker. */
+    static boolean hasRuntimeFormat(Condition outcome) {
+        String message = Objects.requireNonNullElse(outcome.getMessage(), "");
+        return RELEASED_PREFIX.matcher(message).lookingAt()
+                || switch (String.valueOf(outcome.getReason())) {
+                    case "Succeeded" -> message.equals(TaskRecord.COMPLETED_MESSAGE);
+                    case RUNNING_REASON, PENDING_REASON -> message.isEmpty() && "Unknown".equals(outcome.getStatus());
+                    default -> false;
+                };
     }
 
     private static String runType(Step task) {
-        return StringUtils.capitalize(task.stateKey()) + "Requested";
+        return conditionTypes(task.stateKey()).get(2);
     }
 
     static String conditionType(Step task) {
-        return StringUtils.capitalize(task.stateKey()) + "Succeeded";
+        return conditionTypes(task.stateKey()).get(0);
     }
 
     private static String attemptsType(Step task) {
-        return StringUtils.capitalize(task.stateKey()) + "AttemptFailed";
+        return conditionTypes(task.stateKey()).get(1);
     }
 
     static Optional<TaskRecord> read(Step task, List<Condition> conditions) {
@@ -87,7 +114,7 @@ public final class TaskCondition {
         };
     }
 
-    /** @param stored the current conditions, in which an earlier count must be reset */
+    /** A failure always has a count, which tells it from a reported condition. An earlier count in {@code stored} is reset. */
     static List<Condition> write(Step task, TaskRecord record, List<Condition> stored) {
         int count = record.failedAttempts();
         String message = (count == 0 ? "" : "[failed attempts: " + count + "] ")
@@ -109,7 +136,9 @@ public final class TaskCondition {
                     "Run %d was requested by %s"
                             .formatted(run.number(), task.taskAnnotation().on())));
         }
-        if (count > 0 || find(attemptsType(task), stored).isPresent()) {
+        if (count > 0
+                || record.state() == TaskRecord.State.FAILED
+                || find(attemptsType(task), stored).isPresent()) {
             conditions.add(condition(
                     attemptsType(task),
                     count == 0 ? "False" : "True",

@@ -103,6 +103,15 @@ public final class TaskMethod {
                 null);
     }
 
+    /** Returns whether an attempt has ended by itself, and no reconciliation has stored how. */
+    public boolean hasUnstoredOutcome() {
+        return phase instanceof TaskPhase.OutcomeNotStored
+                || (phase instanceof TaskPhase.Running
+                        && lastAttempt != null
+                        && lastAttempt.runningCall().isFinished()
+                        && !lastAttempt.runningCall().isInterrupted());
+    }
+
     boolean needsArguments(Decision decision) {
         return transitions.mayAnnounce(decision.transition(), decision.facts());
     }

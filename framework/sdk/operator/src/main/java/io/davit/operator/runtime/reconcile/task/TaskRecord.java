@@ -17,6 +17,8 @@ import java.util.Optional;
 public record TaskRecord(
         State state, int failedAttempts, boolean crashed, Instant time, String reason, String message, Run run) {
 
+    static final String COMPLETED_MESSAGE = "The task has completed";
+
     /**
      * One of the runs of a task with {@code on}.
      *
@@ -62,7 +64,7 @@ public record TaskRecord(
                 crashed,
                 now.truncatedTo(ChronoUnit.SECONDS),
                 "",
-                "The task has completed",
+                COMPLETED_MESSAGE,
                 run);
     }
 

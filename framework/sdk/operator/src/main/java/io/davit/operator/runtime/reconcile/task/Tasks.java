@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +29,16 @@ import org.jspecify.annotations.Nullable;
 public final class Tasks {
     private final Map<String, TaskMethod> methods;
     private final HasMetadata resource;
+    private final Consumer<HasMetadata> firstRunCheck;
     private final Map<String, TaskMethod.Decision> decisions = new LinkedHashMap<>();
     private final Map<String, Failure> failures = new HashMap<>();
 
-    /** @param methods by name */
-    public Tasks(Map<String, TaskMethod> methods, HasMetadata resource) {
+    /**
+     * @param methods by name
+     * @param firstRunCheck throws if a task that was never begun must not start
+     */
+    public Tasks(Map<String, TaskMethod> methods, HasMetadata resource, Consumer<HasMetadata> firstRunCheck) {
+        this.firstRunCheck = firstRunCheck;
         this.methods = methods;
         this.resource = resource;
     }
@@ -73,6 +79,9 @@ public final class Tasks {
             return task.outcome(decision, resource);
         }
         return resolver.withArguments(step, scope, arguments -> {
+            if (decision.facts().stored() == null) {
+                firstRunCheck.accept(resource);
+            }
             if (obstacle.get().orElse(null) instanceof Problem problem) {
                 return Outcome.unavailable(problem);
             }

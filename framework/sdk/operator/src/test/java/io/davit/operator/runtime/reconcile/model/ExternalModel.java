@@ -4,7 +4,6 @@ import io.davit.operator.Cleanup;
 import io.davit.operator.Done;
 import io.davit.operator.External;
 import io.davit.operator.ExternalIdentity;
-import io.davit.operator.Operator;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
@@ -13,6 +12,8 @@ import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.external.ExternalPhase;
 import io.davit.operator.runtime.reconcile.external.ExternalTransitions;
+import io.davit.operator.runtime.reconcile.external.Obstacle;
+import io.davit.operator.runtime.reconcile.external.StateRules;
 import io.davit.operator.runtime.reconcile.finalization.CleanupRules;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage;
 import io.davit.operator.runtime.reconcile.step.Failure;
@@ -20,14 +21,16 @@ import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.state.InstallationMark;
 import io.davit.operator.runtime.state.StateRecord;
+import io.davit.operator.runtime.state.StoredState;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The promises of {@code external-resources.md}, for its example: an account in a service that assigns IDs. */
@@ -44,11 +47,19 @@ final class ExternalModel extends Model<ExternalModel.Event> {
         WAIT_A_SECOND,
         WAIT_AN_HOUR,
         CRASH,
-        LOSE_LEASE
+        LOSE_LEASE,
+        TOGGLE_RENAMED,
+        LOSE_KEY,
+        START_OTHER_INSTALLATION,
+        REPLACE,
+        BACK_UP,
+        RESTORE,
+        RESTORE_WITH_STATUS,
+        EXPIRE_KEYS,
+        APPLY_REMEDY
     }
 
-    @Operator(name = "accounts")
-    interface Accounts {
+    interface Trusting {
         @External
         String id(Item item, Optional<String> id, ExternalIdentity identity);
 
@@ -59,8 +70,33 @@ final class ExternalModel extends Model<ExternalModel.Event> {
         void close(Item item, Optional<String> id);
     }
 
-    private static final OperatorPlan PLAN = OperatorPlan.of(Accounts.class);
-    private static final CleanupRules RULES = new CleanupRules(PLAN, new ExternalPlan(PLAN));
+    interface Verifying extends Trusting {
+        @Override
+        @External(verifies = true)
+        String id(Item item, Optional<String> id, ExternalIdentity identity);
+    }
+
+    interface Renamed extends Trusting {
+        @Override
+        @External(name = "accountId")
+        String id(Item item, Optional<String> id, ExternalIdentity identity);
+    }
+
+    record Release(Step id, CleanupRules cleanupRules, StateRules stateRules) {
+        static Release of(Class<?> type) {
+            OperatorPlan plan = OperatorPlan.of(type);
+            return new Release(plan.step("id"), new CleanupRules(plan, new ExternalPlan(plan)), new StateRules(plan));
+        }
+    }
+
+    private record Backup(StateRecord annotation, OptionalLong proof) {}
+
+    static final Release TRUSTING = Release.of(Trusting.class);
+    static final Release VERIFYING = Release.of(Verifying.class);
+    private static final Release RENAMED = Release.of(Renamed.class);
+    private static final InstallationMark EU = new InstallationMark("accounts", "region=eu");
+    private static final InstallationMark US = new InstallationMark("accounts", "region=us");
+    private static final OperatorPlan PLAN = OperatorPlan.of(Trusting.class);
     private static final Map<String, ExternalTransitions> TRANSITIONS = PLAN.steps().stream()
             .collect(Collectors.toMap(Step::name, step -> new ExternalTransitions(step, step.name(), BACKOFF)));
     private static final Failure ERROR = failure(Failure.Type.ERROR);
@@ -71,11 +107,35 @@ final class ExternalModel extends Model<ExternalModel.Event> {
     private final Method close = new Method("close");
     private final List<Method> methods = List.of(id, plan, close);
 
-    /** The service's accounts with their plans. An account's ID is its idempotency key, which works only once. */
+    /** The service's accounts with their plans. It never reuses an ID, and repeats its response to a known key. */
     private final Map<String, Integer> accounts = new HashMap<>();
 
-    private final Set<String> usedKeys = new HashSet<>();
-    private final StateRecord record = StateRecord.empty();
+    private final Map<String, String> idsByKey = new HashMap<>();
+    private final Release firstRelease;
+    private Release release;
+
+    /** What the replica has in memory. */
+    private StateRecord record = StateRecord.empty();
+
+    private StateRecord annotation = StateRecord.empty();
+    private StateRecord lastWritten = StateRecord.empty();
+    private OptionalLong proof = OptionalLong.empty();
+    private Optional<Obstacle> obstacle = Optional.empty();
+    private Optional<Backup> backup = Optional.empty();
+    private Optional<String> externalName = Optional.empty();
+    private String mark = "";
+    private String uid = "uid";
+    private int createdCount;
+    private boolean keyMissing;
+
+    /** Whether the record may predate a deletion, which only a method that verifies its result can find out. */
+    private boolean restored;
+
+    private boolean trustedBlindly;
+
+    /** Whether a client has removed the finalizer or the record. A deletion before the next reconciliation would leak. */
+    private boolean unprotected;
+
     private int spec;
     private int term;
     private boolean selected = true;
@@ -84,24 +144,44 @@ final class ExternalModel extends Model<ExternalModel.Event> {
     private boolean cleaningUp;
     private boolean ready;
 
+    ExternalModel(Release release) {
+        this.firstRelease = release;
+        this.release = release;
+    }
+
     @Override
     void apply(Event event) {
         switch (event) {
             case RECONCILE -> reconcileIfQueued();
             case EDIT -> change(() -> spec = 1 - spec);
-            case DELETE -> change(() -> deleted = true);
-            case TOGGLE_SELECTED -> change(() -> selected = !selected && !finalizer);
+            case DELETE -> change(() -> deleted |= !unprotected);
+            case TOGGLE_SELECTED -> change(() -> selected = !selected || unprotected);
             case TRIGGER -> change(() -> methods.forEach(Method::trigger));
-            case RESPOND -> progress();
+            case RESPOND -> activeCall().ifPresent(call -> call.end(true, true));
             case LOSE_RESPONSE -> activeCall().ifPresent(call -> call.end(true, false));
             case REJECT -> activeCall().ifPresent(call -> call.end(false, false));
             case WAIT_A_SECOND -> now = now.plusSeconds(1);
             case WAIT_AN_HOUR -> now = now.plusSeconds(3600);
-            case CRASH ->
-                change(() -> {
-                    methods.stream().filter(Method::isActive).forEach(call -> call.end(true, false));
-                    forget();
-                });
+            case CRASH -> crash();
+            case TOGGLE_RENAMED -> {
+                crash();
+                release = release.equals(RENAMED) ? firstRelease : RENAMED;
+            }
+            case LOSE_KEY -> {
+                crash();
+                keyMissing |= annotation.isPersisted() && !unprotected;
+            }
+            case START_OTHER_INSTALLATION ->
+                require(
+                        US.ownerOfUnselected(mark, labels(), false) != InstallationMark.Owner.THIS_INSTALLATION,
+                        "an installation cleans up only what it managed");
+            case REPLACE -> replace();
+            case BACK_UP -> backup = deleted ? backup : Optional.of(new Backup(annotation, proof));
+            case RESTORE, RESTORE_WITH_STATUS ->
+                backup.filter(any -> deleted && !finalizer)
+                        .ifPresent(saved -> restore(saved, event == Event.RESTORE_WITH_STATUS));
+            case EXPIRE_KEYS -> lastWritten.result(entry()).ifPresent(any -> idsByKey.clear());
+            case APPLY_REMEDY -> applyRemedy();
             case LOSE_LEASE ->
                 change(() -> {
                     term++;
@@ -113,7 +193,103 @@ final class ExternalModel extends Model<ExternalModel.Event> {
                 });
         }
         require(accounts.size() <= 1, "there is no duplicate");
-        require(finalizer || accounts.isEmpty(), "nothing leaks");
+        require(unprotected || finalizer || accounts.isEmpty(), "nothing leaks");
+    }
+
+    private void crash() {
+        methods.stream().filter(Method::isActive).forEach(call -> call.end(true, false));
+        forget();
+        record = StateRecord.empty();
+        obstacle = Optional.empty();
+        enqueue();
+    }
+
+    private void replace() {
+        // Without a proof in the status, the resource cannot be told from a new one.
+        if (selected && !deleted && !keyMissing && proof.isPresent()) {
+            annotation = StateRecord.empty();
+            mark = "";
+            finalizer = false;
+            unprotected = true;
+            obstacle = Optional.empty();
+            enqueue();
+        }
+    }
+
+    private void restore(Backup saved, boolean withStatus) {
+        crash();
+        uid += "'";
+        annotation = saved.annotation();
+        lastWritten = annotation;
+        proof = withStatus && annotation.isPersisted() ? saved.proof() : OptionalLong.empty();
+        deleted = false;
+        selected = true;
+        restored = true;
+        keyMissing &= annotation.isPersisted();
+    }
+
+    /** Does what the message of the current stall says, and returns whether there was one. */
+    private boolean applyRemedy() {
+        if (obstacle.isEmpty()) {
+            return false;
+        }
+        switch (obstacle.get()) {
+            case Obstacle.UnknownMethod(String name) -> write(state -> state.rename(name, entry()));
+            case Obstacle.CleanupInterrupted(String name) ->
+                write(accounts.isEmpty() ? state -> state.forget(name) : state -> state.confirm(name, uid));
+            case Obstacle.UnknownRecord ignored
+            when selected && !deleted && spec == 0 -> {
+                externalName = accounts.keySet().stream().findFirst();
+                record = StateRecord.replacingLost(proof.orElse(0));
+                keyMissing = false;
+                unprotected = true;
+                restored = true;
+                write(state -> {});
+            }
+            case Obstacle.UnknownRecord ignored -> {
+                keyMissing = false;
+                annotation = lastWritten;
+            }
+            default -> require(false, "a string can be stored and read");
+        }
+        obstacle = Optional.empty();
+        enqueue();
+        return true;
+    }
+
+    private StoredState load() {
+        StoredState state = (keyMissing ? new StoredState.KeyMissing("old") : new StoredState.Known(annotation.copy()))
+                .resolve(record, proof);
+        if (state instanceof StoredState.Known known) {
+            record = known.record();
+            annotation = record.copy();
+        }
+        return state;
+    }
+
+    private void write(Consumer<StateRecord> change) {
+        require(!keyMissing, "a record that cannot be read is kept");
+        change.accept(record);
+        record.incrementRevision();
+        annotation = record.copy();
+        lastWritten = annotation;
+    }
+
+    private boolean isBlocked(Optional<Obstacle> found) {
+        obstacle = found;
+        return found.isPresent();
+    }
+
+    private Optional<String> storedId() {
+        return record.result(entry()).map(json -> json.replace("\"", ""));
+    }
+
+    private String entry() {
+        return release.id().stateKey();
+    }
+
+    private Map<String, String> labels() {
+        return Map.of("region", selected ? "eu" : "none");
     }
 
     private void change(Runnable change) {
@@ -125,19 +301,35 @@ final class ExternalModel extends Model<ExternalModel.Event> {
     Requeue reconcile() {
         Requeue timeouts = methods.stream().map(Method::enforceTimeout).reduce(Requeue.NEVER, Requeue::and);
         ready = false;
+        obstacle = Optional.empty();
         return timeouts.and(deleted || !selected ? finish() : converge());
     }
 
     private Requeue converge() {
+        mark = EU.adopt(mark, labels());
+        StoredState state = load();
+        finalizer |= StateRules.mayHaveWork(state);
         if (cleaningUp) {
             if (activeCall().isPresent()) {
                 return Requeue.NEVER;
             }
+            if (close.state instanceof CallState.Returned) {
+                recordCleanupFinished();
+            }
             forget();
         }
-        record.resetFinishedCleanups();
+        if (state instanceof StoredState.Known) {
+            write(StateRecord::resetFinishedCleanups);
+        }
         finalizer = true;
+        unprotected = false;
+        if (isBlocked(release.stateRules().beforeCall(release.id(), state, List.of(), false))) {
+            return Requeue.NEVER;
+        }
         Outcome created = id.run();
+        if (release.stateRules().needsProof(record)) {
+            proof = OptionalLong.of(record.milestone());
+        }
         Report report = created.result() instanceof StepResult.Present
                 ? created.report().and(plan.run().report())
                 : created.report();
@@ -150,13 +342,16 @@ final class ExternalModel extends Model<ExternalModel.Event> {
     }
 
     private Requeue finish() {
+        if (!selected && EU.ownerOfUnselected(mark, labels(), false) != InstallationMark.Owner.THIS_INSTALLATION) {
+            return Requeue.NEVER;
+        }
         for (FinalizationStage stage : FinalizationStage.plan(
                 deleted ? FinalizationStage.Cause.DELETED : FinalizationStage.Cause.UNSELECTED, finalizer, false)) {
             if (stage == FinalizationStage.AWAIT_CALLS && (id.isActive() || plan.isActive())) {
                 return Requeue.NEVER;
             }
             Report cleanup = stage == FinalizationStage.CLEAN_UP ? cleanUp() : Report.EMPTY;
-            if (cleanup.hasProblems()) {
+            if (cleanup.hasProblems() || obstacle.isPresent()) {
                 return cleanup.requeue();
             }
             finalizer &= stage != FinalizationStage.REMOVE_FINALIZER;
@@ -167,20 +362,32 @@ final class ExternalModel extends Model<ExternalModel.Event> {
 
     private Report cleanUp() {
         cleaningUp = true;
-        if (!RULES.isDue(close.step, record)) {
+        StoredState state = load();
+        StateRules rules = release.stateRules();
+        if (!CleanupRules.isEverythingDue(state) && !release.cleanupRules().isDue(close.step, record)) {
+            obstacle = rules.beforeFinalizerRemoval(state);
             return Report.EMPTY;
         }
-        if (record.result("id").isEmpty() && RULES.mustRepeat(id.step, close.step, record)) {
+        if (isBlocked(rules.beforeCleanup(close.step, state, !deleted)
+                .or(() -> rules.beforeReading(release.id(), state, false)))) {
+            return Report.EMPTY;
+        }
+        if (storedId().isEmpty() && release.cleanupRules().mustRepeat(release.id(), close.step, record)) {
             Outcome repeated = id.run();
-            if (repeated.result() instanceof StepResult.Unknown && !RULES.isRepetitionFutile(id.phase)) {
+            if (repeated.result() instanceof StepResult.Unknown
+                    && !release.cleanupRules().isRepetitionFutile(id.phase)) {
                 return repeated.report();
             }
         }
         Outcome outcome = close.run();
         if (outcome.result() instanceof StepResult.Present) {
-            record.markCleanupFinished("close", RULES.undoneBy(close.step));
+            recordCleanupFinished();
         }
         return outcome.report();
+    }
+
+    private void recordCleanupFinished() {
+        write(state -> state.markCleanupFinished("close", release.cleanupRules().undoneBy(close.step)));
     }
 
     private void forget() {
@@ -203,7 +410,20 @@ final class ExternalModel extends Model<ExternalModel.Event> {
     boolean progress() {
         Optional<Method> call = activeCall();
         call.ifPresent(each -> each.end(true, true));
-        return call.isPresent();
+        return call.isPresent() || applyRemedy() || forgetDeletedAccount();
+    }
+
+    /** The remedy for a method that trusts a restored result. */
+    private boolean forgetDeletedAccount() {
+        boolean stale = trustedBlindly
+                && selected
+                && !deleted
+                && accounts.isEmpty()
+                && storedId().isPresent();
+        if (stale) {
+            change(() -> write(state -> state.forget(entry())));
+        }
+        return stale;
     }
 
     @Override
@@ -217,6 +437,7 @@ final class ExternalModel extends Model<ExternalModel.Event> {
         private ExternalPhase phase = ExternalPhase.INITIAL;
         private CallState state = CallState.NONE;
         private int requestedPlan;
+        private String response = "";
 
         Method(String name) {
             step = PLAN.step(name);
@@ -228,10 +449,13 @@ final class ExternalModel extends Model<ExternalModel.Event> {
             if (next.command() == ExternalTransitions.Command.START) {
                 require(!isActive(), "calls of a method never overlap");
                 require(
-                        step.role() != Role.CLEANUP || record.hasStarted("id"),
+                        step.role() != Role.CLEANUP || record.hasStarted(entry()),
                         "only work that was begun is cleaned up");
                 if (step.hasExternalIdentityParameter()) {
-                    record.markStarted(step.name(), "uid");
+                    write(stored -> stored.markStarted(entry(), uid));
+                } else if (step.role() == Role.CLEANUP) {
+                    require(deleted || !selected, "only an unwanted account is deleted");
+                    write(stored -> stored.markCleanupStarted(entry()));
                 }
                 requestedPlan = spec;
                 state = new CallState.Running(false, now.plusSeconds(30));
@@ -243,13 +467,21 @@ final class ExternalModel extends Model<ExternalModel.Event> {
 
         private ExternalTransitions.Facts facts() {
             return new ExternalTransitions.Facts(
-                    new ExternalPhase.Inputs(spec, null, term), state, new StepResult.Value(Done.INSTANCE, true), now);
+                    new ExternalPhase.Inputs(
+                            spec
+                                    + 2 * record.resetCount()
+                                    + (equals(plan) ? storedId().hashCode() * 1000L : 0),
+                            null,
+                            term),
+                    state,
+                    new StepResult.Value(Done.INSTANCE, true),
+                    now);
         }
 
         void end(boolean processed, boolean responded) {
             boolean succeeded = processed && process() && responded;
             if (succeeded && step.hasExternalIdentityParameter()) {
-                record.setResult("id", record.idempotencyKey("id"));
+                succeeded = storeResponse();
             }
             if (state instanceof CallState.Stopping(boolean timedOut)) {
                 state = timedOut ? new CallState.Failed(TIMEOUT, now, Requeue.NEVER) : new CallState.Interrupted();
@@ -262,15 +494,39 @@ final class ExternalModel extends Model<ExternalModel.Event> {
         }
 
         private boolean process() {
-            String account = record.result("id").orElse("");
+            String account = storedId().orElse("");
             if (equals(plan)) {
                 return accounts.replace(account, requestedPlan) != null;
             }
             if (equals(close)) {
                 accounts.remove(account);
-            } else if (account.isEmpty() && usedKeys.add(record.idempotencyKey("id"))) {
-                accounts.put(record.idempotencyKey("id"), -1);
+            } else {
+                response = storedId()
+                        .or(() -> externalName.filter(accounts::containsKey))
+                        .orElseGet(this::create);
             }
+            return true;
+        }
+
+        private String create() {
+            return idsByKey.computeIfAbsent(record.idempotencyKey(entry()), key -> {
+                String created = "account-" + ++createdCount;
+                accounts.put(created, -1);
+                return created;
+            });
+        }
+
+        /** Returns false if the method throws {@code Gone}. */
+        private boolean storeResponse() {
+            if (release.equals(VERIFYING) && record.isRestored(entry(), uid) && !accounts.containsKey(response)) {
+                write(stored -> stored.discardGone(entry()));
+                return false;
+            }
+            trustedBlindly |= restored && !release.equals(VERIFYING);
+            write(stored -> {
+                stored.confirm(entry(), uid);
+                stored.setResult(entry(), '"' + response + '"');
+            });
             return true;
         }
 

@@ -13,7 +13,14 @@ class ReconcileModelTest {
 
     @Test
     void externalResourcesAreNeitherDuplicatedNorLeaked() {
-        new ModelChecker<>(ExternalModel::new, ExternalModel.Event.RECONCILE).check(SEQUENCES);
+        new ModelChecker<>(() -> new ExternalModel(ExternalModel.TRUSTING), ExternalModel.Event.RECONCILE)
+                .check(SEQUENCES);
+    }
+
+    @Test
+    void verifyingMethodsRecoverFromRestoresByThemselves() {
+        new ModelChecker<>(() -> new ExternalModel(ExternalModel.VERIFYING), ExternalModel.Event.RECONCILE)
+                .check(SEQUENCES);
     }
 
     @Test

@@ -1,0 +1,76 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.UncachedMetadataReader;
+import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.task.TaskMethod;
+import io.davit.operator.runtime.reconcile.task.Tasks;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.StatusWriter;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Stores the outcomes of the tasks that have ended after the workers stopped, so that the next process does not repeat them. */
+record TaskShutdown(
+        ApiClient api,
+        Kind<HasMetadata> kind,
+        ResourceStates states,
+        StatusWriter<HasMetadata> statusWriter,
+        InstantSource clock) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TaskShutdown.class);
+    private static final int MAX_ATTEMPTS = 3;
+    private static final Problem STOPPED =
+            new Problem(null, Problem.Severity.WAITING, "Progressing", "waits for the operator to restart");
+
+    void storeOutcomes() {
+        for (Map.Entry<Key, ResourceState> each : states.entries()) {
+            MethodStates methods = each.getValue().idleMethodStates();
+            try {
+                if (methods != null && methods.tasks().values().stream().anyMatch(TaskMethod::hasUnstoredOutcome)) {
+                    store(each.getKey(), each.getValue(), methods);
+                }
+            } catch (RuntimeException e) {
+                LOG.warn("Could not store the outcome of a task of {}: {}", each.getKey(), e.getMessage());
+                if (e instanceof KubernetesClientException failure && failure.getStatus() == null) {
+                    return; // each request to an unreachable server would delay the shutdown
+                }
+            }
+        }
+    }
+
+    private void store(Key key, ResourceState state, MethodStates methods) {
+        // An operator may have only the permission to list.
+        String path = kind.path(key.namespace()) + "?fieldSelector="
+                + URLEncoder.encode(UncachedMetadataReader.nameSelector(key.name()), StandardCharsets.UTF_8);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                api.list(path, kind.type()).items().stream()
+                        .filter(live -> state.bindToUid(live.getMetadata().getUid()))
+                        .forEach(live -> write(api.observed(live, ""), methods));
+                return;
+            } catch (StaleObjectException e) {
+                if (attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void write(HasMetadata resource, MethodStates methods) {
+        Instant now = clock.instant();
+        Tasks tasks = new Tasks(methods.tasks(), resource, methods.external().guard()::requireNewWorkPermitted);
+        Report report = tasks.advance(now).and(Report.of(STOPPED));
+        statusWriter.write(resource, tasks.reportedStatus().orElse(null), tasks.conditions(), report.problems(), now);
+    }
+}
