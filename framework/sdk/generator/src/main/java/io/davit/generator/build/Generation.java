@@ -3,6 +3,7 @@ package io.davit.generator.build;
 import io.davit.generator.change.BreakingChange;
 import io.davit.generator.change.BreakingChanges;
 import io.davit.generator.change.OperatorBaseline;
+import io.davit.generator.change.StoredResult;
 import io.davit.generator.chart.Chart;
 import io.davit.generator.chart.ChartWebhooks;
 import io.davit.generator.crd.CrdGenerator;
@@ -71,7 +72,7 @@ public final class Generation {
         GeneratorSettings generatorSettings = GeneratorSettings.of(settings, loader);
         List<Class<?>> projectClasses = ClassFinder.scan(generatorSettings.classes(), loader);
         List<Class<?>> classes = withLibraryClasses(projectClasses, generatorSettings, loader);
-        validateOperatorsAndWebhooks(classes, loader);
+        validateOperatorsAndWebhooks(classes, loader, warnings);
         classes.stream()
                 .filter(type -> type.isAnnotationPresent(Operator.class))
                 .map(OperatorPlan::of)
@@ -158,12 +159,13 @@ public final class Generation {
         return classes;
     }
 
-    private static void validateOperatorsAndWebhooks(Collection<Class<?>> classes, ClassLoader loader) {
+    private static void validateOperatorsAndWebhooks(
+            Collection<Class<?>> classes, ClassLoader loader, Consumer<String> warnings) {
         List<String> errors = new ArrayList<>();
         classes.forEach(type -> {
             try {
                 if (type.isAnnotationPresent(Operator.class)) {
-                    OperatorPlan.of(type);
+                    StoredResult.check(OperatorPlan.of(type), errors::add, warnings);
                 }
                 if (type.isAnnotationPresent(Webhook.class)) {
                     WebhookPlan.of(type);

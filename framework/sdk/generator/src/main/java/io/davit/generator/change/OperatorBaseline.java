@@ -31,7 +31,11 @@ public final class OperatorBaseline {
 
     private record Release(List<ReleasedOperator> operators) {}
 
-    private record ReleasedOperator(String name, String resource, List<Dependent> dependents) {}
+    private record ReleasedOperator(
+            String name,
+            String resource,
+            List<Dependent> dependents,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<RecordedMethod> methods) {}
 
     /** @param name the value of {@code @Desired} */
     private record Dependent(String kind, String resource, String name, boolean keep) {
@@ -52,7 +56,10 @@ public final class OperatorBaseline {
         List<ReleasedOperator> released = operators.stream()
                 .sorted(Comparator.comparing(OperatorPlan::name))
                 .map(plan -> new ReleasedOperator(
-                        plan.name(), HasMetadata.getFullResourceName(plan.resource()), dependents(plan)))
+                        plan.name(),
+                        HasMetadata.getFullResourceName(plan.resource()),
+                        dependents(plan),
+                        RecordedMethod.allOf(plan)))
                 .toList();
         return FILE_HEADER + Yaml.serialize(OBJECT_MAPPER.<JsonNode>valueToTree(new Release(released)));
     }
@@ -66,9 +73,12 @@ public final class OperatorBaseline {
                             && HasMetadata.getFullResourceName(plan.resource()).equals(before.resource()))
                     .findFirst()
                     .ifPresentOrElse(
-                            plan -> before.dependents()
-                                    .forEach(dependent -> findBreakingChange(before, dependent, plan)
-                                            .ifPresent(changes::add)),
+                            plan -> {
+                                before.dependents()
+                                        .forEach(dependent -> findBreakingChange(before, dependent, plan)
+                                                .ifPresent(changes::add));
+                                before.methods().forEach(method -> changes.addAll(method.changesIn(plan)));
+                            },
                             () -> changes.add(new BreakingChange(
                                     "the operator " + before.name(),
                                     "was renamed or removed, so its objects and finalizers are left behind",
