@@ -27,6 +27,7 @@ import io.davit.app.permissions.PermissionsCommand;
 import io.davit.app.policy.PolicyCommand;
 import io.davit.app.project.NewCommand;
 import io.davit.app.snapshot.SnapshotCommand;
+import io.davit.app.state.StateCommand;
 import io.davit.app.store.StoreCommand;
 import io.davit.app.up.TrainCommand;
 import io.davit.app.up.UpCommand;
@@ -64,6 +65,7 @@ public final class Davit implements Runnable {
             NewCommand.class,
             HistoryCommand.class,
             ExplainCommand.class,
+            StateCommand.class,
             HpaCommand.class,
             PolicyCommand.class,
             AuditCommand.class,
