@@ -10,7 +10,7 @@ import sys
 from . import builds, classlist, comparison, soak
 from .servers import SERVERS
 
-PEERS = ["go", "josdk", "libraries", "baseline"]
+PEERS = ["go", "josdk", "josdk-tuned", "libraries", "baseline"]
 
 
 def main() -> None:
@@ -34,7 +34,10 @@ def main() -> None:
     else:
         davit = builds.build_davit(arguments.java_options.split(), aot_cache=True)
         peers = {name: comparison.build_peer(name, davit) for name in arguments.peers}
-        comparison.print_table(comparison.measure({**peers, "davit": davit}, arguments.n, arguments.server))
+        results = comparison.measure({**peers, "davit": davit}, arguments.n, arguments.server)
+        comparison.print_table(results)
+        if comparison.REFERENCE in peers:
+            comparison.print_targets(results, arguments.n)
 
 
 main()

@@ -65,6 +65,10 @@ def build_josdk(davit: Program) -> Program:
     return Program(jar.parents[1] / "target" / jar.name, [java, "-jar", str(jar)], jar.parent, {"JAVA_TOOL_OPTIONS": _chart_options()})
 
 
+def build_tuned_josdk(davit: Program, train: Callable[[Program], None]) -> Program:
+    return _with_aot_cache("JosdkOperator", [_build_peers(davit.command[0])], davit, train)
+
+
 def build_baseline(davit: Program, train: Callable[[Program], None]) -> Program:
     return _with_aot_cache("Baseline", [_build_peers(davit.command[0])], davit, train)
 

@@ -15,12 +15,23 @@ from .servers import SERVERS
 # The samples by row and program.
 Results = dict[str, dict[str, list[float]]]
 
+REFERENCE = "josdk-tuned"
+# The most that Davit should cost with 1,000 resources, as a multiple of the reference.
+TARGETS = {
+    "start to first dependent, s": 1.0,
+    "converge {count}, CPU s": 0.8,
+    "change to dependent, CPU ms": 0.95,
+    "converge {count}, RSS MiB": 0.7,
+}
+
 
 def new_cluster(name: str, server: str = "kube-apiserver") -> AbstractContextManager[Cluster]:
     return Cluster(builds.WORK / f"cluster-{name}").running(SERVERS[server], builds.generated_crds())
 
 
 def build_peer(name: str, davit: Program) -> Program:
+    if name == REFERENCE:
+        return builds.build_tuned_josdk(davit, _train)
     if name == "baseline":
         return builds.build_baseline(davit, _train)
     if name == "libraries":
@@ -53,8 +64,16 @@ def measure(programs: dict[str, Program], count: int, server: str) -> Results:
 def print_table(results: Results) -> None:
     """Prints the medians, and the ratio of the last program to the one before it."""
     names = list(next(iter(results.values())))
-    print(f"{os.cpu_count()} cores, load {os.getloadavg()[1]:.1f}".ljust(42), *(f"{name:>9}" for name in names), "/".join(names[:-3:-1]))
+    print(f"{os.cpu_count()} cores, load {os.getloadavg()[1]:.1f}".ljust(42), *(f"{name:>11}" for name in names), "/".join(names[:-3:-1]))
     for row, samples in results.items():
         values = [statistics.median(each) for each in samples.values()]
         ratio = f"{values[-1] / values[-2]:.2f}" if len(values) > 1 and values[-2] else "-"
-        print(f"{row:42}", *(f"{value:9.2f}" for value in values), f"{ratio:>9}")
+        print(f"{row:42}", *(f"{value:11.2f}" for value in values), f"{ratio:>9}")
+
+
+def print_targets(results: Results, count: int) -> None:
+    print(f"\n{'davit/' + REFERENCE:42} {'measured':>11} {'target':>11}")
+    for template, target in TARGETS.items():
+        row = template.format(count=count)
+        ratio = statistics.median(results[row]["davit"]) / statistics.median(results[row][REFERENCE])
+        print(f"{row:42} {ratio:11.3f} {target:11.2f}", "met" if ratio <= target else "missed")
