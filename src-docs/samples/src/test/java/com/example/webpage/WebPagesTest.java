@@ -40,7 +40,8 @@ class WebPagesTest {
     @Tag("slow")
     void servesThePageDespiteFaults(TestCluster cluster) {
         cluster.addInvariant("no server runs without its page",
-                state -> state.list(Deployment.class).isEmpty() || !state.list(ConfigMap.class).isEmpty());
+                state -> state.list(Deployment.class).isEmpty()
+                        || state.list(ConfigMap.class).stream().anyMatch(it -> it.getData().containsKey("index.html")));
         WebPage page = cluster.apply(PAGE);
         cluster.simulateReady(Deployment.class, "hello");
         cluster.awaitReady(page);

@@ -113,9 +113,14 @@ class TestClusterTest {
         assertThat(changed.getData()).containsOnlyKeys("colour");
     }
 
+    private static boolean lacksSettings(ClusterSnapshot state) {
+        return state.list(ConfigMap.class).stream()
+                .noneMatch(each -> each.getMetadata().getName().equals("settings"));
+    }
+
     @Test
     void reportsATransientViolationOfAnInvariant() {
-        cluster.addInvariant("no settings", state -> state.list(ConfigMap.class).isEmpty());
+        cluster.addInvariant("no settings", TestClusterTest::lacksSettings);
         cluster.delete(cluster.apply(CONFIG_MAP_YAML));
 
         assertThatThrownBy(cluster::awaitIdle)
@@ -128,8 +133,7 @@ class TestClusterTest {
         String secretYaml = CONFIG_MAP_YAML.replace("ConfigMap", "Secret");
         cluster.addInvariant(
                 "the Secret outlives the ConfigMap",
-                state -> state.list(ConfigMap.class).isEmpty()
-                        || !state.list(Secret.class).isEmpty());
+                state -> lacksSettings(state) || !state.list(Secret.class).isEmpty());
         Secret secret = cluster.apply(secretYaml);
         cluster.delete(cluster.apply(CONFIG_MAP_YAML));
         cluster.delete(secret);
@@ -147,7 +151,7 @@ class TestClusterTest {
     void treatsAnExceptionAsAViolation() {
         assertThatThrownBy(() -> cluster.addInvariant(
                         "immutable",
-                        state -> state.list(ConfigMap.class).getFirst().getImmutable()))
+                        state -> state.list(Secret.class).getFirst().getImmutable()))
                 .hasMessageContaining("does not hold when it is added: java.util.NoSuchElementException");
     }
 
