@@ -56,6 +56,20 @@ class LauncherTest {
         assertThat(runAndReadStderr().getFirst()).endsWith("operators/davit/target is not writable.");
     }
 
+    @Test
+    void jvmWarningsGoToStandardError() throws Exception {
+        // A young generation that exceeds its maximum causes a warning on every platform.
+        Process java = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java",
+                        "@src/main/jvm.options",
+                        "-XX:NewSize=64m",
+                        "-version")
+                .start();
+
+        assertThat(java.getErrorStream()).asString(StandardCharsets.UTF_8).contains("[warning]");
+        assertThat(java.getInputStream()).isEmpty();
+    }
+
     private void stubMaven(String script) throws IOException {
         Path wrapper = Files.writeString(checkout.resolve("mvnw"), "#!/bin/sh\n" + script + "\nexit 1\n");
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
