@@ -20,8 +20,6 @@
     <!-- For projects that davit new creates from a CRD. -->
     <java-generator.version>7.7.0</java-generator.version>
     <maven-wrapper.version>3.3.4</maven-wrapper.version>
-    <!-- Where new projects download Maven: the first repository of this build, by default Maven Central. -->
-    <maven-wrapper.repository>${project.repositories[0].url}</maven-wrapper.repository>
   </properties>
 
   <dependencies>
@@ -421,6 +419,20 @@
             <configuration>
               <artifact>org.apache.maven.wrapper:maven-wrapper-distribution:${maven-wrapper.version}:zip:only-script</artifact>
               <includes>mvnw,mvnw.cmd</includes>
+              <outputDirectory>${project.build.outputDirectory}/wrappers</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+          <!-- Has the URL of Maven Central, which this build's settings may have replaced. -->
+          <execution>
+            <id>super-pom</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifact>org.apache.maven:maven-model-builder:${maven.version}</artifact>
+              <includes>**/pom-4.0.0.xml</includes>
               <outputDirectory>${project.build.outputDirectory}/wrappers</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
             </configuration>

@@ -20,7 +20,7 @@
   </properties>
 #if bundled
 
-  <!-- Davit's libraries, because this version is not published. -->
+  <!-- Davit's libraries, because this version is not published. Behind a mirror of all repositories, .mvn/maven.config provides them. -->
   <repositories>
     <repository>
       <id>davit</id>

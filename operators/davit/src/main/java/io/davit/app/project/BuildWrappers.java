@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.regex.Pattern;
 import org.springframework.core.io.ClassPathResource;
 
 /** Writes the standard Maven or Gradle wrapper into a project. */
@@ -18,12 +19,26 @@ final class BuildWrappers {
             . "$(dirname "$0")/.mvn/find-jdk.sh" && find_jdk25 || exit 1
             """;
 
+    private static final Pattern URL_ELEMENT_PATTERN = Pattern.compile("<url>(.+?)</url>");
+
     private BuildWrappers() {}
 
     static void writeMavenWrapper(Path project) throws IOException {
         String[] shebangAndBody = readWrapperFile("mvnw").split("\n", 2);
         writeScript(project.resolve("mvnw"), shebangAndBody[0] + "\n" + FIND_JDK_SCRIPT + shebangAndBody[1]);
         writeBatchFile(project, "mvnw.cmd");
+        Path properties = project.resolve(".mvn/wrapper/maven-wrapper.properties");
+        Files.writeString(properties, Files.readString(properties).replace("MAVEN_CENTRAL", mavenCentralUrl()));
+    }
+
+    /** Returns the repository of Maven's Super POM. */
+    private static String mavenCentralUrl() throws IOException {
+        return URL_ELEMENT_PATTERN
+                .matcher(readWrapperFile("org/apache/maven/model/pom-4.0.0.xml"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     static void writeGradleWrapper(Path project) throws IOException {

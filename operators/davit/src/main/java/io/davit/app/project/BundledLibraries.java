@@ -100,11 +100,10 @@ final class BundledLibraries {
 
     private void writeArtifact(Path repository, String artifact, byte[] pom, byte @Nullable [] jar) throws IOException {
         Path directory = Files.createDirectories(repository.resolve("io/davit/" + artifact + "/" + version));
-        String name = artifact + "-" + version.replace(SNAPSHOT_SUFFIX, "-" + timestamp + "-1");
         String resolved = new String(pom, UTF_8).replace("${revision}", version);
-        writeWithChecksum(directory.resolve(name + ".pom"), resolved.getBytes(UTF_8));
+        writeSnapshot(directory, artifact, ".pom", resolved.getBytes(UTF_8));
         if (jar != null) {
-            writeWithChecksum(directory.resolve(name + ".jar"), jar);
+            writeSnapshot(directory, artifact, ".jar", jar);
         }
         String metadata = """
                 <?xml version="1.0" encoding="UTF-8"?>
@@ -122,6 +121,13 @@ final class BundledLibraries {
                 </metadata>
                 """.formatted(artifact, version, timestamp, timestamp.replace(".", ""));
         writeWithChecksum(directory.resolve("maven-metadata.xml"), metadata.getBytes(UTF_8));
+    }
+
+    /** Writes a file under its names in a remote and in a local repository. A mirror can replace only the former. */
+    private void writeSnapshot(Path directory, String artifact, String extension, byte[] content) throws IOException {
+        String uniqueVersion = version.replace(SNAPSHOT_SUFFIX, "-" + timestamp + "-1");
+        writeWithChecksum(directory.resolve(artifact + "-" + uniqueVersion + extension), content);
+        Files.write(directory.resolve(artifact + "-" + version + extension), content);
     }
 
     /** Maven warns about a file without a checksum. */

@@ -46,7 +46,7 @@ class NewCommandTest {
             assertThat(temp.resolve("shop/mvnw.cmd")).content().contains("Apache Maven Wrapper", "\r\n");
             assertThat(temp.resolve("shop/.mvn/wrapper/maven-wrapper.properties"))
                     .content()
-                    .containsPattern("distributionUrl=\\w+:.+/apache-maven-[0-9][^/]+-bin.zip");
+                    .containsPattern("distributionUrl=https://[^/]+/maven2/org/.+/apache-maven-[0-9][^/]+-bin.zip");
             assertThat(temp.resolve("shop/.gitattributes")).content().contains("*.cmd text eol=crlf");
             assertThat(listFileNames(temp.resolve("cart")))
                     .contains(
