@@ -20,6 +20,7 @@ import io.davit.app.history.HistoryCommand;
 import io.davit.app.hpa.HpaCommand;
 import io.davit.app.jvm.IdleGc;
 import io.davit.app.jvm.JvmPreloader;
+import io.davit.app.jvm.NativeLibraryDirectory;
 import io.davit.app.member.MemberCommand;
 import io.davit.app.node.ImageCommand;
 import io.davit.app.node.NodeCommand;
@@ -100,6 +101,7 @@ public final class Davit implements Runnable {
 
     public static void main(String... arguments) {
         ensureMinCarrierThreads();
+        NativeLibraryDirectory.configure();
         try {
             DefaultTrustStore.extendFromEnvironment();
         } catch (IllegalArgumentException e) {

@@ -41,6 +41,18 @@ class DistributionIT {
         assertHasLibraries(temp.resolve("web-pages"));
     }
 
+    @Test
+    void runsExecutableJarWithNoexecTemporaryDirectory() throws Exception {
+        String mounted = "unshare --mount sh -c 'mkdir tmp && mount -t tmpfs -o noexec tmpfs tmp && exec \"$@\"' sh";
+        try (ShellCommand up = new ShellCommand(
+                temp,
+                "%s env XDG_CACHE_HOME=\"$PWD\" %s -Djava.io.tmpdir=tmp -jar %s up --port 0"
+                        .formatted(mounted, JAVA_COMMAND, quotedDistFile("davit-%s.jar")))) {
+            up.awaitOutput(READY_MARKER);
+            assertThat(temp.resolve("davit/native")).isDirectory();
+        }
+    }
+
     private static void assertHasLibraries(Path project) {
         assertThat(project.resolve("pom.xml")).content().contains(".davit/repository");
         for (String library : List.of("davit-maven-plugin", "davit-apiserver")) {

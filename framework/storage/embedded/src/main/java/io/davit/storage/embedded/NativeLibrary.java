@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
+import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
@@ -20,6 +21,9 @@ import org.rocksdb.util.Environment;
  * this class deletes the file right after loading it; the library stays mapped.
  */
 public final class NativeLibrary {
+
+    /** The system property for the directory to extract the library to, instead of {@code java.io.tmpdir}. */
+    public static final String DIRECTORY_PROPERTY = "davit.rocksdb.tmpdir";
 
     private static final Logger LOG = System.getLogger(NativeLibrary.class.getName());
     private static final Path PROC_SELF_MAPS = Path.of("/proc/self/maps");
@@ -46,13 +50,34 @@ public final class NativeLibrary {
     }
 
     static void load() {
-        RocksDB.loadLibrary();
+        String directory = System.getProperty(DIRECTORY_PROPERTY);
+        try {
+            if (directory != null) {
+                extractAndLoad(Path.of(directory));
+            }
+            RocksDB.loadLibrary();
+        } catch (IOException | UnsatisfiedLinkError e) {
+            // Without a cause, because commands print only the root cause.
+            throw new UnsatisfiedLinkError("cannot load RocksDB's native library; if its directory is mounted noexec,"
+                    + " set -Djava.io.tmpdir to one that is not: " + e);
+        }
         try {
             for (Path unpacked : findExtractedFiles()) {
                 Files.deleteIfExists(unpacked);
             }
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "cannot delete the extracted native library until this process exits", e);
+        }
+    }
+
+    /** RocksDB uses a fixed file name in a given directory, so each process needs its own. */
+    private static void extractAndLoad(Path parent) throws IOException {
+        Path directory = Files.createTempDirectory(parent, "rocksdb");
+        try {
+            NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
+        } finally {
+            Files.deleteIfExists(directory.resolve(Environment.getJniLibraryFileName("rocksdb")));
+            Files.delete(directory);
         }
     }
 
