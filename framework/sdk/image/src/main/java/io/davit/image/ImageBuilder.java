@@ -22,6 +22,10 @@ public final class ImageBuilder implements AutoCloseable {
 
     private static final String ARCHIVE_SCHEME = "tar://";
 
+    static {
+        JibJson.ignoreUnknownProperties();
+    }
+
     private final TempDirectoryProvider tempDirectories = new TempDirectoryProvider();
     private final Path parentDirectory;
 
