@@ -23,10 +23,10 @@ public final class BuildDefaults extends AbstractMavenLifecycleParticipant {
 
     @Override
     public void afterProjectsRead(MavenSession session) {
-        session.getProjects().forEach(BuildDefaults::applyTo);
+        session.getProjects().forEach(project -> applyTo(project, session.getGoals()));
     }
 
-    private static void applyTo(MavenProject project) {
+    private static void applyTo(MavenProject project, List<String> goals) {
         Plugin davit = project.getPlugin("io.davit:davit-maven-plugin");
         if (davit == null || !davit.isExtensions()) {
             return;
@@ -37,6 +37,7 @@ public final class BuildDefaults extends AbstractMavenLifecycleParticipant {
             mergeConfiguration(davit, generate);
             davit.addExecution(generate);
         }
+        AotClassPath.excludeDevelopmentServer(project, goals);
         if (new File(project.getBasedir(), "src/main/image/jvm.options").isFile()) {
             loadImagePlugins().forEach(defaults -> addPlugin(defaults, project));
         }
