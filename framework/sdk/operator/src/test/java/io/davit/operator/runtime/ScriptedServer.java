@@ -39,6 +39,9 @@ public final class ScriptedServer implements AutoCloseable {
     /** The next requests get the response 429, each with one of these as its {@code Retry-After}. */
     public final Queue<String> retryAfterHeaders = new ConcurrentLinkedQueue<>();
 
+    /** The streams of the next requests are reset, each with one of these HTTP/2 error codes. */
+    public final Queue<Long> resetCodes = new ConcurrentLinkedQueue<>();
+
     private final List<HttpConnection> connections = new CopyOnWriteArrayList<>();
     private final List<HttpServerResponse> openWatches = new CopyOnWriteArrayList<>();
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
@@ -79,7 +82,9 @@ public final class ScriptedServer implements AutoCloseable {
     private void respond(HttpServerRequest request) {
         requestTimesNanos.add(System.nanoTime());
         String delay = retryAfterHeaders.poll();
-        if (delay != null) {
+        if (!resetCodes.isEmpty()) {
+            request.response().reset(resetCodes.remove());
+        } else if (delay != null) {
             request.response()
                     .setStatusCode(429)
                     .putHeader("Retry-After", delay)

@@ -54,7 +54,7 @@ final class SharedConnectionClient
     @Override
     public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
             StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-        return transport.gate().send(() -> sendOnSharedContext(request, consumer));
+        return RefusedStreams.retry(request, () -> transport.gate().send(() -> sendOnSharedContext(request, consumer)));
     }
 
     private CompletableFuture<HttpResponse<AsyncBody>> sendOnSharedContext(
