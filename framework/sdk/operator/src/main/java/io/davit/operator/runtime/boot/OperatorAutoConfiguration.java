@@ -117,23 +117,29 @@ public final class OperatorAutoConfiguration {
             KubernetesJson json,
             ObjectProvider<MeterRegistry> meters,
             ObjectProvider<Interceptor> interceptors,
+            ObjectProvider<ObservationRegistry> observations,
             OperatorMode mode) {
-        return config -> Connections.clientBuilder(config, json)
-                .withHttpClientBuilderConsumer(http -> {
-                    if (mode == OperatorMode.PREVIEW) {
-                        http.addOrReplaceInterceptor("read-only", new ReadOnlyInterceptor());
-                    }
-                    if (NoCluster.isPlaceholder(config)) {
-                        http.addOrReplaceInterceptor("no-cluster", new NoCluster());
-                    }
-                    meters.ifAvailable(
-                            registry -> http.addOrReplaceInterceptor(ApiMetrics.METRIC_NAME, new ApiMetrics(registry)));
-                    interceptors
-                            .orderedStream()
-                            .forEach(each -> http.addOrReplaceInterceptor(
-                                    AopUtils.getTargetClass(each).getName(), each));
-                })
-                .build();
+        return config -> Connections.observedClient(config, json, registryForTracing(observations), http -> {
+            if (mode == OperatorMode.PREVIEW) {
+                http.addOrReplaceInterceptor("read-only", new ReadOnlyInterceptor());
+            }
+            if (NoCluster.isPlaceholder(config)) {
+                http.addOrReplaceInterceptor("no-cluster", new NoCluster());
+            }
+            meters.ifAvailable(
+                    registry -> http.addOrReplaceInterceptor(ApiMetrics.METRIC_NAME, new ApiMetrics(registry)));
+            interceptors
+                    .orderedStream()
+                    .forEach(each -> http.addOrReplaceInterceptor(
+                            AopUtils.getTargetClass(each).getName(), each));
+        });
+    }
+
+    /** Without a tracer, observing each request would only add to its cost: {@link ApiMetrics} already counts them. */
+    private static ObservationRegistry registryForTracing(ObjectProvider<ObservationRegistry> observations) {
+        return ClassUtils.isPresent("io.micrometer.tracing.Tracer", OperatorAutoConfiguration.class.getClassLoader())
+                ? observations.getIfAvailable(() -> ObservationRegistry.NOOP)
+                : ObservationRegistry.NOOP;
     }
 
     @Bean

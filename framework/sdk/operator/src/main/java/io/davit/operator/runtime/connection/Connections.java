@@ -2,11 +2,14 @@ package io.davit.operator.runtime.connection;
 
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import io.fabric8.kubernetes.client.utils.Utils;
+import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /** Builds Kubernetes clients with the serialization and transport that operators need. */
 public final class Connections {
@@ -30,6 +33,18 @@ public final class Connections {
                 .withConfig(config)
                 .withKubernetesSerialization(json.serialization())
                 .withHttpClientFactory(new InterceptingFactory(http));
+    }
+
+    /** Returns a client whose requests have client spans, unless the registry is {@link ObservationRegistry#NOOP}. */
+    public static KubernetesClient observedClient(
+            Config config,
+            KubernetesJson json,
+            ObservationRegistry observations,
+            Consumer<HttpClient.Builder> customizer) {
+        HttpClient.Builder http = new InterceptingFactory(httpClientFactory(config)).newBuilder(config);
+        customizer.accept(http);
+        return clientBuilder(config, json, new ObservedHttpClient(http.build(), observations).asFactory())
+                .build();
     }
 
     /** A factory, because callers replace the builder's one consumer with their own. */
