@@ -256,7 +256,7 @@ class ArchitectureTest {
                         && !(call.getOrigin() instanceof JavaStaticInitializer));
     }
 
-    private static DescribedPredicate<JavaClass> resideInJackson2() {
+    static DescribedPredicate<JavaClass> resideInJackson2() {
         return DescribedPredicate.describe(
                 "belong to Jackson 2 (its annotations, which Jackson 3 shares, aside)",
                 target -> target.getPackageName().startsWith("com.fasterxml.jackson.")

@@ -1,5 +1,6 @@
 package io.davit.test;
 
+import io.davit.operator.plan.Fabric8Versions;
 import io.davit.operator.plan.SpringBootVersions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.lang.reflect.Executable;
@@ -53,6 +54,7 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
     public void beforeAll(ExtensionContext context) {
         // The JUnit version of an unsupported Spring Boot would fail before the application starts.
         SpringBootVersions.check(warning -> {});
+        Fabric8Versions.check();
         context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.create(SharedCluster.class))
                 .computeIfAbsent(SharedCluster.class, any -> (AutoCloseable) SharedCluster::stop);
     }
