@@ -16,6 +16,7 @@ import io.davit.generator.rbac.RecordedPermissions;
 import io.davit.generator.rbac.StorageMigrationPermissions;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
+import io.davit.operator.plan.Fabric8Versions;
 import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.SpringBootVersions;
@@ -68,6 +69,7 @@ public final class Generation {
      */
     public static List<String> run(Map<String, String> settings, Consumer<String> warnings) {
         SpringBootVersions.check(warnings);
+        Fabric8Versions.check();
         ClassLoader loader = Generation.class.getClassLoader();
         GeneratorSettings generatorSettings = GeneratorSettings.of(settings, loader);
         List<Class<?>> projectClasses = ClassFinder.scan(generatorSettings.classes(), loader);
@@ -106,10 +108,27 @@ public final class Generation {
                     if (generatorSettings.chart() != null) {
                         ChartDirectory.write(generatorSettings.chart(), chart);
                     }
+                    warnAboutGitOps(crds, sources, webhooks, warnings);
                     new ManifestAndBundleWriter(generatorSettings, chart, warnings)
                             .write(() -> WebhookClasses.loadAdmissionWebhooks(classes, loader));
                 });
         return findBreakingChanges(generatorSettings, classes, crds, files);
+    }
+
+    private static void warnAboutGitOps(
+            List<CustomResourceDefinition> crds,
+            CrdSources sources,
+            WebhookClasses webhooks,
+            Consumer<String> warnings) {
+        for (CustomResourceDefinition crd : crds) {
+            String name = crd.getMetadata().getName();
+            if (sources.findByName(name).isEmpty()) {
+                GitOpsWarnings.forDefaults(crd).forEach(warnings);
+            }
+            if (webhooks.convertedCrds().contains(name)) {
+                GitOpsWarnings.forConversionWebhook(crd).ifPresent(warnings);
+            }
+        }
     }
 
     /** Writes what the application reads at run time, if the CRDs are written to its class path. */

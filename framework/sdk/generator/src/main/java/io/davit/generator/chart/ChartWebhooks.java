@@ -12,6 +12,13 @@ import java.util.SortedMap;
 /** Generates the chart of an application with webhooks, including the objects that they need. */
 public final class ChartWebhooks {
 
+    private static final String UNINSTALL_NOTE = """
+
+            If you uninstall the release and keep %1$s, serve only its storage version. The others need the conversion webhook:
+
+              kubectl get crd %1$s -o json | jq '.spec.versions |= map(.served = .storage)' | kubectl replace -f -
+            """;
+
     private ChartWebhooks() {}
 
     /**
@@ -34,6 +41,9 @@ public final class ChartWebhooks {
         files.put(
                 "files/webhooks/converted.yaml",
                 Yaml.serialize(convertedCrdNames.stream().sorted().toList()));
+        convertedCrdNames.stream()
+                .sorted()
+                .forEach(name -> files.merge("templates/NOTES.txt", UNINSTALL_NOTE.formatted(name), String::concat));
         ChartValues.appendValuesAndSchemas(
                 files, Chart.readResource("webhooks.values.yaml"), Chart.readResource("webhooks.schema.json"));
         return files;

@@ -1,11 +1,16 @@
 package io.davit.generator.chart;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.davit.generator.GoldenFiles;
 import io.davit.generator.Samples;
 import io.davit.generator.crd.CrdGenerator;
 import io.davit.generator.rbac.RbacGenerator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -31,5 +36,17 @@ class ChartTest {
                         + (files.containsKey("files/rbac/own.yaml")
                                 ? "# in its own namespace\n" + files.get("files/rbac/own.yaml")
                                 : ""));
+    }
+
+    @Test
+    void notesExplainHowToUninstallAConversionWebhook() {
+        var chart = ChartWebhooks.generateChart(
+                new Application("a", "1", "", "a", true),
+                CrdGenerator.of(Samples.VERSIONS.classes()),
+                List.of(),
+                Set.of("cronjobs.batch.example.com"));
+
+        assertThat(chart.get("templates/NOTES.txt"))
+                .contains("rollout status", "kubectl get crd cronjobs.batch.example.com -o json");
     }
 }
