@@ -1,5 +1,6 @@
 package io.davit.cri;
 
+import io.davit.cri.api.ContainerdImage;
 import io.davit.cri.linux.HostInfo;
 import io.davit.cri.linux.NodeException;
 import io.davit.cri.linux.ProcessRunner;
@@ -13,13 +14,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 
 /** Imports images from archive files with containerd's {@code ctr}, because CRI has no such call. */
 public final class ImageArchive {
 
-    /** The repository name that ctr gives an image whose archive has only a tag. */
-    private static final String PLACEHOLDER_REPOSITORY = "unnamed.invalid/image";
+    /** The registry in the temporary names of imported images. */
+    static final String PLACEHOLDER_REGISTRY = "unnamed.invalid/";
 
     private final Path runtimeSocket;
 
@@ -44,39 +47,27 @@ public final class ImageArchive {
         NodeSetup.findRuntimeProblem(runtimeSocket).ifPresent(problem -> {
             throw new NodeException("loading images needs " + problem);
         });
-        List<String> imported = importFrom(file);
-        List<String> unnamed = imported.stream()
-                .filter(each -> each.startsWith(PLACEHOLDER_REPOSITORY))
-                .toList();
+        String repository = PLACEHOLDER_REGISTRY + UUID.randomUUID();
+        List<ContainerdImage> before = ContainerdImage.list(runtimeSocket);
+        Supplier<ImportedImages> imported =
+                () -> ImportedImages.between(before, ContainerdImage.list(runtimeSocket), repository);
         try {
-            return tagImages(
-                    file,
-                    imported.stream()
-                            .filter(each -> !each.startsWith(PLACEHOLDER_REPOSITORY))
-                            .toList(),
-                    unnamed,
-                    name);
+            importFrom(file, repository);
+            return tagImages(file, imported.get(), name);
         } finally {
-            unnamed.forEach(each -> runCtr(InputStream.nullInputStream(), "remove", each));
+            imported.get().placeholders().forEach(each -> runCtr(InputStream.nullInputStream(), "remove", each));
         }
     }
 
-    private List<String> importFrom(Path file) {
+    private void importFrom(Path file, String repository) {
+        List<String> arguments = new ArrayList<>(List.of("import", "--base-name", repository, "--digests"));
+        // containerd 2 defaults to its transfer service, which drops the archive's names if there is a base name.
+        if (runCtr(InputStream.nullInputStream(), "import", "--help").contains("--local")) {
+            arguments.add("--local");
+        }
+        arguments.add("-");
         try (InputStream in = openTarStream(file)) {
-            return runCtr(
-                            in,
-                            "import",
-                            "--base-name",
-                            PLACEHOLDER_REPOSITORY,
-                            "--digests",
-                            "--skip-digest-for-named",
-                            "-")
-                    .lines()
-                    .map(line -> line.strip().split("\\s+"))
-                    .filter(words -> words.length > 1 && (words[0].equals("unpacking") || words[1].equals("saved")))
-                    .map(words -> words[0].equals("unpacking") ? words[1] : words[0])
-                    .distinct()
-                    .toList();
+            runCtr(in, arguments.toArray(String[]::new));
         } catch (IOException e) {
             throw NodeException.of("cannot read " + file, e);
         } catch (NodeException e) {
@@ -86,17 +77,16 @@ public final class ImageArchive {
     }
 
     /** Tags the images with fully qualified names, which the runtime requires. */
-    private List<String> tagImages(Path file, List<String> existingNames, List<String> unnamed, String name) {
+    private List<String> tagImages(Path file, ImportedImages imported, String name) {
         Map<String, String> sources = new LinkedHashMap<>();
-        existingNames.forEach(each -> sources.put(ImageReference.of(each).toString(), each));
+        imported.names().forEach(each -> sources.put(ImageReference.of(each).toString(), each));
         if (!name.isEmpty()) {
-            if (existingNames.size() + unnamed.size() != 1) {
-                throw new NodeException("--name needs a file with one image, and " + file + " has "
-                        + (existingNames.size() + unnamed.size()));
+            if (imported.imageCount() != 1) {
+                throw new NodeException(
+                        "--name needs a file with one image, and " + file + " has " + imported.imageCount());
             }
             sources.put(
-                    ImageReference.of(name).toString(),
-                    existingNames.isEmpty() ? unnamed.getFirst() : existingNames.getFirst());
+                    ImageReference.of(name).toString(), imported.placeholders().getFirst());
         }
         if (sources.isEmpty()) {
             throw new NodeException(file + " has no image with a name: give it one with --name");
@@ -122,8 +112,8 @@ public final class ImageArchive {
     }
 
     private String runCtr(InputStream input, String... arguments) {
-        List<String> command = new ArrayList<>(
-                List.of("ctr", "--address", runtimeSocket.toString(), "--namespace", "k8s.io", "images"));
+        List<String> command = new ArrayList<>(List.of(
+                "ctr", "--address", runtimeSocket.toString(), "--namespace", ContainerdImage.NAMESPACE, "images"));
         command.addAll(List.of(arguments));
         return ProcessRunner.run(input, command);
     }

@@ -6,6 +6,9 @@ import io.davit.cri.api.HealthProto.HealthCheckResponse;
 import io.davit.grpc.GrpcCalls;
 import io.davit.grpc.GrpcChannels;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.net.InetSocketAddress;
@@ -18,9 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcConnection implements AutoCloseable {
 
     private final ManagedChannel channel;
+    private final Channel interceptedChannel;
 
-    GrpcConnection(SocketAddress address) {
+    GrpcConnection(SocketAddress address, ClientInterceptor... interceptors) {
         this.channel = GrpcChannels.openLocal(address);
+        this.interceptedChannel = ClientInterceptors.intercept(channel, interceptors);
     }
 
     /** Returns whether a server's {@code grpc.health.v1.Health} service reports {@code SERVING}. */
@@ -37,7 +42,7 @@ public final class GrpcConnection implements AutoCloseable {
         Message message = request.build();
         try {
             return GrpcCalls.call(
-                    channel,
+                    interceptedChannel,
                     GrpcCalls.methodDescriptor(name, message, responseType),
                     message,
                     CallOptions.DEFAULT,
