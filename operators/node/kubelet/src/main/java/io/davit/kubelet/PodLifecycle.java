@@ -189,9 +189,9 @@ final class PodLifecycle {
                 .anyMatch(status -> !hasNeverRun(status)
                         && (spec.getRestartPolicy().equals(RESTART_NEVER) || runtime.isInSandbox(pod, status)));
         boolean complete = areAppContainersFinished(reported.getContainerStatuses());
-        List<ContainerStatus> initStatuses = complete || hasFailedInitContainer(reported.getInitContainerStatuses())
-                ? reported.getInitContainerStatuses()
-                : runInitContainers(reported.getInitContainerStatuses(), started);
+        List<ContainerStatus> observed = observeInitFailures(reported.getInitContainerStatuses());
+        List<ContainerStatus> initStatuses =
+                complete || hasFailedInitContainer(observed) ? observed : runInitContainers(observed, started);
         boolean initialized = started || complete || isInitialized(initStatuses);
         List<ContainerStatus> appStatuses = new ArrayList<>();
         for (Container container : spec.getContainers()) {
@@ -204,7 +204,12 @@ final class PodLifecycle {
                             ? containerLifecycle.syncContainer(container, status, spec.getRestartPolicy())
                             : refreshStatus(container, status));
         }
-        if (areAppContainersFinished(appStatuses) || hasFailedInitContainer(initStatuses)) {
+        if (hasFailedInitContainer(initStatuses)
+                && !hasFailedInitContainer(reported.getInitContainerStatuses())
+                && initStatuses.stream().anyMatch(PodLifecycle::isRunning)) {
+            // Report the failure first. If this status is lost, the next sync would restart a stopped sidecar.
+            podSyncResult.requeueAt(now);
+        } else if (areAppContainersFinished(appStatuses) || hasFailedInitContainer(initStatuses)) {
             Instant requestedAt = lastFinishTime(
                     areAppContainersFinished(appStatuses)
                             ? appStatuses
@@ -239,6 +244,17 @@ final class PodLifecycle {
                 .build();
         status.setConditions(PodConditions.compute(pod, status, initialized, now));
         return status;
+    }
+
+    /** Updates the init containers whose failure fails the pod, before an earlier sidecar can be restarted. */
+    private List<ContainerStatus> observeInitFailures(List<ContainerStatus> reported) {
+        List<ContainerStatus> statuses = new ArrayList<>();
+        for (Container container : spec.getInitContainers()) {
+            boolean failsPod = initRestartPolicy(container).equals(RESTART_NEVER);
+            findStatus(reported, container)
+                    .ifPresent(status -> statuses.add(failsPod ? refreshStatus(container, status) : status));
+        }
+        return statuses;
     }
 
     /** Updates the status of a running container without starting any. */

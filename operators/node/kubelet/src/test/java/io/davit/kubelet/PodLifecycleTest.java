@@ -350,4 +350,36 @@ class PodLifecycleTest {
                 .extracting(event -> event.substring(0, event.indexOf(':')))
                 .containsExactly("FailedMount", "Failed");
     }
+
+    @Test
+    void doesNotRestartASidecarAfterAnInitContainerHasFailed() {
+        Pod initializing = syncAt(seconds(0), podWithFailingInitContainer());
+
+        Pod failed = syncAt(seconds(6), initializing);
+
+        assertThat(failed.getStatus().getInitContainerStatuses())
+                .extracting(ContainerStatus::getRestartCount)
+                .containsExactly(0, 0);
+        assertThat(syncAt(seconds(6), failed).getStatus().getPhase()).isEqualTo("Failed");
+    }
+
+    @Test
+    void reportsAFailedInitContainerBeforeItStopsSidecars() {
+        Pod reported = syncAt(seconds(3), syncAt(seconds(0), podWithFailingInitContainer()));
+
+        assertThat(events).noneMatch(event -> event.startsWith("Killing"));
+        assertThat(lastOutcome.nextSyncTime()).contains(START_TIME.plusSeconds(3));
+        assertThat(syncAt(seconds(3), reported).getStatus().getPhase()).isEqualTo("Failed");
+        assertThat(events).contains("Killing: Stopping container sidecar");
+    }
+
+    private static Pod podWithFailingInitContainer() {
+        return pod(
+                "simulated.davit.io/run-for.sidecar: 5s, simulated.davit.io/run-for.init: 2s,"
+                        + " simulated.davit.io/exit-code.init: '4'",
+                """
+                restartPolicy: Never
+                initContainers: [{name: sidecar, image: i, restartPolicy: Always}, {name: init, image: i}]
+                """);
+    }
 }
