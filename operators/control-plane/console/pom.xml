@@ -32,7 +32,8 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
-      <version>10.28.0</version>
+      <!-- CVE-2026-22028 affects the later WebJars up to 10.28.1. -->
+      <version>10.26.4</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
