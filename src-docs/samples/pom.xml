@@ -71,6 +71,21 @@
   </dependencies>
 
   <profiles>
+    <profile>
+      <id>k3s</id>
+      <activation>
+        <property>
+          <name>davit.test.k3s</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers-k3s</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Runs the tests once more against a Kubernetes control plane. -->
     <profile>
       <id>e2e</id>
