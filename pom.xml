@@ -359,7 +359,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Resolves the version and the project URL in installed and published POMs. -->
+      <!-- Resolves the version, the project URL and the version of each dependency in installed and published POMs. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
@@ -377,6 +377,7 @@
               <pomElements>
                 <url>resolve</url>
                 <scm>resolve</scm>
+                <dependencies>flatten</dependencies>
               </pomElements>
             </configuration>
           </execution>

@@ -33,6 +33,8 @@ jobs:
           RELEASE_REGISTRY: ${{ vars.RELEASE_REGISTRY }}
           RELEASE_BASE_IMAGE: ${{ vars.RELEASE_BASE_IMAGE }}
           RELEASE_DOCKER_CONFIG: ${{ secrets.RELEASE_DOCKER_CONFIG }}
+          RELEASE_CENTRAL_URL: ${{ vars.RELEASE_CENTRAL_URL }}
+          RELEASE_CENTRAL_TOKEN: ${{ secrets.RELEASE_CENTRAL_TOKEN }}
           RELEASE_SIGNING_KEY: ${{ secrets.RELEASE_SIGNING_KEY }}
           MAVEN_GPG_PASSPHRASE: ${{ secrets.MAVEN_GPG_PASSPHRASE }}
       - uses: actions/upload-artifact@v4

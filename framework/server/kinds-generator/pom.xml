@@ -12,6 +12,10 @@
   <name>Davit kinds generator</name>
   <description>Generates the built-in kind tables at build time, from published client models and Davit's overlays.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kubernetes</groupId>

@@ -14,6 +14,7 @@
 
   <properties>
     <java.version>25</java.version>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

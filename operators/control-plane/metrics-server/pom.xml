@@ -12,6 +12,10 @@
   <name>Davit metrics server</name>
   <description>The metrics.k8s.io API: node and pod resource usage for kubectl top and autoscalers.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>
