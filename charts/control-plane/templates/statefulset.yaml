@@ -113,9 +113,14 @@ spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: {{ .Values.persistence.whenDeleted }}
   volumeClaimTemplates:
-  - metadata:
+  # With the defaults, because server-side apply compares this list as a whole.
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    status: {phase: Pending}
+    metadata:
       name: data
     spec:
+      volumeMode: Filesystem
       accessModes: [ReadWriteOnce]
       {{- with .Values.persistence.storageClassName }}
       storageClassName: {{ . | quote }}

@@ -200,9 +200,14 @@ spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
   volumeClaimTemplates:
-  - metadata:
+  # With the defaults, because server-side apply compares this list as a whole.
+  - apiVersion: v1
+    kind: PersistentVolumeClaim
+    status: {phase: Pending}
+    metadata:
       name: data
     spec:
+      volumeMode: Filesystem
       accessModes: [ReadWriteOnce]
       resources:
         requests:

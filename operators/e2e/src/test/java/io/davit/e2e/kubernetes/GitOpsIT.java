@@ -39,8 +39,9 @@ class GitOpsIT {
     @BeforeAll
     static void start() throws Exception {
         TERMINAL.run("export KUBECONFIG="
-                + TERMINAL.run(controlPlaneCommand("up")
-                                + " --bare --disable-admission-plugins=ServiceAccount,NamespaceLifecycle")
+                + TERMINAL.run(
+                                controlPlaneCommand("up")
+                                        + " --bare --disable-admission-plugins=ServiceAccount,NamespaceLifecycle,TaintNodesByCondition")
                         .strip());
         TERMINAL.run("kubectl apply --server-side -f crds/manifests -f charts/admission-webhooks/files/policy-crds");
         TERMINAL.run("kubectl wait crd --all --for condition=Established");
@@ -69,14 +70,17 @@ class GitOpsIT {
 
     @Test
     void guideManifestsAreStoredAsWritten() throws Exception {
-        List<String> served = TERMINAL.run("kubectl api-versions").lines().toList();
+        String served = TERMINAL.run("kubectl api-resources").replaceAll(" +(true|false) +", " ");
         List<JsonNode> manifests = new ArrayList<>();
         for (String page : TERMINAL.run("ls src-docs/guide/*.md").lines().toList()) {
             Guide.readPage(Path.of(page).getFileName().toString()).blocks().stream()
                     .filter(block -> block.language().equals("yaml"))
-                    .flatMap(block -> parseManifests(block.markdown()).stream())
-                    .filter(manifest ->
-                            served.contains(manifest.path("apiVersion").asText()))
+                    .map(block -> block.markdown().replaceAll("caBundle: .*", "caBundle: AAAA")) // a placeholder
+                    .flatMap(yaml -> parseManifests(yaml).stream())
+                    .filter(manifest -> served.contains(" %s %s\n"
+                            .formatted(
+                                    manifest.path("apiVersion").asText(),
+                                    manifest.path("kind").asText())))
                     .forEach(manifests::add);
         }
 
@@ -159,12 +163,14 @@ class GitOpsIT {
         assertThat(differences).isEmpty();
     }
 
-    /** Omits fragments and configuration files, which have no API version or no name. */
+    /** Omits fragments and configuration files, which have no API version, name or pod template. */
     private static List<JsonNode> parseManifests(String documents) {
         return Stream.of(documents.split("(?m)^---$"))
                 .filter(document -> document.lines().anyMatch(line -> line.startsWith("apiVersion:")))
                 .map(document -> YAML.unmarshal(document, JsonNode.class))
                 .filter(manifest -> manifest.path("metadata").has("name"))
+                .filter(manifest -> !manifest.path("kind").asText().equals("Deployment")
+                        || manifest.path("spec").has("template"))
                 .toList();
     }
 

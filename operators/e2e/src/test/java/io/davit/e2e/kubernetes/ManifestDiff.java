@@ -1,6 +1,7 @@
 package io.davit.e2e.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -22,10 +23,21 @@ final class ManifestDiff {
     /** @param stored has the manifest's field manager as its first */
     static List<String> between(JsonNode manifest, JsonNode stored) {
         ObjectNode written = manifest.<ObjectNode>deepCopy().without(List.of("stringData", "status"));
+        if (manifest.path("apiVersion").asText().equals("apps/v1")) {
+            removeZeroValues(written);
+        }
         String name = manifest.path("kind").asText() + "/"
                 + manifest.at("/metadata/name").asText() + " ";
         return compare(name, written, stored, stored.at("/metadata/managedFields/0/fieldsV1"))
                 .toList();
+    }
+
+    /** The tools read built-in workloads into Kubernetes' Go types, which omit these values. */
+    private static void removeZeroValues(JsonNode node) {
+        if (node instanceof ObjectNode object) {
+            object.removeIf(value -> value.equals(BooleanNode.FALSE) || "".equals(value.textValue()));
+        }
+        node.forEach(ManifestDiff::removeZeroValues);
     }
 
     private static Stream<String> compare(String path, JsonNode written, JsonNode stored, JsonNode managedFields) {
