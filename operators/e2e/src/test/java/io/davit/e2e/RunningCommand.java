@@ -22,7 +22,7 @@ public record RunningCommand(String command, Process process, Path outputFile) i
     private static final int FAILURE_TAIL_LINE_COUNT = 60;
     private static final int TIMEOUT_MINUTES = 3;
 
-    void awaitExit(long time, TimeUnit unit) throws IOException, InterruptedException {
+    public void awaitExit(long time, TimeUnit unit) throws IOException, InterruptedException {
         if (!process.waitFor(time, unit) || process.exitValue() != 0) {
             throw failureWithOutput(process.isAlive() ? "does not end" : "failed");
         }

@@ -62,7 +62,7 @@ final class IncidentCollector {
     }
 
     /** The audit policy records only service accounts outside of kube-system. */
-    private List<String> forbiddenRequests() throws IOException {
+    List<String> forbiddenRequests() throws IOException {
         try (Stream<String> lines = Files.lines(node.directory().resolve("audit.log"))) {
             return lines.filter(line -> line.endsWith("}") && line.contains("\"code\":403"))
                     .map(JsonMapper.shared()::readTree)
