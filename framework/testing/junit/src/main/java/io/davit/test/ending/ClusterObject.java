@@ -45,7 +45,7 @@ public final class ClusterObject {
         // The ciphertext is random, and a crash is meant to use up an attempt of a task.
         fields.keySet()
                 .removeIf(path -> path.startsWith(".metadata.annotations.") && StateAnnotation.isBookkeeping(path));
-        fields.keySet().removeIf(path -> path.contains("/StateRecorded]."));
+        fields.keySet().removeIf(path -> path.contains("/StateRecorded].") || path.contains("AttemptFailed]."));
         fields.replaceAll((path, value) ->
                 path.endsWith("Succeeded].message") ? value.replaceFirst("^\\[failed attempts: \\d+] ", "") : value);
         return new Item(object.path("kind").asText(), name, fields, isSecret);
