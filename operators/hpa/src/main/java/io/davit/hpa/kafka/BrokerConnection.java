@@ -1,35 +1,31 @@
 package io.davit.hpa.kafka;
 
 import com.ongres.scram.client.ScramClient;
+import com.ongres.scram.common.ClientFirstMessage;
+import com.ongres.scram.common.ServerFirstMessage;
 import com.ongres.scram.common.exception.ScramException;
-import io.davit.hpa.http.Endpoint;
+import io.davit.hpa.connection.ConnectionPool;
+import io.davit.hpa.connection.TcpConnection;
 import io.davit.hpa.kafka.KafkaRequest.Api;
-import io.davit.pki.PkiException;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.UUID;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 
 /** An authenticated connection to a broker, for one request at a time. */
-final class BrokerConnection implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(BrokerConnection.class);
+final class BrokerConnection implements ConnectionPool.Connection {
 
     /** Kafka's own limit. */
     private static final int MAX_SCRAM_ITERATIONS = 16_384;
 
-    private final Socket tcpSocket = new Socket(Proxy.NO_PROXY);
-    private Socket socket = tcpSocket;
+    private final TcpConnection transport = new TcpConnection();
 
     private BrokerConnection() {}
 
@@ -40,11 +36,9 @@ final class BrokerConnection implements AutoCloseable {
             throws IOException {
         BrokerConnection connection = new BrokerConnection();
         try {
-            connection.tcpSocket.connect(new InetSocketAddress(address, broker.port()), (int) timeout.toMillis());
-            connection.tcpSocket.setSoTimeout((int) timeout.toMillis());
-            connection.tcpSocket.setTcpNoDelay(true);
+            connection.transport.connect(address, broker.port(), timeout);
             if (security.tls() != null) {
-                connection.startTls(broker, security.tls());
+                connection.transport.startTls(broker.host(), security.tls(), "kafka.tls");
             }
             if (security.saslMechanism() != null) {
                 connection.authenticate(security.saslMechanism(), security.username(), security.password());
@@ -53,23 +47,6 @@ final class BrokerConnection implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;
-        }
-    }
-
-    private void startTls(BrokerAddress broker, Endpoint.Tls tls) throws IOException {
-        try {
-            SSLSocket encrypted = (SSLSocket) tls.createSslContext()
-                    .getSocketFactory()
-                    .createSocket(tcpSocket, broker.host(), broker.port(), true);
-            SSLParameters parameters = encrypted.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            encrypted.setSSLParameters(parameters);
-            encrypted.startHandshake();
-            socket = encrypted;
-        } catch (GeneralSecurityException | PkiException e) {
-            throw new IOException("invalid ca.crt, tls.crt or tls.key: " + e.getMessage(), e);
-        } catch (IOException e) {
-            throw new IOException("TLS failed (check kafka.tls and ca.crt): " + e.getMessage(), e);
         }
     }
 
@@ -83,23 +60,45 @@ final class BrokerConnection implements AutoCloseable {
             return;
         }
         try {
-            ScramClient scram = ScramClient.builder()
-                    .advertisedMechanisms(List.of(mechanism))
-                    .username(username)
-                    .password(password.toCharArray())
-                    .build();
-            String challenge = sendSaslToken(scram.clientFirstMessage().toString());
-            if (scram.serverFirstMessage(challenge).getIterationCount() > MAX_SCRAM_ITERATIONS) {
-                throw new IOException("SASL: the broker requires too many iterations");
-            }
-            scram.serverFinalMessage(sendSaslToken(scram.clientFinalMessage().toString()));
-        } catch (ScramException e) {
+            authenticateWithScram(mechanism, username, password);
+        } catch (ScramException | GeneralSecurityException e) {
             throw new IOException("SASL: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             // The message may quote a part of the password.
             throw new IOException(
                     "SASL: the username, the password or the broker's challenge is not valid for SCRAM", e);
         }
+    }
+
+    /**
+     * Unlike RFC 5802, Kafka hashes the password without SASLprep. The library allows that only for a password that is
+     * already salted, so it joins the exchange once the salt is known.
+     */
+    private void authenticateWithScram(String mechanism, String username, String password)
+            throws IOException, ScramException, GeneralSecurityException {
+        String nonce = UUID.randomUUID().toString();
+        String challenge = sendSaslToken(new ClientFirstMessage(username, nonce).toString());
+        ServerFirstMessage parameters = ServerFirstMessage.parseFrom(challenge, nonce);
+        if (parameters.getIterationCount() > MAX_SCRAM_ITERATIONS) {
+            throw new IOException("SASL: the broker requires too many iterations");
+        }
+        int bits = mechanism.equals("SCRAM-SHA-256") ? 256 : 512;
+        byte[] salted = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA" + bits)
+                .generateSecret(new PBEKeySpec(
+                        password.toCharArray(),
+                        Base64.getDecoder().decode(parameters.getSalt()),
+                        parameters.getIterationCount(),
+                        bits))
+                .getEncoded();
+        ScramClient scram = ScramClient.builder()
+                .advertisedMechanisms(List.of(mechanism))
+                .username(username)
+                .saltedPassword(salted)
+                .nonceSupplier(() -> nonce)
+                .build();
+        scram.clientFirstMessage();
+        scram.serverFirstMessage(challenge);
+        scram.serverFinalMessage(sendSaslToken(scram.clientFinalMessage().toString()));
     }
 
     private String sendSaslToken(String token) throws IOException {
@@ -111,20 +110,15 @@ final class BrokerConnection implements AutoCloseable {
 
     KafkaResponse send(KafkaRequest request) throws IOException {
         try {
-            socket.getOutputStream().write(request.toFrame());
-            return KafkaResponse.read(new DataInputStream(socket.getInputStream()));
+            transport.socket().getOutputStream().write(request.toFrame());
+            return KafkaResponse.read(new DataInputStream(transport.socket().getInputStream()));
         } catch (EOFException e) {
             throw new IOException("the broker closed the connection: check kafka.tls and kafka.sasl", e);
         }
     }
 
-    /** Closes the transport, because a TLS shutdown could wait for the broker. */
     @Override
     public void close() {
-        try {
-            tcpSocket.close();
-        } catch (IOException e) {
-            LOG.debug("Failed to close a connection to Kafka", e);
-        }
+        transport.close();
     }
 }
