@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The read-only requests for offsets, on behalf of an Autoscaler in a namespace. */
@@ -23,6 +24,10 @@ record KafkaOffsetClient(BrokerPool brokerPool, String namespace, KafkaSecurity 
     private static final int DO_NOT_CREATE_TOPICS = 0;
 
     record Partition(String topic, int index) {}
+
+    /** The partitions of topics by their leader, if they have one, and the error codes of the other topics. */
+    record Metadata(
+            Map<Optional<BrokerAddress>, List<Partition>> partitionsByLeader, Map<String, Integer> errorsByTopic) {}
 
     private KafkaResponse send(BrokerAddress broker, KafkaRequest request) throws IOException {
         KafkaResponse response = brokerPool.send(namespace, broker, security, request);
@@ -57,9 +62,7 @@ record KafkaOffsetClient(BrokerPool brokerPool, String namespace, KafkaSecurity 
         return offsets;
     }
 
-    /** Returns the partitions of the topics by their leader, if they have one. */
-    Map<Optional<BrokerAddress>, List<Partition>> fetchPartitionsByLeader(BrokerAddress broker, Set<String> names)
-            throws IOException {
+    Metadata fetchMetadata(BrokerAddress broker, Set<String> names) throws IOException {
         KafkaResponse response = send(
                 broker,
                 new KafkaRequest(Api.METADATA)
@@ -74,10 +77,13 @@ record KafkaOffsetClient(BrokerPool brokerPool, String namespace, KafkaSecurity 
         response.readString(); // cluster_id
         response.readInt32(); // controller_id
         Map<Optional<BrokerAddress>, List<Partition>> leaders = new HashMap<>();
+        Map<String, Integer> errors = new TreeMap<>();
         for (int topics = response.readInt32(); topics > 0; topics--) {
             int error = response.readInt16();
             String topic = response.readString();
-            KafkaResponse.checkErrorCode(error, "topic " + topic);
+            if (error != KafkaResponse.NO_ERROR) {
+                errors.put(topic, error);
+            }
             response.skip(1); // is_internal
             for (int partitions = response.readInt32(); partitions > 0; partitions--) {
                 response.readInt16(); // error_code, which may concern only a follower
@@ -89,7 +95,7 @@ record KafkaOffsetClient(BrokerPool brokerPool, String namespace, KafkaSecurity 
                 response.skip(response.readInt32() * Integer.BYTES); // isr_nodes
             }
         }
-        return leaders;
+        return new Metadata(leaders, errors);
     }
 
     /** Returns the {@link #EARLIEST_TIMESTAMP} or {@link #LATEST_TIMESTAMP} offsets of the partitions. */

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.function.BiConsumer;
 
 /**
- * Encodes a request. It uses message versions that Kafka has accepted since 1.0.
+ * Encodes a request. It uses message versions that Kafka has accepted since 1.0, except for the newer types of groups.
  *
  * @see <a href="https://kafka.apache.org/protocol">Kafka protocol guide</a>
  */
@@ -21,8 +21,13 @@ final class KafkaRequest {
         METADATA(3, 4),
         OFFSET_FETCH(9, 3),
         FIND_COORDINATOR(10, 1),
+        DESCRIBE_GROUPS(15, 1),
         SASL_HANDSHAKE(17, 1),
-        SASL_AUTHENTICATE(36, 0);
+        API_VERSIONS(18, 0),
+        SASL_AUTHENTICATE(36, 0),
+        CONSUMER_GROUP_DESCRIBE(69, 0),
+        SHARE_GROUP_DESCRIBE(77, 1),
+        STREAMS_GROUP_DESCRIBE(89, 0);
 
         private final int key;
         private final int version;
@@ -30,6 +35,10 @@ final class KafkaRequest {
         Api(int key, int version) {
             this.key = key;
             this.version = version;
+        }
+
+        boolean isOfferedBy(int offeredKey, int minVersion, int maxVersion) {
+            return key == offeredKey && version >= minVersion && version <= maxVersion;
         }
     }
 
@@ -59,6 +68,21 @@ final class KafkaRequest {
     KafkaRequest writeString(String value) {
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
         writeInt16(bytes.length).content.writeBytes(bytes);
+        return this;
+    }
+
+    /** Writes the length of a string or an array in a flexible version (KIP-482). */
+    KafkaRequest writeCompactLength(int length) {
+        int rest = length + 1;
+        for (; rest > 0x7f; rest >>= 7) {
+            writeInt8(rest | 0x80);
+        }
+        return writeInt8(rest);
+    }
+
+    KafkaRequest writeCompactString(String value) {
+        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+        writeCompactLength(bytes.length).content.writeBytes(bytes);
         return this;
     }
 

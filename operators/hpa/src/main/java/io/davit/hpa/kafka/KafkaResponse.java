@@ -5,16 +5,21 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** Decodes a response. No length in it can make the operator allocate more than the broker has sent. */
 final class KafkaResponse {
+
+    static final int NO_ERROR = 0;
+    static final int UNKNOWN_TOPIC = 3;
+    static final int TOPIC_AUTHORIZATION_FAILED = 29;
 
     private static final int MAX_RESPONSE_BYTES = 2 << 20;
 
     private final ByteBuffer content;
 
-    private KafkaResponse(byte[] content) {
-        this.content = ByteBuffer.wrap(content);
+    private KafkaResponse(ByteBuffer content) {
+        this.content = content;
     }
 
     static KafkaResponse read(DataInputStream input) throws IOException {
@@ -26,7 +31,7 @@ final class KafkaResponse {
         if (content.length < length - Integer.BYTES) {
             throw new EOFException();
         }
-        return new KafkaResponse(content);
+        return new KafkaResponse(ByteBuffer.wrap(content));
     }
 
     private ByteBuffer readSlice(int length) throws IOException {
@@ -61,23 +66,30 @@ final class KafkaResponse {
                 .toString();
     }
 
+    /** Reads a field of bytes that holds another message, unless it is empty. */
+    Optional<KafkaResponse> readEmbedded() throws IOException {
+        return Optional.of(readSlice(readInt32()))
+                .filter(ByteBuffer::hasRemaining)
+                .map(KafkaResponse::new);
+    }
+
     String readBytesAsString() throws IOException {
         return StandardCharsets.UTF_8.decode(readSlice(readInt32())).toString();
     }
 
     /** Throws unless the error code means success. */
     static void checkErrorCode(int error, String subject) throws IOException {
-        if (error != 0) {
+        if (error != NO_ERROR) {
             throw new IOException(subject + ": " + describeError(error));
         }
     }
 
     static String describeError(int error) {
         return switch (error) {
-            case 3 -> "does not exist";
+            case UNKNOWN_TOPIC -> "does not exist";
             case 5, 6, 78 -> "the leader is unavailable";
             case 14, 15, 16 -> "the coordinator is unavailable";
-            case 29, 30 -> "the user lacks the Describe permission";
+            case TOPIC_AUTHORIZATION_FAILED, 30 -> "the user lacks the Describe permission";
             case 33, 34 -> "the listener does not offer this mechanism";
             case 58 -> "the username or password is wrong";
             default -> "Kafka error code " + error;

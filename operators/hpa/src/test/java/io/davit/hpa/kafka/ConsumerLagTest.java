@@ -3,6 +3,7 @@ package io.davit.hpa.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.crds.autoscaling.Trigger;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.http.EndpointAllowlist;
@@ -18,7 +19,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -70,13 +84,15 @@ class ConsumerLagTest {
         return ConsumerLag.read(
                 pool,
                 "shop",
-                new Trigger.Kafka(List.of(servers), "orders", null, true, null, "earliest", false),
+                new Trigger.Kafka(List.of(servers), "orders", List.of("orders"), true, null, "earliest", false),
                 security);
     }
 
     @Test
     void appliesOffsetResetPolicyToUncommittedPartitions() throws Exception {
-        assertThat(readLag(trigger("orders", "earliest"))).isEqualTo(EXPECTED_ORDERS_LAG);
+        assertThat(readLag(trigger("orders", "earliest")))
+                .returns(16L, ConsumerLag::recordCount)
+                .returns(null, ConsumerLag::incompleteReason);
         assertThat(readLag(trigger("orders", "latest")).recordCount()).isEqualTo(7);
         assertThat(readLag(trigger("new", "earliest", "orders")).recordCount()).isEqualTo(30);
         assertThatThrownBy(() -> readLag(trigger("new", "earliest"))).hasMessageContaining("set kafka.topics");
@@ -92,11 +108,16 @@ class ConsumerLagTest {
                 .get();
 
         assertThat(readLag(trigger("expired", "earliest")).recordCount()).isEqualTo(3 + 10);
+        assertThat(readLag(trigger("expired", "latest")))
+                .returns(3L + 1, ConsumerLag::recordCount)
+                .returns(true, ConsumerLag::needsConsumer);
     }
 
     @Test
-    void doesNotCreateAMissingTopic() throws Exception {
-        assertThatThrownBy(() -> readLag(trigger("orders", "earliest", "orders", "typo")))
+    void countsTheOtherTopicsAndDoesNotCreateAMissingOne() throws Exception {
+        assertThat(readLag(trigger("orders", "earliest", "orders", "typo")))
+                .isEqualTo(new ConsumerLag(16, 3, null, false, "topic typo: does not exist"));
+        assertThatThrownBy(() -> readLag(trigger("orders", "earliest", "typo")))
                 .hasMessage("topic typo: does not exist");
         assertThat(broker.admin.listTopics().names().get()).doesNotContain("typo");
     }
@@ -176,5 +197,87 @@ class ConsumerLagTest {
                             () -> ConsumerLag.read(withoutLoopback, "shop", trigger("orders", "earliest"), PLAINTEXT))
                     .hasMessageContaining("davit.hpa.allowed-networks");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"classic", "consumer"})
+    void reportsATopicThatTheUserMayNotDescribe(String protocol) throws Exception {
+        List<String> topics = List.of(protocol, protocol + "-hidden");
+        for (String topic : topics) {
+            broker.createTopicWithRecords(topic, 5, 1);
+        }
+        broker.commitOffsets(protocol, 1);
+        broker.admin
+                .createAcls(List.of(new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, topics.getLast(), PatternType.LITERAL),
+                        new AccessControlEntry(
+                                "User:" + KafkaBroker.USER, "*", AclOperation.ALL, AclPermissionType.DENY))))
+                .all()
+                .get();
+        KafkaSecurity user = new KafkaSecurity(TLS, "PLAIN", KafkaBroker.USER, KafkaBroker.PASSWORD);
+
+        try (var consumer = new KafkaConsumer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        broker.plaintextAddress,
+                        "group.id",
+                        protocol,
+                        "group.protocol",
+                        protocol,
+                        "enable.auto.commit",
+                        "false"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.subscribe(topics);
+            for (List<String> listed : List.of(topics, List.<String>of())) {
+                Trigger.Kafka trigger = new Trigger.Kafka(
+                        List.of(broker.saslAddress), protocol, listed, true, "PLAIN", "earliest", false);
+                Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                    consumer.poll(Duration.ofMillis(100));
+                    ConsumerLag lag = ConsumerLag.read(pool, "shop", trigger, user);
+                    assertThat(lag.recordCount()).isEqualTo(4);
+                    assertThat(lag.incompleteReason()).endsWith("lacks the Describe permission");
+                });
+            }
+            assertThat(readLag(trigger(protocol, "earliest")).incompleteReason())
+                    .as("a user who may describe both")
+                    .isNull();
+        }
+    }
+
+    @Test
+    void reportsAShareGroup() {
+        String group = "workers-".repeat(20);
+        try (var consumer = new KafkaShareConsumer<>(
+                Map.of("bootstrap.servers", broker.plaintextAddress, "group.id", group),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.subscribe(List.of("orders"));
+            Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                consumer.poll(Duration.ofMillis(100));
+                assertThatThrownBy(() -> readLag(trigger(group, "earliest", "orders")))
+                        .hasMessageContaining("is a share group");
+            });
+        }
+        assertThatThrownBy(() -> readLag(trigger(group, "latest", "orders"))).hasMessageContaining("is a share group");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SCRAM-SHA-256", "SCRAM-SHA-512"})
+    void doesNotNormalizeThePassword(String mechanism) throws Exception {
+        String password = "ä²\u00a0ﬁ🔑";
+        broker.admin
+                .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                        "unicode",
+                        new ScramCredentialInfo(ScramMechanism.fromMechanismName(mechanism), 4096),
+                        password)))
+                .all()
+                .get();
+
+        Await.atMost(Duration.ofMinutes(1))
+                .ignoreException(IOException.class)
+                .untilAsserted(() -> assertThat(readOrdersLag(
+                                new KafkaSecurity(TLS, mechanism, "unicode", password), broker.saslAddress))
+                        .isEqualTo(EXPECTED_ORDERS_LAG));
     }
 }

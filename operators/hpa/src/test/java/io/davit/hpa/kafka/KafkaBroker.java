@@ -61,6 +61,13 @@ public final class KafkaBroker implements AutoCloseable {
         broker.heartbeat.interval.ms=500
         offsets.topic.num.partitions=1
         offsets.topic.replication.factor=1
+        authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+        allow.everyone.if.no.acl.found=true
+        super.users=User:ANONYMOUS
+        group.initial.rebalance.delay.ms=0
+        share.coordinator.state.topic.num.partitions=1
+        share.coordinator.state.topic.replication.factor=1
+        share.coordinator.state.topic.min.isr=1
         ssl.keystore.type=PEM
         ssl.keystore.location=%s
         ssl.truststore.type=PEM
