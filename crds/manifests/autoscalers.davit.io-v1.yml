@@ -44,7 +44,7 @@ spec:
     name: v1
     schema:
       openAPIV3Schema:
-        description: Scales a workload on metrics, Prometheus queries, Kafka lag, HTTP endpoints and schedules, also to and from zero.
+        description: Scales a workload on metrics, Prometheus queries, Kafka lag, Redis queues, HTTP endpoints and schedules, also to and from zero.
         properties:
           spec:
             description: The desired state.
@@ -492,7 +492,7 @@ spec:
                 maxItems: 32
                 type: array
               triggers:
-                description: Metrics that the operator reads from Prometheus, Kafka, an HTTP endpoint or a custom source.
+                description: Metrics that the operator reads from Prometheus, Kafka, Redis, an HTTP endpoint or a custom source.
                 items:
                   properties:
                     activationThreshold:
@@ -553,7 +553,7 @@ spec:
                           pattern: '\S'
                           type: string
                         offsetResetPolicy:
-                          description: 'The consumers'' auto.offset.reset: earliest (the default) or latest. Without a committed offset, the lag of a partition is its length with earliest, and 1 with latest.'
+                          description: 'The consumers'' auto.offset.reset: earliest (the default) or latest. Without a committed offset, the lag of a partition is its length with earliest. With latest, it is 1 and activates the workload.'
                           pattern: '^(?:earliest|latest)$'
                           type: string
                         sasl:
@@ -581,6 +581,9 @@ spec:
                     prometheus:
                       description: Reads the value with a PromQL query.
                       properties:
+                        nonFiniteAsZero:
+                          description: If true, NaN and infinite values count as zero instead of as missing data.
+                          type: boolean
                         query:
                           description: An instant query. The values of its series are added up.
                           maxLength: 8192
@@ -589,6 +592,22 @@ spec:
                       required:
                       - query
                       type: object
+                    redis:
+                      description: 'Reads the backlog of a Redis list or stream. The url has the form rediss://HOST:PORT/DATABASE, or redis:// without TLS.'
+                      properties:
+                        consumerGroup:
+                          description: A consumer group of the stream. If set, only the entries that it has not acknowledged count.
+                          maxLength: 255
+                          minLength: 1
+                          type: string
+                        key:
+                          description: The key of a list, stream, set, sorted set or hash. A key that does not exist is empty.
+                          maxLength: 1024
+                          pattern: '\S'
+                          type: string
+                      required:
+                      - key
+                      type: object
                     secretKeys:
                       additionalProperties:
                         type: string
@@ -596,7 +615,7 @@ spec:
                       maxProperties: 16
                       type: object
                     secretRef:
-                      description: 'A Secret in this namespace with the label hpa.davit.io/credentials=true. Its keys are token, username and password, ca.crt, tls.crt and tls.key, and header.NAME.'
+                      description: 'A Secret in this namespace with the label hpa.davit.io/credentials=true. Its keys are token, username and password, connection-url, ca.crt, tls.crt and tls.key, and header.NAME.'
                       properties:
                         name:
                           type: string
@@ -631,12 +650,14 @@ spec:
                   - target
                   type: object
                   x-kubernetes-validations:
-                  - message: specify exactly one of prometheus, http, kafka and custom
-                    rule: '[has(self.prometheus), has(self.http), has(self.kafka), has(self.custom)].filter(x, x).size() == 1'
-                  - message: url is required with http, headers or secretRef
+                  - message: specify exactly one of prometheus, http, kafka, redis and custom
+                    rule: '[has(self.prometheus), has(self.http), has(self.kafka), has(self.redis), has(self.custom)].filter(x, x).size() == 1'
+                  - message: url is required with http, redis, headers or secretRef
                     rule: 'has(self.url) || has(self.kafka) || has(self.custom) || has(self.prometheus) && !has(self.headers) && !has(self.secretRef)'
                   - message: kafka requires target.averageValue, and takes neither url nor headers
                     rule: '!has(self.kafka) || !has(self.url) && !has(self.headers) && has(self.target.averageValue)'
+                  - message: redis takes no headers
+                    rule: '!has(self.redis) || !has(self.headers)'
                   - message: secretKeys requires secretRef
                     rule: '!has(self.secretKeys) || has(self.secretRef)'
                 maxItems: 8
@@ -949,6 +970,9 @@ spec:
                 description: The values of spec.triggers, refreshed every five minutes and with any other change.
                 items:
                   properties:
+                    activeReason:
+                      description: The reason why the trigger activates the workload regardless of its value.
+                      type: string
                     maxReplicas:
                       description: 'The most replicas that can share the load: the partition count of a Kafka trigger.'
                       format: int32
@@ -963,6 +987,9 @@ spec:
                       type: string
                     value:
                       description: The value as a decimal number, unless it is unavailable.
+                      type: string
+                    warning:
+                      description: What may be a mistake in the trigger, although its value is used.
                       type: string
                   type: object
                 type: array

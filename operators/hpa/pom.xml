@@ -39,6 +39,10 @@
       <groupId>com.ongres.scram</groupId>
       <artifactId>scram-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+    </dependency>
     <!-- Only for the standalone application: health and metrics. Applications that embed the controller bring their own. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -33,7 +33,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 @JsonClassDescription(
-        "Scales a workload on metrics, Prometheus queries, Kafka lag, HTTP endpoints and schedules, also to and from zero.")
+        "Scales a workload on metrics, Prometheus queries, Kafka lag, Redis queues, HTTP endpoints and schedules, also to and from zero.")
 @Group("davit.io")
 @Version("v1")
 @AdditionalPrinterColumn(name = "Active", jsonPath = ".status.conditions[?(@.type==\"Active\")].status")
@@ -64,7 +64,7 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
 
             @Size(max = 8)
             @JsonPropertyDescription(
-                    "Metrics that the operator reads from Prometheus, Kafka, an HTTP endpoint or a custom source.")
+                    "Metrics that the operator reads from Prometheus, Kafka, Redis, an HTTP endpoint or a custom source.")
             @Nullable
             List<Trigger> triggers,
 
@@ -274,6 +274,7 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
             @Nullable
             String history) {}
 
+    @JsonIgnoreProperties(ignoreUnknown = true)
     public record TriggerStatus(
             @JsonPropertyDescription("The name of the trigger.")
             String name,
@@ -287,7 +288,20 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
             @JsonPropertyDescription(
                     "The most replicas that can share the load: the partition count of a Kafka trigger.")
             @Nullable
-            Integer maxReplicas) {
+            Integer maxReplicas,
+
+            @JsonPropertyDescription("The reason why the trigger activates the workload regardless of its value.")
+            @Nullable
+            String activeReason,
+
+            @JsonPropertyDescription("What may be a mistake in the trigger, although its value is used.") @Nullable
+            String warning) {
+
+        /** Creates a status without {@code activeReason} and {@code warning}. */
+        public TriggerStatus(
+                String name, @Nullable String value, @Nullable String message, @Nullable Integer maxReplicas) {
+            this(name, value, message, maxReplicas, null, null);
+        }
 
         /** Creates the status of a trigger whose load any number of replicas can share. */
         public TriggerStatus(String name, @Nullable String value, @Nullable String message) {

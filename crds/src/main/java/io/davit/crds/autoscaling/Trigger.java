@@ -17,15 +17,17 @@ import org.jspecify.annotations.Nullable;
 
 /** A metric of an {@link Autoscaler} that the operator reads from its source, without a metrics API. */
 @ValidationRule(
-        value = "[has(self.prometheus), has(self.http), has(self.kafka), has(self.custom)].filter(x, x).size() == 1",
-        message = "specify exactly one of prometheus, http, kafka and custom")
+        value =
+                "[has(self.prometheus), has(self.http), has(self.kafka), has(self.redis), has(self.custom)].filter(x, x).size() == 1",
+        message = "specify exactly one of prometheus, http, kafka, redis and custom")
 @ValidationRule(
         value =
                 "has(self.url) || has(self.kafka) || has(self.custom) || has(self.prometheus) && !has(self.headers) && !has(self.secretRef)",
-        message = "url is required with http, headers or secretRef")
+        message = "url is required with http, redis, headers or secretRef")
 @ValidationRule(
         value = "!has(self.kafka) || !has(self.url) && !has(self.headers) && has(self.target.averageValue)",
         message = "kafka requires target.averageValue, and takes neither url nor headers")
+@ValidationRule(value = "!has(self.redis) || !has(self.headers)", message = "redis takes no headers")
 @ValidationRule(value = "!has(self.secretKeys) || has(self.secretRef)", message = "secretKeys requires secretRef")
 public record Trigger(
         @NotNull
@@ -54,7 +56,7 @@ public record Trigger(
 
         @JsonPropertyDescription(
                 "A Secret in this namespace with the label hpa.davit.io/credentials=true. Its keys are token,"
-                        + " username and password, ca.crt, tls.crt and tls.key, and header.NAME.")
+                        + " username and password, connection-url, ca.crt, tls.crt and tls.key, and header.NAME.")
         @Nullable
         LocalObjectReference secretRef,
 
@@ -71,7 +73,40 @@ public record Trigger(
         @JsonPropertyDescription(
                 "The keys of the Secret by their use, such as {token: api-key}. If set, its other keys are ignored.")
         @Nullable
-        Map<String, String> secretKeys) {
+        Map<String, String> secretKeys,
+
+        @JsonPropertyDescription(
+                "Reads the backlog of a Redis list or stream. The url has the form rediss://HOST:PORT/DATABASE, or redis:// without TLS.")
+        @Nullable
+        Redis redis) {
+
+    /** Creates a trigger without {@code redis}. */
+    public Trigger(
+            String name,
+            @Nullable Prometheus prometheus,
+            @Nullable Http http,
+            @Nullable Custom custom,
+            @Nullable String url,
+            @Nullable Map<String, String> headers,
+            @Nullable LocalObjectReference secretRef,
+            Target target,
+            @Nullable Quantity activationThreshold,
+            @Nullable Kafka kafka,
+            @Nullable Map<String, String> secretKeys) {
+        this(
+                name,
+                prometheus,
+                http,
+                custom,
+                url,
+                headers,
+                secretRef,
+                target,
+                activationThreshold,
+                kafka,
+                secretKeys,
+                null);
+    }
 
     /** Creates a trigger without {@code kafka} and {@code secretKeys}. */
     public Trigger(
@@ -91,7 +126,17 @@ public record Trigger(
             @NotBlank
             @Size(max = 8192)
             @JsonPropertyDescription("An instant query. The values of its series are added up.")
-            String query) {}
+            String query,
+
+            @JsonPropertyDescription("If true, NaN and infinite values count as zero instead of as missing data.")
+            @Nullable
+            Boolean nonFiniteAsZero) {
+
+        /** Creates a query whose NaN and infinite values count as missing data. */
+        public Prometheus(String query) {
+            this(query, null);
+        }
+    }
 
     public record Http(
             @NotNull
@@ -127,7 +172,7 @@ public record Trigger(
 
             @Pattern(regexp = "earliest|latest")
             @JsonPropertyDescription(
-                    "The consumers' auto.offset.reset: earliest (the default) or latest. Without a committed offset, the lag of a partition is its length with earliest, and 1 with latest.")
+                    "The consumers' auto.offset.reset: earliest (the default) or latest. Without a committed offset, the lag of a partition is its length with earliest. With latest, it is 1 and activates the workload.")
             String offsetResetPolicy,
 
             @JsonPropertyDescription("If true, the trigger may recommend more replicas than there are partitions.")
@@ -153,6 +198,19 @@ public record Trigger(
                     Objects.requireNonNullElse(allowIdleConsumers, false));
         }
     }
+
+    public record Redis(
+            @NotBlank
+            @Size(max = 1024)
+            @JsonPropertyDescription(
+                    "The key of a list, stream, set, sorted set or hash. A key that does not exist is empty.")
+            String key,
+
+            @Size(min = 1, max = 255)
+            @JsonPropertyDescription(
+                    "A consumer group of the stream. If set, only the entries that it has not acknowledged count.")
+            @Nullable
+            String consumerGroup) {}
 
     public record Custom(
             @NotBlank @JsonPropertyDescription("The type of the TriggerSource.")

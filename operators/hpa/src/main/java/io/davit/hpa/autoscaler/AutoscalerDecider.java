@@ -90,6 +90,7 @@ final class AutoscalerDecider {
         }
 
         String activity = window.map(open -> "the schedule '%s' is open".formatted(open.start()))
+                .or(metrics::activeReason)
                 .or(() -> findActivationReason(results))
                 .orElse(null);
         String failure = results.stream()

@@ -7,6 +7,7 @@ import io.davit.hpa.decision.Sample;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.kafka.BrokerAddress;
 import io.davit.hpa.recording.LoadSeries;
+import io.davit.hpa.redis.RedisServer;
 import io.davit.operator.client.ApiResource;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
@@ -168,7 +169,9 @@ public final class AutoscalerValidation {
             require(kafka.sasl() == null || trigger.secretRef() != null, path + ".kafka.sasl: requires a secretRef");
         }
         String url = trigger.url();
-        if (url != null) {
+        if (url != null && trigger.redis() != null) {
+            validateParsable(path + ".url: ", () -> RedisServer.parseUrl(url));
+        } else if (url != null) {
             validateParsable(path + ".url: ", () -> Endpoint.parseUrl(url));
         }
         if (trigger.headers() != null) {

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,5 +59,12 @@ public record TriggerMetrics(List<TriggerStatus> triggers, Metrics delegate, Ins
             }
         }
         return delegate.externalMetric(namespace, metric);
+    }
+
+    @Override
+    public Optional<String> activeReason() {
+        return triggers.stream()
+                .flatMap(each -> Stream.ofNullable(each.activeReason()))
+                .findFirst();
     }
 }

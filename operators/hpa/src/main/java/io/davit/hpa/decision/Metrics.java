@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReferenc
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the metrics for a scaling decision. */
@@ -38,4 +39,9 @@ public interface Metrics {
 
     /** Returns an external metric, which may have several values. */
     List<Sample> externalMetric(String namespace, MetricIdentifier metric) throws MissingException;
+
+    /** Returns the reason why the workload must run whatever the values are. */
+    default Optional<String> activeReason() {
+        return Optional.empty();
+    }
 }

@@ -10,7 +10,6 @@ import java.net.InetAddress;
 import java.net.ProxySelector;
 import java.net.Socket;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -140,12 +139,9 @@ public final class BoundedHttpClient implements AutoCloseable {
         HttpUriRequestBase request = new HttpUriRequestBase(
                 form == null ? "GET" : "POST",
                 URI.create(endpoint + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery())));
-        if (url.getRawUserInfo() != null) {
-            String[] parts = url.getRawUserInfo().split(":", 2);
-            request.setHeader(
-                    "Authorization",
-                    Endpoint.basicAuthorization(decode(parts[0]), parts.length > 1 ? decode(parts[1]) : ""));
-        }
+        Endpoint.Login.of(url)
+                .ifPresent(login -> request.setHeader(
+                        "Authorization", Endpoint.basicAuthorization(login.username(), login.password())));
         endpoint.headers().forEach(request::setHeader);
         if (form != null) {
             request.setEntity(new StringEntity(form, ContentType.create("application/x-www-form-urlencoded")));
@@ -153,10 +149,6 @@ public final class BoundedHttpClient implements AutoCloseable {
         HttpClientContext context = HttpClientContext.create();
         context.setUserToken(endpoint.tls()); // the pool leases a connection only to an equal token
         return client.execute(request, context, response -> readResponse(request, response));
-    }
-
-    private static String decode(String text) {
-        return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     private Response readResponse(HttpUriRequestBase request, ClassicHttpResponse response) throws IOException {

@@ -5,12 +5,14 @@ import io.davit.pki.Credential;
 import io.davit.pki.Pem;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,25 @@ public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
         @Override
         public String toString() {
             return "Tls";
+        }
+    }
+
+    /** The user information of a URL. */
+    public record Login(String username, String password) {
+
+        public static Optional<Login> of(URI url) {
+            return Optional.ofNullable(url.getRawUserInfo())
+                    .map(text -> text.split(":", 2))
+                    .map(parts -> new Login(decode(parts[0]), parts.length > 1 ? decode(parts[1]) : ""));
+        }
+
+        private static String decode(String text) {
+            return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public String toString() {
+            return "Login";
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class EndpointAllowlist {
 
     private static final Pattern ENTRY_PATTERN = Pattern.compile(
-            "(?<scheme>https?|kafka)://(?<host>(?:\\*\\.)?[-a-zA-Z0-9.{}]+|\\[[0-9a-fA-F:]+])(?::(?<port>\\d{1,5}|\\*))?(?<path>/[^?#*]*)?");
+            "(?<scheme>https?|kafka|rediss?)://(?<host>(?:\\*\\.)?[-a-zA-Z0-9.{}]+|\\[[0-9a-fA-F:]+])(?::(?<port>\\d{1,5}|\\*))?(?<path>/[^?#*]*)?");
     private static final String NAMESPACE_PLACEHOLDER = "{namespace}";
     private static final int ANY_PORT = -1;
 
@@ -80,6 +80,7 @@ public final class EndpointAllowlist {
             return switch (scheme) {
                 case "https" -> 443;
                 case "kafka" -> 9092;
+                case "redis", "rediss" -> 6379;
                 default -> 80;
             };
         }

@@ -117,7 +117,7 @@ record AutoscalerEvaluator(
         boolean hasScaled = ableToScale.getReason().equals("SucceededRescale");
         return new Evaluation(
                 AutoscalerStatuses.afterDecision(spec, before, decision, hasScaled, values, now),
-                Stream.concat(Stream.of(ableToScale), Evaluation.conditionsFor(autoscaler, decision).stream())
+                Stream.concat(Stream.of(ableToScale), Evaluation.conditionsFor(autoscaler, decision, values).stream())
                         .toList());
     }
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The status and conditions that result from one evaluation of an Autoscaler. */
@@ -39,16 +40,24 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
     }
 
     /** Returns the conditions that follow from a decision, whether or not it is carried out. */
-    static List<Condition> conditionsFor(Autoscaler autoscaler, AutoscalerDecision decision) {
+    static List<Condition> conditionsFor(
+            Autoscaler autoscaler, AutoscalerDecision decision, List<Autoscaler.TriggerStatus> triggers) {
         if (AutoscalerSpecs.isPaused(autoscaler)) {
             return List.of(condition(SCALING_ACTIVE_CONDITION, false, PAUSED_REASON, decision.reason()));
         }
         List<Condition> conditions = new ArrayList<>();
         String failure = decision.failureMessage();
+        String warnings = triggers.stream()
+                .filter(each -> each.warning() != null)
+                .map(each -> "; " + each.name() + ": " + each.warning())
+                .collect(Collectors.joining());
         conditions.add(
                 failure == null
                         ? condition(
-                                SCALING_ACTIVE_CONDITION, true, "ValidMetricFound", "the replica count was calculated")
+                                SCALING_ACTIVE_CONDITION,
+                                true,
+                                "ValidMetricFound",
+                                "the replica count was calculated" + warnings)
                         : condition(SCALING_ACTIVE_CONDITION, false, "FailedGetMetric", failure));
         String activity = decision.activeReason();
         if (activity != null) {

@@ -67,8 +67,8 @@ public record PrometheusApi(
     }
 
     /** Returns the sum of the query's series at each step at which it has any. */
-    public Map<Instant, Double> queryRange(String query, Instant from, Instant to, Duration step)
-            throws MissingException {
+    public Map<Instant, Double> queryRange(
+            String query, Instant from, Instant to, Duration step, boolean nonFiniteAsZero) throws MissingException {
         Map<Instant, Double> sums = new HashMap<>();
         try {
             for (Instant start = from; !start.isAfter(to); start = start.plus(step.multipliedBy(POINTS_PER_REQUEST))) {
@@ -82,9 +82,11 @@ public record PrometheusApi(
                     throw new MissingException(gap);
                 }
                 for (JsonNode series : body.path("data").path("result")) {
-                    series.path("values")
-                            .forEach(point -> sums.merge(
-                                    parseTime(point), parseNumber(point.path(1).asText()), Double::sum));
+                    for (JsonNode point : series.path("values")) {
+                        double value = parseNumber(point.path(1).asText());
+                        sums.merge(
+                                parseTime(point), nonFiniteAsZero && !Double.isFinite(value) ? 0 : value, Double::sum);
+                    }
                 }
             }
         } catch (MissingException e) {

@@ -52,6 +52,15 @@ public final class QueryResult {
         return new QueryResult(selected, incompleteReason);
     }
 
+    /** Returns the result with zero in place of each NaN or infinite value. */
+    public QueryResult withNonFiniteAsZero() {
+        return new QueryResult(
+                series.stream()
+                        .map(each -> each.isFinite() ? each : new PrometheusSeries(each.labels(), 0, each.timestamp()))
+                        .toList(),
+                incompleteReason);
+    }
+
     /** Returns the finite values. They have a {@linkplain Sample#gap gap} if another series is not finite. */
     public List<Sample> samples() {
         String missing = series.stream()

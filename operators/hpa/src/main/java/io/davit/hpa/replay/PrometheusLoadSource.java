@@ -45,15 +45,18 @@ public record PrometheusLoadSource(Prometheus server, Instant from, Instant to, 
     /** The values of a trigger without a query come from the operator's own metrics. */
     Map<String, LoadSeries> read(Autoscaler autoscaler, Map<String, Long> requests) {
         String namespace = autoscaler.getMetadata().getNamespace();
-        Map<String, String> customQueries = new HashMap<>();
+        Map<String, Trigger.Prometheus> customQueries = new HashMap<>();
         for (Trigger trigger : AutoscalerSpecs.triggers(autoscaler.getSpec())) {
             customQueries.put(
                     "External/" + trigger.name(),
                     trigger.prometheus() != null
-                            ? trigger.prometheus().query()
-                            : "max(davit_autoscaler_trigger_value{namespace='%s',autoscaler='%s',trigger='%s'})"
-                                    .formatted(
-                                            namespace, autoscaler.getMetadata().getName(), trigger.name()));
+                            ? trigger.prometheus()
+                            : new Trigger.Prometheus(
+                                    "max(davit_autoscaler_trigger_value{namespace='%s',autoscaler='%s',trigger='%s'})"
+                                            .formatted(
+                                                    namespace,
+                                                    autoscaler.getMetadata().getName(),
+                                                    trigger.name())));
         }
         return read(namespace, AutoscalerSpecs.asHpa(autoscaler.getSpec()), customQueries, requests);
     }
@@ -66,7 +69,7 @@ public record PrometheusLoadSource(Prometheus server, Instant from, Instant to, 
     private Map<String, LoadSeries> read(
             String namespace,
             HorizontalPodAutoscalerSpec spec,
-            Map<String, String> customQueries,
+            Map<String, Trigger.Prometheus> customQueries,
             Map<String, Long> requests) {
         List<String> names =
                 spec.getMetrics().stream().map(PrometheusLoadSource::metricName).toList();
@@ -97,14 +100,15 @@ public record PrometheusLoadSource(Prometheus server, Instant from, Instant to, 
     }
 
     private Map<Instant, Double> query(
-            String namespace, String name, @Nullable String customQuery, String description) {
-        String query = queries.getOrDefault(name, customQuery);
+            String namespace, String name, Trigger.@Nullable Prometheus customQuery, String description) {
+        String query = queries.getOrDefault(name, customQuery == null ? null : customQuery.query());
+        boolean nonFiniteAsZero = customQuery != null && Boolean.TRUE.equals(customQuery.nonFiniteAsZero());
         if (query == null) {
             throw new ReplayException("specify --query %s=PROMQL for %s".formatted(name, description));
         }
         try {
-            Map<Instant, Double> values =
-                    server.apiForNamespace(namespace).queryRange(query, from, to, Simulation.SYNC_PERIOD);
+            Map<Instant, Double> values = server.apiForNamespace(namespace)
+                    .queryRange(query, from, to, Simulation.SYNC_PERIOD, nonFiniteAsZero);
             if (values.values().stream().noneMatch(Double::isFinite)) {
                 throw new ReplayException(
                         "Prometheus has no value for %s between %s and %s: specify another query with --query %s=PROMQL"

@@ -4,11 +4,14 @@ import io.davit.crds.autoscaling.Trigger;
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.kafka.KafkaSecurity;
+import io.davit.hpa.redis.RedisServer;
 import io.davit.operator.Resources;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +27,9 @@ final class TriggerCredentials {
     static final String CREDENTIALS_LABEL = "hpa.davit.io/credentials";
 
     private static final String HEADER_KEY_PREFIX = "header.";
-    private static final List<String> CREDENTIAL_KEYS = List.of("token", "username", "ca.crt", "tls.crt");
+    private static final String CONNECTION_URL_KEY = "connection-url";
+    private static final List<String> CREDENTIAL_KEYS =
+            List.of("token", "username", CONNECTION_URL_KEY, "ca.crt", "tls.crt");
 
     private final String secretName;
     private final Map<String, String> data;
@@ -75,6 +80,24 @@ final class TriggerCredentials {
         return new TriggerCredentials(secretName, Map.copyOf(selected));
     }
 
+    /** Defaults the username and password to those in a connection URL, whose other parts are ignored. */
+    TriggerCredentials withLoginOfConnectionUrl() throws MissingException {
+        String url = data.get(CONNECTION_URL_KEY);
+        if (url == null) {
+            return this;
+        }
+        Map<String, String> all = new HashMap<>(data);
+        try {
+            Endpoint.Login.of(new URI(url.strip()).parseServerAuthority()).ifPresent(login -> {
+                all.putIfAbsent("username", login.username());
+                all.putIfAbsent("password", login.password());
+            });
+        } catch (URISyntaxException e) {
+            throw invalidSecretError("has an invalid " + CONNECTION_URL_KEY + ": " + e.getReason());
+        }
+        return new TriggerCredentials(secretName, Map.copyOf(all));
+    }
+
     Map<String, String> data() {
         return data;
     }
@@ -99,6 +122,14 @@ final class TriggerCredentials {
             throw invalidSecretError("must have a username and a password for SASL");
         }
         return new KafkaSecurity(kafka.tls() ? tls() : null, kafka.sasl(), username, password());
+    }
+
+    RedisServer toRedisServer(Trigger trigger) throws MissingException {
+        URI url = RedisServer.parseUrl(Objects.requireNonNull(trigger.url()));
+        return new RedisServer(
+                new Endpoint(url, Map.of(), tls()),
+                data.getOrDefault("username", "").strip(),
+                password());
     }
 
     private Endpoint.Tls tls() throws MissingException {

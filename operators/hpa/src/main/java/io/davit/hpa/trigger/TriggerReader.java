@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
 import io.davit.crds.autoscaling.Trigger;
+import io.davit.hpa.connection.ConnectionPool;
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
 import io.davit.hpa.http.BoundedHttpClient;
@@ -15,6 +16,8 @@ import io.davit.hpa.kafka.ConsumerLag;
 import io.davit.hpa.prometheus.Prometheus;
 import io.davit.hpa.prometheus.PrometheusApi;
 import io.davit.hpa.prometheus.QueryResult;
+import io.davit.hpa.redis.RedisBacklog;
+import io.davit.hpa.redis.RedisConnection;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.client.Messages;
 import java.io.IOException;
@@ -44,6 +47,7 @@ public final class TriggerReader implements AutoCloseable {
     private final EndpointAllowlist allowlist;
     private final BoundedHttpClient http;
     private final BrokerPool brokerPool;
+    private final ConnectionPool<RedisConnection> redisPool;
     private final @Nullable Prometheus defaultPrometheus;
     private final Map<String, TriggerSource> sourcesByType;
     private final Duration timeout;
@@ -67,6 +71,7 @@ public final class TriggerReader implements AutoCloseable {
         this.maxSampleAge = maxSampleAge;
         this.http = new BoundedHttpClient(allowlist);
         this.brokerPool = new BrokerPool(allowlist, timeout.dividedBy(2));
+        this.redisPool = new ConnectionPool<>(allowlist, timeout.dividedBy(2));
     }
 
     /** Reads all triggers concurrently. A failure is reported in the trigger's status. */
@@ -92,9 +97,16 @@ public final class TriggerReader implements AutoCloseable {
     private TriggerStatus read(ClusterClient api, String namespace, Trigger trigger) throws Exception {
         TriggerCredentials credentials =
                 TriggerCredentials.read(api, namespace, trigger.secretRef()).selectKeys(trigger.secretKeys());
+        if (trigger.custom() == null) {
+            credentials = credentials.withLoginOfConnectionUrl();
+        }
         DefaultTriggerRequest request = new DefaultTriggerRequest(namespace, trigger, credentials);
         if (trigger.prometheus() != null) {
-            QueryResult result = request.query(trigger.prometheus().query()).select(null);
+            QueryResult raw = request.query(trigger.prometheus().query());
+            QueryResult result = (Boolean.TRUE.equals(trigger.prometheus().nonFiniteAsZero())
+                            ? raw.withNonFiniteAsZero()
+                            : raw)
+                    .select(null);
             return toStatus(
                     trigger,
                     result.sum(),
@@ -106,8 +118,20 @@ public final class TriggerReader implements AutoCloseable {
             return new TriggerStatus(
                     trigger.name(),
                     Long.toString(lag.recordCount()),
-                    lag.incompleteReason() == null ? null : sanitizeMessage(lag.incompleteReason()),
-                    kafka.allowIdleConsumers() ? null : lag.partitionCount());
+                    sanitizeMessage(lag.incompleteReason()),
+                    kafka.allowIdleConsumers() ? null : lag.partitionCount(),
+                    lag.needsConsumer()
+                            ? "group %s lacks a valid offset, and would skip new records"
+                                    .formatted(kafka.consumerGroup())
+                            : null,
+                    sanitizeMessage(lag.warning()));
+        }
+        Trigger.Redis redis = trigger.redis();
+        if (redis != null) {
+            RedisBacklog backlog = redisPool.exchange(
+                    namespace, credentials.toRedisServer(trigger), connection -> RedisBacklog.read(connection, redis));
+            return new TriggerStatus(
+                    trigger.name(), toDecimal((double) backlog.entryCount()), null, null, null, backlog.warning());
         }
         if (trigger.http() != null) {
             return toStatus(trigger, extractNumber(request.get(), trigger.http().jsonPointer()), null);
@@ -121,21 +145,27 @@ public final class TriggerReader implements AutoCloseable {
         return toStatus(trigger, source.read(request), null);
     }
 
-    /** Many servers report an unknown value as -1. */
     private static TriggerStatus toStatus(Trigger trigger, double value, @Nullable String gap) throws MissingException {
+        return new TriggerStatus(trigger.name(), toDecimal(value), sanitizeMessage(gap));
+    }
+
+    /** Many servers report an unknown value as -1. */
+    private static String toDecimal(double value) throws MissingException {
         if (!Double.isFinite(value) || value < 0) {
             throw new MissingException("the value " + value + " is not a non-negative number");
         }
         // Drops floating-point noise, then rounds up to the smallest quantity, so that some load never becomes none.
-        String decimal = BigDecimal.valueOf(Math.min(value, MAX_VALUE))
+        return BigDecimal.valueOf(Math.min(value, MAX_VALUE))
                 .round(new MathContext(14))
                 .setScale(9, RoundingMode.CEILING)
                 .stripTrailingZeros()
                 .toPlainString();
-        return new TriggerStatus(trigger.name(), decimal, gap == null ? null : sanitizeMessage(gap));
     }
 
-    private static String sanitizeMessage(String text) {
+    private static @Nullable String sanitizeMessage(@Nullable String text) {
+        if (text == null) {
+            return null;
+        }
         return Messages.redact(
                 text.length() <= MAX_MESSAGE_LENGTH ? text : text.substring(0, MAX_MESSAGE_LENGTH) + "…");
     }
@@ -162,6 +192,7 @@ public final class TriggerReader implements AutoCloseable {
     public void close() {
         http.close();
         brokerPool.close();
+        redisPool.close();
     }
 
     private final class DefaultTriggerRequest implements TriggerRequest {

@@ -7,7 +7,7 @@ package io.davit.hpa.trigger;
  */
 public interface TriggerSource {
 
-    /** Returns the name by which triggers select this source, such as {@code redis}. */
+    /** Returns the name by which triggers select this source, such as {@code sqs}. */
     String type();
 
     /**

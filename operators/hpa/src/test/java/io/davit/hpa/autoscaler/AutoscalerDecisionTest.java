@@ -67,6 +67,7 @@ class AutoscalerDecisionTest {
     private Instant now = Instant.parse("2026-03-01T12:00:00Z");
     private int replicas;
     private @Nullable Integer partitions;
+    private @Nullable String activeReason;
     private List<Pod> pods = List.of();
 
     static Autoscaler.Spec parseSpec(String fields) {
@@ -86,7 +87,12 @@ class AutoscalerDecisionTest {
                 new Workload("shop", replicas, replicas, new LabelSelector(), pods),
                 new TriggerMetrics(
                         List.of(new TriggerStatus(
-                                "queue", value, value == null ? "connection refused" : gap, partitions)),
+                                "queue",
+                                value,
+                                value == null ? "connection refused" : gap,
+                                partitions,
+                                activeReason,
+                                null)),
                         STUB_METRICS_APIS,
                         now),
                 state,
@@ -268,5 +274,18 @@ class AutoscalerDecisionTest {
                 .singleElement()
                 .asString()
                 .contains(error);
+    }
+
+    @Test
+    void aTriggerCanRequireAConsumerBelowItsActivationThreshold() {
+        assertThat(evaluateAfter(1, "1")).isZero();
+
+        activeReason = "the group has no offset";
+        assertThat(evaluateAfter(1, "1")).isOne();
+        assertThat(evaluateAfter(60, "1")).isOne();
+
+        activeReason = null;
+        assertThat(evaluateAfter(1, "1")).isOne();
+        assertThat(evaluateAfter(60, "1")).isZero();
     }
 }

@@ -188,7 +188,7 @@ class PrometheusTest {
         Instant from = Instant.parse("2026-03-01T00:00:00Z");
 
         assertThat(client.apiForNamespace("default")
-                        .queryRange("time()", from, from.plus(Duration.ofDays(7)), Duration.ofSeconds(15)))
+                        .queryRange("time()", from, from.plus(Duration.ofDays(7)), Duration.ofSeconds(15), false))
                 .hasSize(7 * 24 * 240 + 1)
                 .allSatisfy((time, value) -> assertThat(value.longValue()).isEqualTo(time.getEpochSecond()));
     }
