@@ -135,8 +135,13 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private static String collectionPath(String kind, String namespace) {
-        return (kind.equals("Secret") ? "/api/v1" : KEDA_API_PATH)
-                + (namespace.isEmpty() ? "" : "/namespaces/" + namespace) + "/" + kind.toLowerCase(Locale.ROOT) + "s";
+        String api = switch (kind) {
+            case "Secret", "ConfigMap" -> "/api/v1";
+            case "Deployment", "StatefulSet" -> "/apis/apps/v1";
+            default -> KEDA_API_PATH;
+        };
+        return api + (namespace.isEmpty() ? "" : "/namespaces/" + namespace) + "/" + kind.toLowerCase(Locale.ROOT)
+                + "s";
     }
 
     private int convert(List<ObjectNode> objects, KedaObjects referenced) {

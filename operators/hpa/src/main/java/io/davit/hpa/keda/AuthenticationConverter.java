@@ -1,10 +1,10 @@
 package io.davit.hpa.keda;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import io.davit.hpa.keda.ParameterSource.DataKey;
+import io.davit.hpa.keda.ParameterSource.Literal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,13 +14,11 @@ final class AuthenticationConverter {
 
     private static final String AUTHENTICATION_REF_FIELD = "authenticationRef";
 
-    private record SecretKeyRef(String secret, String key) {}
-
     private final ConversionContext context;
     private final KedaFieldReader trigger;
     private final String secretNamespace;
-    private final Map<String, SecretKeyRef> unmappedSecretKeys = new TreeMap<>();
-    private final Map<String, SecretKeyRef> mappedSecretKeys = new TreeMap<>();
+    private final Map<String, ParameterSource> unmappedSecretKeys = new TreeMap<>();
+    private final Map<String, ParameterSource> mappedSecretKeys = new TreeMap<>();
 
     AuthenticationConverter(ConversionContext context, KedaFieldReader trigger) {
         this.context = context;
@@ -44,7 +42,11 @@ final class AuthenticationConverter {
         for (KedaFieldReader entry : spec.readList("secretTargetRef")) {
             unmappedSecretKeys.put(
                     entry.readRequiredString("parameter"),
-                    new SecretKeyRef(entry.readRequiredString("name"), entry.readRequiredString("key")));
+                    new DataKey(
+                            "Secret",
+                            secretNamespace,
+                            entry.readRequiredString("name"),
+                            entry.readRequiredString("key")));
         }
         if (!spec.consume("podIdentity").path("provider").asText("none").equals("none")) {
             spec.addError("podIdentity", "has no equivalent: use a proxy that authenticates with the cloud provider");
@@ -52,32 +54,60 @@ final class AuthenticationConverter {
         spec.rejectUnreadFields();
     }
 
-    /** Returns a parameter that KEDA keeps in a Secret, but that is not a credential. */
-    String readParameter(String parameter, String fallback) {
-        SecretKeyRef source = unmappedSecretKeys.remove(parameter);
-        if (source == null) {
-            return fallback;
+    /** Adds the parameters that the trigger's metadata has, directly or as {@code NAMEFromEnv}. */
+    void addFromMetadata(KedaFieldReader metadata, String... parameters) {
+        for (String parameter : parameters) {
+            String field = parameter + "FromEnv";
+            String variable = metadata.readString(field, "");
+            if (metadata.has(parameter)) {
+                unmappedSecretKeys.put(
+                        parameter,
+                        new Literal(
+                                "ScaledObject",
+                                context.scaledObject.at("/metadata/name").asText(),
+                                metadata.pathOf(parameter),
+                                metadata.readRequiredString(parameter)));
+            } else if (!variable.isEmpty() && !has(parameter)) {
+                new TargetEnvironment(context)
+                        .find(variable)
+                        .ifPresentOrElse(
+                                source -> unmappedSecretKeys.put(parameter, source),
+                                () -> metadata.addError(
+                                        field,
+                                        "cannot resolve %s: the target Deployment or StatefulSet must be readable, and set it to a constant or from a Secret or ConfigMap"
+                                                .formatted(variable)));
+            }
         }
-        Optional<String> value = context.find("Secret", secretNamespace, source.secret())
-                .flatMap(secret -> secretValue(secret, source.key()));
+    }
+
+    boolean has(String parameter) {
+        return unmappedSecretKeys.containsKey(parameter);
+    }
+
+    /** Returns a parameter that KEDA may keep in a Secret, but that is not a credential. */
+    String readParameter(String parameter, String fallback) {
+        String value = peekParameter(parameter).orElse(fallback);
+        ignoreParameter(parameter);
+        return value;
+    }
+
+    /** Returns a parameter, which can still be mapped. */
+    Optional<String> peekParameter(String parameter) {
+        ParameterSource source = unmappedSecretKeys.get(parameter);
+        if (source == null) {
+            return Optional.empty();
+        }
+        Optional<String> value = source.read(context);
         if (value.isEmpty()) {
             trigger.addError(
                     AUTHENTICATION_REF_FIELD,
-                    "the parameter %s is in the key %s of Secret %s, which is missing or unreadable"
-                            .formatted(parameter, source.key(), source.secret()));
+                    "the parameter %s is in %s, which is missing or unreadable".formatted(parameter, source));
         }
-        return value.orElse(fallback).strip();
+        return value.map(String::strip);
     }
 
-    private static Optional<String> secretValue(JsonNode secret, String key) {
-        try {
-            return Optional.ofNullable(secret.path("stringData").path(key).textValue())
-                    .or(() -> Optional.ofNullable(secret.path("data").path(key).textValue())
-                            .map(encoded ->
-                                    new String(Base64.getDecoder().decode(encoded.strip()), StandardCharsets.UTF_8)));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+    void ignoreParameter(String parameter) {
+        unmappedSecretKeys.remove(parameter);
     }
 
     void mapRequiredParameter(String parameter, String targetKey) {
@@ -89,7 +119,7 @@ final class AuthenticationConverter {
     }
 
     void mapOptionalParameter(String parameter, String targetKey) {
-        SecretKeyRef source = unmappedSecretKeys.remove(parameter);
+        ParameterSource source = unmappedSecretKeys.remove(parameter);
         if (source != null) {
             mappedSecretKeys.put(targetKey, source);
         }
@@ -98,6 +128,12 @@ final class AuthenticationConverter {
     void mapPassword() {
         mapRequiredParameter("username", "username");
         mapOptionalParameter("password", "password");
+    }
+
+    void mapOptionalTls() {
+        mapOptionalParameter("ca", "ca.crt");
+        mapOptionalParameter("cert", "tls.crt");
+        mapOptionalParameter("key", "tls.key");
     }
 
     void mapCertificate() {
@@ -114,16 +150,23 @@ final class AuthenticationConverter {
                 .keySet()
                 .forEach(parameter ->
                         trigger.warn(AUTHENTICATION_REF_FIELD, "the parameter %s is not used".formatted(parameter)));
-        List<String> secrets = mappedSecretKeys.values().stream()
-                .map(SecretKeyRef::secret)
-                .distinct()
-                .toList();
-        if (secrets.isEmpty()) {
+        if (mappedSecretKeys.isEmpty()) {
             return;
         }
-        String name = secrets.getFirst();
-        if (secrets.size() == 1 && secretNamespace.equals(context.namespace)) {
-            mappedSecretKeys.forEach((targetKey, source) ->
+        Map<String, DataKey> local = new TreeMap<>();
+        mappedSecretKeys.forEach((targetKey, source) -> {
+            if (source instanceof DataKey key
+                    && key.isSecret()
+                    && key.namespace().equals(context.namespace)) {
+                local.put(targetKey, key);
+            }
+        });
+        List<String> secrets =
+                local.values().stream().map(DataKey::name).distinct().toList();
+        String name;
+        if (secrets.size() == 1 && local.size() == mappedSecretKeys.size()) {
+            name = secrets.getFirst();
+            local.forEach((targetKey, source) ->
                     converted.withObjectProperty("secretKeys").put(targetKey, source.key()));
         } else {
             name = context.scaledObject.at("/metadata/name").asText() + "-trigger-" + number;
@@ -140,14 +183,29 @@ final class AuthenticationConverter {
     private String createSecretCommand(String name) {
         StringBuilder command = new StringBuilder(
                 kubectlCommand(context.namespace) + " create secret generic " + requireShellSafe(name));
-        mappedSecretKeys.forEach((targetKey, source) -> command.append(
-                " --from-file=%s=<(%s get secret %s -o go-template='{{index .data \"%s\" | base64decode}}')"
-                        .formatted(
-                                requireShellSafe(targetKey),
-                                kubectlCommand(secretNamespace),
-                                requireShellSafe(source.secret()),
-                                requireShellSafe(source.key()))));
+        mappedSecretKeys.forEach((targetKey, source) ->
+                command.append(" --from-file=%s=<(%s)".formatted(requireShellSafe(targetKey), printCommand(source))));
         return command.toString();
+    }
+
+    private String printCommand(ParameterSource source) {
+        return switch (source) {
+            case DataKey key ->
+                "%s get %s %s -o go-template='{{index .data \"%s\"%s}}'"
+                        .formatted(
+                                kubectlCommand(key.namespace()),
+                                key.kind().toLowerCase(Locale.ROOT),
+                                requireShellSafe(key.name()),
+                                requireShellSafe(key.key()),
+                                key.isSecret() ? " | base64decode" : "");
+            case Literal field ->
+                "%s get %s %s -o jsonpath='{.%s}'"
+                        .formatted(
+                                kubectlCommand(context.namespace),
+                                field.kind().toLowerCase(Locale.ROOT),
+                                requireShellSafe(field.name()),
+                                field.path());
+        };
     }
 
     private String kubectlCommand(String namespace) {

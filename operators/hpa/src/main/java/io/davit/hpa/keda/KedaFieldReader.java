@@ -26,6 +26,10 @@ final class KedaFieldReader {
         this.context = context;
     }
 
+    String pathOf(String name) {
+        return path + "." + name;
+    }
+
     boolean has(String name) {
         JsonNode value = node.path(name);
         return value.isContainerNode() ? !value.isEmpty() : !value.asText("").isBlank();

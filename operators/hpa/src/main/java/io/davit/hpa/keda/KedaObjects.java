@@ -10,7 +10,7 @@ public interface KedaObjects {
     /**
      * Returns an object, or empty if it is absent or may not be read.
      *
-     * @param kind TriggerAuthentication, ClusterTriggerAuthentication or Secret
+     * @param kind TriggerAuthentication, ClusterTriggerAuthentication, Secret, ConfigMap, Deployment or StatefulSet
      * @param namespace empty for a cluster-scoped object, or if the manifest has none
      */
     Optional<Map<?, ?>> find(String kind, String namespace, String name);

@@ -67,7 +67,7 @@ final class ScaledObjectConverter {
         if (kind.matches(".*(s|x|ch|sh|[^aeiou]y)")) {
             target.warn("kind", "set scaleTargetRef.resource to the plural of " + kind);
         }
-        target.consume("envSourceContainerName"); // the parameters that use it are rejected
+        target.consume("envSourceContainerName"); // see TargetEnvironment
     }
 
     private void convertReplicaBounds() {

@@ -3,9 +3,11 @@ package io.davit.hpa.keda;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.kafka.BrokerAddress;
+import io.davit.hpa.redis.RedisServer;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -36,6 +38,9 @@ final class TriggerConverter {
             case "prometheus" -> convertTrigger(name, this::convertPrometheus);
             case "metrics-api" -> convertTrigger(name, this::convertHttp);
             case "kafka", "apache-kafka" -> convertTrigger(name, this::convertKafka);
+            case "redis" -> convertTrigger(name, this::convertRedisList);
+            case "redis-streams" -> convertTrigger(name, this::convertRedisStream);
+            case "rabbitmq" -> convertTrigger(name, this::convertRabbitMq);
             default -> {
                 source.addError(
                         "type",
@@ -143,7 +148,8 @@ final class TriggerConverter {
         String query = metadata.readRequiredString("query");
         boolean isNeverEmpty =
                 query.endsWith("or vector(0)") || query.startsWith("scalar(") || query.matches("[0-9.]+");
-        if (metadata.readBoolean("ignoreNullValues", true) && !isNeverEmpty) {
+        boolean ignoresNullValues = metadata.readBoolean("ignoreNullValues", true);
+        if (ignoresNullValues && !isNeverEmpty) {
             // No operator has a lower precedence, but a comment extends to the end of its line.
             query += (query.contains("#") ? "\n" : " ") + "or vector(0)";
             metadata.warn(
@@ -151,6 +157,9 @@ final class TriggerConverter {
                     "an empty result means zero, as in KEDA: remove 'or vector(0)' to keep the replicas instead");
         }
         trigger.putObject("prometheus").put("query", query);
+        if (ignoresNullValues) {
+            trigger.withObjectProperty("prometheus").put("nonFiniteAsZero", true);
+        }
         convertTarget(trigger, "threshold", "", "activationThreshold");
         metadata.consume("metricName"); // it only named the external metric
         Map<String, String> headers = metadata.readKeyValuePairs("customHeaders");
@@ -240,11 +249,7 @@ final class TriggerConverter {
                 ? metadata.readRequiredString("tls")
                 : authentication.readParameter("tls", "disable")) {
             case "disable" -> kafka.put("tls", false);
-            case "enable" -> {
-                authentication.mapOptionalParameter("ca", "ca.crt");
-                authentication.mapOptionalParameter("cert", "tls.crt");
-                authentication.mapOptionalParameter("key", "tls.key");
-            }
+            case "enable" -> authentication.mapOptionalTls();
             default -> metadata.addError("tls", "must be enable or disable");
         }
         switch (metadata.has("sasl")
@@ -259,5 +264,91 @@ final class TriggerConverter {
         if (kafka.has("sasl")) {
             authentication.mapPassword();
         }
+    }
+
+    private void convertRedisList(ObjectNode trigger, AuthenticationConverter authentication) {
+        convertRedisServer(trigger, authentication);
+        trigger.putObject("redis").put("key", metadata.readRequiredString("listName"));
+        convertTarget(trigger, "listLength", "5", "activationListLength");
+    }
+
+    private void convertRedisStream(ObjectNode trigger, AuthenticationConverter authentication) {
+        convertRedisServer(trigger, authentication);
+        ObjectNode redis = trigger.putObject("redis").put("key", metadata.readRequiredString("stream"));
+        String target = "streamLength";
+        if (metadata.has("consumerGroup")) {
+            redis.put("consumerGroup", metadata.readRequiredString("consumerGroup"));
+            target = metadata.readNonNegativeInt("lagCount", 0) > 0 ? "lagCount" : "pendingEntriesCount";
+            metadata.warn(
+                    target,
+                    "now applies to the sum of undelivered and pending entries, so that either wakes a consumer");
+        }
+        convertTarget(trigger, target, "5", "activationLagCount");
+        List.of("streamLength", "lagCount", "pendingEntriesCount")
+                .forEach(metadata::consume); // KEDA also uses only one
+    }
+
+    private void convertRedisServer(ObjectNode trigger, AuthenticationConverter authentication) {
+        authentication.addFromMetadata(metadata, "address", "host", "port", "username", "password");
+        String address = authentication.has("address")
+                ? authentication.readParameter("address", "")
+                : authentication.readParameter("host", "") + ":" + authentication.readParameter("port", "6379");
+        boolean hasTls = metadata.readBoolean(
+                "enableTLS", authentication.readParameter("tls", "").equals("enable"));
+        String url =
+                (hasTls ? "rediss://" : "redis://") + address + "/" + metadata.readNonNegativeInt("databaseIndex", 0);
+        try {
+            context.triggerEndpoints.add(RedisServer.parseUrl(url).toString());
+        } catch (IllegalArgumentException e) {
+            metadata.addError("address", "must be a host and a port");
+        }
+        trigger.put("url", url);
+        authentication.mapOptionalParameter("username", "username");
+        authentication.mapOptionalParameter("password", "password");
+        authentication.mapOptionalTls();
+    }
+
+    private void convertRabbitMq(ObjectNode trigger, AuthenticationConverter authentication) {
+        authentication.addFromMetadata(metadata, "host", "vhostName", "username", "password");
+        RabbitMqUrl server =
+                authentication.peekParameter("host").flatMap(RabbitMqUrl::parse).orElse(null);
+        if (server == null) {
+            metadata.addError("host", "must be an AMQP or HTTP URL");
+            source.consumeRemainingFields();
+            return;
+        }
+        String url = server.queueUrl(
+                authentication.readParameter("vhostName", ""), metadata.readRequiredString("queueName"));
+        context.triggerEndpoints.add(url);
+        boolean countsOnlyReady = metadata.readBoolean("excludeUnacknowledged", false) || server.isAmqp();
+        trigger.put("url", url).putObject("http").put("jsonPointer", countsOnlyReady ? "/messages_ready" : "/messages");
+        if (server.isAmqp()) {
+            metadata.warn(
+                    "host",
+                    "becomes the management API at %s: check the port, and give the user the tag management"
+                            .formatted(server));
+        }
+        if (!metadata.readString("mode", "QueueLength").equals("QueueLength")) {
+            metadata.addError("mode", "only QueueLength is supported: read a rate with a prometheus trigger");
+        }
+        if (metadata.readBoolean("useRegex", false)) {
+            metadata.addError("useRegex", "is not supported: add a trigger for each queue");
+        }
+        convertTarget(trigger, metadata.has("queueLength") ? "queueLength" : "value", "20", "activationValue");
+        // The URL tells the protocol, and the others do not affect the length of one queue.
+        List.of("protocol", "metricName", "connectionName", "operation", "pageSize")
+                .forEach(metadata::consume);
+        convertRabbitMqCredentials(server, authentication);
+    }
+
+    private static void convertRabbitMqCredentials(RabbitMqUrl server, AuthenticationConverter authentication) {
+        if (authentication.has("username")) {
+            authentication.mapPassword();
+        } else if (server.host().getRawUserInfo() != null) {
+            authentication.mapRequiredParameter("host", "connection-url");
+        }
+        authentication.ignoreParameter("host");
+        authentication.ignoreParameter("tls");
+        authentication.mapOptionalTls();
     }
 }

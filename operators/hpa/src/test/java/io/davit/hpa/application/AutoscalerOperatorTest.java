@@ -14,10 +14,12 @@ import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.await.Await;
+import io.davit.hpa.ServerProcess;
 import io.davit.hpa.http.BoundedHttpClient;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.http.EndpointAllowlist;
 import io.davit.hpa.kafka.KafkaBroker;
+import io.davit.hpa.keda.Conversion;
 import io.davit.hpa.prometheus.Prometheus;
 import io.davit.hpa.trigger.TriggerRequest;
 import io.davit.hpa.trigger.TriggerSource;
@@ -27,6 +29,7 @@ import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
+import io.davit.port.FreePort;
 import io.davit.registry.request.Caller;
 import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
@@ -57,6 +60,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -81,12 +85,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import redis.clients.jedis.Jedis;
 
 /** The operator of Autoscalers with the chart's CRD and permissions, and metrics servers on the loopback interface. */
 @Tag("e2e")
 class AutoscalerOperatorTest {
 
     private static Store store;
+    private static final int RABBITMQ_PORT = FreePort.next();
     private static final Keyring KEYRING = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
     private static final Map<String, String> RESPONSE_BODIES_BY_PATH = new ConcurrentHashMap<>();
     private static final Map<String, String> REQUEST_HEADERS_BY_PATH = new ConcurrentHashMap<>();
@@ -166,8 +172,8 @@ class AutoscalerOperatorTest {
                         "--davit.hpa.trigger-timeout=30s",
                         "--davit.hpa.prometheus.url=" + url("/default"),
                         "--davit.hpa.prometheus.headers.X-Scope-OrgID={namespace}",
-                        "--davit.hpa.allowed-endpoints=%s,%s,kafka://127.0.0.1:*"
-                                .formatted(url("/allowed"), secureUrl()),
+                        "--davit.hpa.allowed-endpoints=%s,%s,kafka://127.0.0.1:*,redis://127.0.0.1:*,http://127.0.0.1:%d/api/queues"
+                                .formatted(url("/allowed"), secureUrl(), RABBITMQ_PORT),
                         "--davit.hpa.allowed-networks=127.0.0.1/32");
     }
 
@@ -633,6 +639,14 @@ class AutoscalerOperatorTest {
 
             broker.commitOffsets("orders", 20, 20, 20);
             eventually(() -> assertThat(replicas()).isZero());
+
+            applyAutoscaler("""
+                    triggers: [{name: lag, target: {averageValue: 10}, activationThreshold: 3,
+                      kafka: {bootstrapServers: ['%s'], tls: false, consumerGroup: new, topics: [orders, retries], offsetResetPolicy: latest}}]""".formatted(broker.plaintextAddress));
+            eventually(() -> assertThat(replicas()).isOne());
+            eventually(() ->
+                    assertThat(status(name).path("conditions").toString()).contains("topic retries: does not exist"));
+            assertThat(trueConditions()).contains("Ready");
             autoscaler().delete();
         }
     }
@@ -683,5 +697,96 @@ class AutoscalerOperatorTest {
         return Objects.requireNonNull(
                 new HpaProperties.PrometheusServer(url, Duration.ofSeconds(30), null, null, caFile, Map.of())
                         .prometheusClient());
+    }
+
+    @Test
+    void scalesOnAnImportedRedisList(@TempDir Path directory) throws Exception {
+        int port = FreePort.next();
+        try (ServerProcess process = ServerProcess.redis(directory, port, "requirepass secret");
+                Jedis redis = new Jedis("127.0.0.1", port)) {
+            redis.auth("secret");
+            redis.rpush("jobs", "a", "b", "c");
+            applyImported(
+                    "redis",
+                    Map.of("address", "127.0.0.1:" + port, "listName", "jobs", "listLength", "2"),
+                    Map.of("password", "secret"));
+            eventually(() -> assertThat(replicas()).isEqualTo(2));
+
+            redis.del("jobs");
+            eventually(() -> assertThat(replicas()).isZero());
+
+            redis.rpush("jobs", "d");
+            eventually(() -> assertThat(replicas()).isOne());
+        }
+        assertKeepsItsReplicaWhileTheServerIsDown();
+    }
+
+    @Test
+    void scalesOnAnImportedRabbitMqQueue(@TempDir Path directory) throws Exception {
+        String message =
+                "{\"routing_key\": \"new mail\", \"payload\": \"a\", \"payload_encoding\": \"string\", \"properties\": {}}";
+        try (RabbitMqServer rabbit = new RabbitMqServer(directory, RABBITMQ_PORT)) {
+            applyImported(
+                    "rabbitmq", Map.of("queueName", "new mail", "value", "2"), Map.of("host", rabbit.connectionUrl()));
+            awaitNotReady(name, "FailedGetMetric", "404");
+
+            rabbit.send("PUT", "queues/%2F/new%20mail", "{}");
+            for (int i = 0; i < 3; i++) {
+                rabbit.send("POST", "exchanges/%2F/amq.default/publish", message);
+            }
+            eventually(() -> assertThat(replicas()).isEqualTo(2));
+
+            rabbit.send("DELETE", "queues/%2F/new%20mail/contents", "");
+            eventually(() -> assertThat(replicas()).isZero());
+
+            rabbit.send("POST", "exchanges/%2F/amq.default/publish", message);
+            eventually(() -> assertThat(replicas()).isOne());
+        }
+        assertKeepsItsReplicaWhileTheServerIsDown();
+    }
+
+    private void assertKeepsItsReplicaWhileTheServerIsDown() {
+        eventually(() -> assertThat(trueConditions()).contains("Stalled"));
+        assertThat(replicas()).isOne();
+        autoscaler().delete();
+    }
+
+    @Test
+    void takesNanForZeroInAnImportedQuery() throws Exception {
+        String path = "/allowed/latency/api/v1/query";
+        Map<String, String> metadata =
+                new HashMap<>(Map.of("serverAddress", url("/allowed/latency"), "query", "a / b", "threshold", "10"));
+        RESPONSE_BODIES_BY_PATH.put(path, vectorResponse(30));
+        applyImported("prometheus", metadata, Map.of());
+        eventually(() -> assertThat(replicas()).isEqualTo(3));
+
+        RESPONSE_BODIES_BY_PATH.put(path, vectorResponse(30).replace("30", "NaN"));
+        eventually(() -> assertThat(replicas()).isZero());
+
+        metadata.put("ignoreNullValues", "false");
+        applyImported("prometheus", metadata, Map.of());
+        awaitNotReady(name, "FailedGetMetric", "non-finite");
+    }
+
+    /** Converts a ScaledObject whose TriggerAuthentication has the Secret's keys, and puts the result in charge. */
+    private void applyImported(String type, Map<String, String> metadata, Map<String, String> secret) {
+        createSecret(secret, "true");
+        Map<?, ?> trigger = Map.of("type", type, "metadata", metadata, "authenticationRef", Map.of("name", name));
+        Map<?, ?> spec =
+                Map.of("scaleTargetRef", Map.of("name", name), "cooldownPeriod", 15, "triggers", List.of(trigger));
+        List<?> references = secret.keySet().stream()
+                .map(key -> Map.of("parameter", key, "name", name, "key", key))
+                .toList();
+        Conversion conversion = Conversion.of(
+                Map.of("metadata", Map.of("name", name), "spec", spec),
+                (kind, namespace, referenced) -> Optional.of(
+                        kind.equals("Secret")
+                                ? Map.of("stringData", secret)
+                                : Map.of("spec", Map.of("secretTargetRef", references))),
+                "keda");
+        assertThat(conversion.errors()).isEmpty();
+        JsonNode autoscaler = new ObjectMapper().valueToTree(conversion.autoscaler());
+        autoscaler.withObjectProperty("spec").remove("recommendOnly");
+        apply(autoscaler.toString());
     }
 }

@@ -17,11 +17,15 @@ class ConversionTest {
             "triggers: [{type: kafka, authenticationRef: {%s}, metadata: {bootstrapServers: 'a:9093, b:9093', consumerGroup: g, topic: t}}]";
     private static final Map<String, String> REFERENCED_OBJECTS = Map.of(
             "TriggerAuthentication shop/token",
-                    "spec: {secretTargetRef: [{parameter: bearerToken, name: login, key: api-key}]}",
-            "TriggerAuthentication shop/vault", "spec: {hashiCorpVault: {address: vault}}",
-            "TriggerAuthentication shop/odd", "spec: {secretTargetRef: [{parameter: ca, name: 'two words', key: ca}]}",
-            "TriggerAuthentication shop/hidden", "spec: {secretTargetRef: [{parameter: tls, name: absent, key: tls}]}",
-            "ClusterTriggerAuthentication /kafka", """
+            "spec: {secretTargetRef: [{parameter: bearerToken, name: login, key: api-key}]}",
+            "TriggerAuthentication shop/vault",
+            "spec: {hashiCorpVault: {address: vault}}",
+            "TriggerAuthentication shop/odd",
+            "spec: {secretTargetRef: [{parameter: ca, name: 'two words', key: ca}]}",
+            "TriggerAuthentication shop/hidden",
+            "spec: {secretTargetRef: [{parameter: tls, name: absent, key: tls}]}",
+            "ClusterTriggerAuthentication /kafka",
+            """
         spec:
           secretTargetRef:
           - {parameter: sasl, name: user, key: sasl}
@@ -30,7 +34,24 @@ class ConversionTest {
           - {parameter: password, name: user, key: password}
           - {parameter: ca, name: cluster-ca, key: ca.crt}
         """,
-            "Secret keda/user", "stringData: {sasl: scram_sha512, password: hunter2}\ndata: {tls: ZW5hYmxlCg==}");
+            "Secret shop/queues",
+            "stringData: {URL: 'amqps://app:hunter2@mq/'}",
+            "ConfigMap shop/settings",
+            "data: {REDIS: 'cache:6380'}",
+            "Deployment shop/web",
+            """
+        spec:
+          template:
+            spec:
+              containers:
+              - envFrom: [{configMapRef: {name: settings}}, {prefix: MQ_, secretRef: {name: queues}}]
+                env:
+                - {name: PASSWORD, valueFrom: {secretKeyRef: {name: redis, key: auth}}}
+                - {name: INLINE, value: hunter2}
+                - {name: COMPUTED, value: $(REDIS)}
+        """,
+            "Secret keda/user",
+            "stringData: {sasl: scram_sha512, password: hunter2}\ndata: {tls: ZW5hYmxlCg==}");
 
     private static Map<?, ?> parseYaml(String text) {
         return new KubernetesSerialization().unmarshal(text, Map.class);
@@ -84,7 +105,7 @@ class ConversionTest {
         triggers:
         - name: prometheus
           url: https://thanos?namespace=shop
-          prometheus: {query: sum(jobs) or vector(0)}
+          prometheus: {query: sum(jobs) or vector(0), nonFiniteAsZero: true}
           target: {averageValue: '0.5'}
           headers: {X-Org: a}
           secretRef: {name: login}
@@ -126,11 +147,56 @@ class ConversionTest {
         triggers: [{type: kafka, authenticationRef: {name: other}}]         | TriggerAuthentication other is missing
         triggers: [{type: kafka, authenticationRef: {name: hidden}}]        | of Secret absent, which is missing
         triggers: [{type: prometheus, authenticationRef: {name: odd}}]      | has an invalid name
+        triggers: [{type: redis, metadata: {addressFromEnv: COMPUTED}}]     | addressFromEnv: cannot resolve COMPUTED
+        triggers: [{type: redis, metadata: {passwordFromEnv: UNSET}}]       | passwordFromEnv: cannot resolve UNSET
+        triggers: [{type: rabbitmq, metadata: {host: mq}}]                  | host: must be an AMQP or HTTP URL
+        triggers: [{type: rabbitmq, metadata: {host: 'http://mq', mode: MessageRate}}] | only QueueLength
+        triggers: [{type: rabbitmq, metadata: {host: 'http://mq', useRegex: 'true'}}]  | useRegex: is not supported
         """)
     void reportsUnconvertibleFieldsAndOmitsTheAutoscaler(String fields, String error) {
         Conversion conversion = convert(fields);
 
         assertThat(conversion.errors()).anySatisfy(each -> assertThat(each).contains(error));
         assertThat(conversion.autoscaler()).isNull();
+    }
+
+    @Test
+    void convertsQueuesWithParametersFromTheTargetsEnvironment() {
+        Conversion conversion = convert("""
+        triggers:
+        - {type: redis, metadata: {addressFromEnv: REDIS, passwordFromEnv: PASSWORD, listName: jobs, enableTLS: 'true', databaseIndex: '2'}}
+        - {type: redis-streams, metadata: {host: cache, port: '6379', stream: s, consumerGroup: g, lagCount: '7', activationLagCount: '1'}}
+        - {type: rabbitmq, metadata: {hostFromEnv: MQ_URL, queueName: new mail, mode: QueueLength, value: '3'}}
+        """);
+
+        assertThat(spec(conversion).get("triggers")).isEqualTo(parseYaml("""
+        triggers:
+        - {name: redis, url: 'rediss://cache:6380/2', redis: {key: jobs}, target: {averageValue: '5'}, secretRef: {name: redis}, secretKeys: {password: auth}}
+        - {name: redis-streams, url: 'redis://cache:6379/0', redis: {key: s, consumerGroup: g}, target: {averageValue: '7'}, activationThreshold: '1'}
+        - name: rabbitmq
+          url: https://mq:15671/api/queues/%2F/new%20mail
+          http: {jsonPointer: /messages_ready}
+          target: {averageValue: '3'}
+          secretRef: {name: queues}
+          secretKeys: {connection-url: URL}
+        """).get("triggers"));
+        assertThat(conversion.toString()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void copiesInlineCredentialsWithoutRevealingThem() {
+        Conversion conversion = convert("""
+        triggers:
+        - {type: redis, metadata: {address: 'cache:6379', passwordFromEnv: INLINE, listName: jobs}}
+        - {type: rabbitmq, metadata: {host: 'https://app:hunter2@mq/console/shop', queueName: mail, queueLength: '3'}}
+        """);
+
+        assertThat(conversion.endpoints())
+                .containsExactly("redis://cache:6379/0", "https://mq/console/api/queues/shop/mail");
+        assertThat(conversion.toString())
+                .doesNotContain("hunter2")
+                .contains(
+                        "password=<(kubectl -n shop get deployment web -o jsonpath='{.spec.template.spec.containers[0].env[1].value}')",
+                        "connection-url=<(kubectl -n shop get scaledobject web -o jsonpath='{.spec.triggers[1].metadata.host}')");
     }
 }
