@@ -10,6 +10,7 @@ import dev.sigstore.encryption.certificates.Certificates;
 import dev.sigstore.fulcio.client.FulcioVerificationException;
 import dev.sigstore.fulcio.client.FulcioVerifier;
 import dev.sigstore.json.JsonParseException;
+import dev.sigstore.proto.rekor.v2.Signature;
 import dev.sigstore.rekor.client.HashedRekordRequest;
 import dev.sigstore.rekor.client.RekorEntry;
 import dev.sigstore.rekor.client.RekorTypeException;
@@ -131,7 +132,7 @@ public final class KeylessSigner implements Signer {
             rekorVerifier.verifyEntry(entry);
             boolean trusted = envelope.getPayloadType().equals(KeySigner.IN_TOTO_PAYLOAD_TYPE)
                     && isSignedByTrustedIdentity(bundle.getCertPath(), envelope.getPAE(), envelope.getSignature())
-                    && entryMatchesSignature(entry, certificate, envelope.getSignature())
+                    && entryMatchesSignature(entry, certificate, envelope)
                     && wasSignedWhileValid(bundle, certificate, envelope.getSignature());
             return trusted ? Optional.of(envelope.getPayload()) : Optional.empty();
         } catch (BundleParseException
@@ -158,15 +159,29 @@ public final class KeylessSigner implements Signer {
     }
 
     /** Returns whether an entry of Rekor v1 or v2 is about this signature. */
-    private static boolean entryMatchesSignature(RekorEntry entry, X509Certificate certificate, byte[] signature)
+    private static boolean entryMatchesSignature(
+            RekorEntry entry, X509Certificate certificate, Bundle.DsseEnvelope envelope)
             throws RekorTypeException, JsonParseException, GeneralSecurityException {
+        byte[] signature = envelope.getSignature();
         if (entry.getBodyDecoded().getApiVersion().equals("0.0.1")) {
             var logged = RekorTypes.getDsseV001(entry).getSignatures().getFirst();
             return Arrays.equals(signature, Base64.getDecoder().decode(logged.getSignature()))
                     && certificate.equals(
                             Certificates.fromPem(Base64.getDecoder().decode(logged.getVerifier())));
         }
-        var logged = RekorTypes.getDsseV002(entry).getSignatures(0);
+        if (entry.getBodyDecoded().getKind().equals("dsse")) {
+            return matchesSignature(RekorTypes.getDsseV002(entry).getSignatures(0), certificate, signature);
+        }
+        // Since cosign 3.1, Rekor v2 logs the hash of the envelope's pre-authentication encoding.
+        var hashed = RekorTypes.getHashedRekordV002(entry);
+        return Arrays.equals(
+                        Hashing.sha256().hashBytes(envelope.getPAE()).asBytes(),
+                        hashed.getData().getDigest().toByteArray())
+                && matchesSignature(hashed.getSignature(), certificate, signature);
+    }
+
+    private static boolean matchesSignature(Signature logged, X509Certificate certificate, byte[] signature)
+            throws GeneralSecurityException {
         return Arrays.equals(signature, logged.getContent().toByteArray())
                 && Arrays.equals(
                         certificate.getEncoded(),

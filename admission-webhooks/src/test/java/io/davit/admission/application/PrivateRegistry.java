@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
 import io.davit.await.Await;
+import io.davit.model.json.Json;
 import io.davit.pki.ClientTls;
 import io.davit.pki.Pem;
 import io.davit.port.FreePort;
@@ -65,6 +66,17 @@ final class PrivateRegistry implements AutoCloseable {
 
     String readFile(String name) throws IOException {
         return Files.readString(workDir.resolve(name));
+    }
+
+    /** Returns the manifest of a Secret with the registry's password. */
+    String pullSecret(String namespace, String name) throws IOException {
+        return """
+                apiVersion: v1
+                kind: Secret
+                metadata: {name: %s, namespace: %s}
+                type: kubernetes.io/dockerconfigjson
+                stringData: {.dockerconfigjson: %s}
+                """.formatted(name, namespace, Json.quote(readFile("config.json")));
     }
 
     /** Pushes a new image, and returns its reference with both tag and digest. */

@@ -80,11 +80,13 @@ class SignedImagesTest extends KubernetesTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource({"false,1", "true,1", "true,2"})
+    @CsvSource({"false,1,false", "true,1,false", "true,2,false", "true,2,true"})
     @Order(2)
-    void verifiesTheIdentityRootAndTimeOfAKeylessSignature(boolean bundle, int rekorVersion) throws Exception {
+    void verifiesTheIdentityRootAndTimeOfAKeylessSignature(boolean bundle, int rekorVersion, boolean hashesEnvelopes)
+            throws Exception {
         try (SigstoreMock trusted = new SigstoreMock();
                 SigstoreMock other = new SigstoreMock()) {
+            trusted.setHashesEnvelopes(hashesEnvelopes);
             String signed = registry.pushSigned("shop/keyless", bundle, trusted.cosignFlags(rekorVersion, workDir));
             trustKeylessIdentity(trusted, SigstoreMock.ISSUER, "subject", SigstoreMock.SUBJECT);
             awaitPinned(pod(withoutDigest(signed)), signed);
@@ -221,13 +223,7 @@ class SignedImagesTest extends KubernetesTestBase {
     }
 
     private void addPullSecret(String namespace, String name) throws IOException {
-        cluster.createOrFail("""
-                apiVersion: v1
-                kind: Secret
-                metadata: {name: %s, namespace: %s}
-                type: kubernetes.io/dockerconfigjson
-                stringData: {.dockerconfigjson: %s}
-                """.formatted(name, namespace, Json.quote(registry.readFile("config.json"))));
+        cluster.createOrFail(registry.pullSecret(namespace, name));
     }
 
     private static List<String> signingFlags(String key) {

@@ -56,7 +56,7 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /** As much of Fulcio, Rekor and a timestamp authority as {@code cosign sign} needs, with a new trust root. */
-final class SigstoreMock implements AutoCloseable {
+public final class SigstoreMock implements AutoCloseable {
 
     static final String ISSUER = "https://issuer.example.com";
     static final String SUBJECT = "ci@example.com";
@@ -69,10 +69,11 @@ final class SigstoreMock implements AutoCloseable {
     private final X509Certificate tsaCertificate;
     private final HttpServer server;
     private volatile boolean replaying;
+    private volatile boolean hashesEnvelopes;
     private volatile String lastEntry = "";
     private volatile Duration logDelay = Duration.ZERO;
 
-    SigstoreMock() throws Exception {
+    public SigstoreMock() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);
         keyPair = generator.generateKeyPair();
@@ -95,6 +96,11 @@ final class SigstoreMock implements AutoCloseable {
     /** Makes the log respond with its last entry, which is about another signature. */
     void setReplayLastEntry(boolean replay) {
         replaying = replay;
+    }
+
+    /** Makes Rekor v2 log an envelope as a {@code hashedrekord}, as it does for cosign 3.1. */
+    void setHashesEnvelopes(boolean hashes) {
+        hashesEnvelopes = hashes;
     }
 
     /** Returns the flags of {@code cosign sign}. */
@@ -121,7 +127,7 @@ final class SigstoreMock implements AutoCloseable {
                 "--insecure-skip-verify");
     }
 
-    String trustedRoot() throws GeneralSecurityException {
+    public String trustedRoot() throws GeneralSecurityException {
         String log =
                 """
                 {"baseUrl": "%s", "hashAlgorithm": "SHA2_256", "logId": {"keyId": "%s"}, "publicKey":
@@ -245,19 +251,36 @@ final class SigstoreMock implements AutoCloseable {
         return Json.text(Json.object().set(hex(hash), entry));
     }
 
-    private String createLogEntryV2(JsonNode request) throws GeneralSecurityException {
-        byte[] body = bytes("""
+    private static byte[] canonicalBodyV2(JsonNode request, boolean isHashed) {
+        if (isHashed) {
+            byte[] payload = request.at("/envelope/payload").binaryValue();
+            byte[] signed =
+                    Bytes.concat(bytes("DSSEv1 28 application/vnd.in-toto+json " + payload.length + " "), payload);
+            return bytes("""
+                    {"apiVersion":"0.0.2","kind":"hashedrekord","spec":{"hashedRekordV002":{"data":{"algorithm":"SHA2_256","digest":"%s"},\
+                    "signature":{"content":%s,"verifier":%s}}}}""".formatted(
+                    base64(sha256(signed)), request.at("/envelope/signatures/0/sig"), request.at("/verifiers/0")));
+        }
+        return bytes("""
                 {"apiVersion":"0.0.2","kind":"dsse","spec":{"dsseV002":{"payloadHash":{"algorithm":"SHA2_256","digest":"%s"},\
                 "signatures":[{"content":%s,"verifier":%s}]}}}""".formatted(
                         base64(sha256(request.at("/envelope/payload").binaryValue())),
                         request.at("/envelope/signatures/0/sig"),
                         request.at("/verifiers/0")));
+    }
+
+    private String createLogEntryV2(JsonNode request) throws GeneralSecurityException {
+        byte[] body = canonicalBodyV2(request, hashesEnvelopes);
         byte[] hash = sha256(Bytes.concat(new byte[1], body));
         return """
-                {"logId": {"keyId": "%s"}, "kindVersion": {"kind": "dsse", "version": "0.0.2"}, "canonicalizedBody": "%s",
+                {"logId": {"keyId": "%s"}, "kindVersion": {"kind": %s, "version": "0.0.2"}, "canonicalizedBody": "%s",
                  "inclusionProof": {"treeSize": 1, "rootHash": "%s", "checkpoint": {"envelope": %s}}}
                 """.formatted(
-                        base64(keyId), base64(body), base64(hash), Json.text(StringNode.valueOf(signCheckpoint(hash))));
+                        base64(keyId),
+                        Json.parseObject(body).path("kind"),
+                        base64(body),
+                        base64(hash),
+                        Json.text(StringNode.valueOf(signCheckpoint(hash))));
     }
 
     /** Each entry is a tree of its own. */
