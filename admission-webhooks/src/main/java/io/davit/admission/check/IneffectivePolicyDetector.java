@@ -6,6 +6,7 @@ import io.davit.admission.known.ParamResolver;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.UnknownAnnotations;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.meta.Meta;
 import io.davit.policy.MatchConstraints;
@@ -49,7 +50,7 @@ final class IneffectivePolicyDetector {
                         : Meta.of(each.object()).name();
                 List<Finding> findings = (binding
                                 ? findBindingWarnings(each, policy)
-                                : findRuleWarnings(resourceRulesOf(each.object())))
+                                : findPolicyWarnings(each.object()))
                         .stream()
                                 .distinct()
                                 .map(reason -> new Finding(policy, false, reason))
@@ -60,6 +61,13 @@ final class IneffectivePolicyDetector {
             }
         }
         return warnings;
+    }
+
+    private List<String> findPolicyWarnings(ObjectNode policy) {
+        return Stream.concat(
+                        findRuleWarnings(resourceRulesOf(policy)).stream(),
+                        UnknownAnnotations.findWarnings(policy).stream())
+                .toList();
     }
 
     private static List<ResourceRule> resourceRulesOf(ObjectNode policy) {

@@ -2,6 +2,7 @@ package io.davit.admission.resource;
 
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.UnknownAnnotations;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import java.util.Optional;
@@ -18,7 +19,7 @@ record Revision(ObjectNode json) {
         Meta meta = Meta.of(resource);
         ObjectNode json = Json.object().put("generation", meta.generation());
         meta.annotations().forEach((key, value) -> {
-            if (key.startsWith("davit.io/")) {
+            if (UnknownAnnotations.isMeantForDavit(key)) {
                 json.withObjectProperty("annotations").put(key, value);
             }
         });

@@ -31,6 +31,12 @@ public final class PolicyObjects {
     /** The annotation that maps variable names to the {@code apiVersion}, {@code kind} and {@code namespace} to read. */
     public static final String LOOKUPS_ANNOTATION = "davit.io/lookups";
 
+    /** The annotation that names the original of an imported policy. */
+    public static final String IMPORTED_FROM_ANNOTATION = "davit.io/imported-from";
+
+    /** The variable with which a policy for pod templates reads the object that is written: the workload, or a pod. */
+    public static final String WORKLOAD_VARIABLE = "workload";
+
     /** The internal annotation that holds {@code spec.verifyImages} of a ValidatingPolicy once it is expanded. */
     static final String VERIFY_IMAGES_ANNOTATION = "davit.io/verify-images";
 

@@ -102,6 +102,10 @@ public final class PolicySet {
                                 .add(exception)));
         objects.forEach(each -> ScaleSubresourceCheck.findWarning(each)
                 .ifPresent(warning -> warnings.put(Meta.of(each).name(), warning)));
+        objects.stream()
+                .filter(PolicyObjects::isPolicy)
+                .forEach(each -> UnknownAnnotations.findWarnings(each)
+                        .forEach(warning -> warnings.merge(Meta.of(each).name(), warning, "%s; %s"::formatted)));
         this.suppliedObjects = KnownObjects.of(objects);
         this.clock = clock;
     }
