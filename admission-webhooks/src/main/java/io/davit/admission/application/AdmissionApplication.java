@@ -102,6 +102,7 @@ public class AdmissionApplication {
                             properties.pullSecrets(),
                             properties.podPullSecrets()),
                     properties.cacheTtl(),
+                    properties.timeout(),
                     Clock.systemUTC());
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new FailureAnalyzedException(

@@ -14,6 +14,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param podPullSecrets Whether to also use the pull secrets of each pod or its ServiceAccount.
  * @param caBundle PEM certificates to trust in addition to the JDK's.
  * @param cacheTtl How long a digest remains verified without contacting its registry.
+ * @param timeout How long a review waits for its images to be verified.
  */
 @ConfigurationProperties("davit.admission.image-verification")
 public record ImageVerificationProperties(
@@ -21,4 +22,15 @@ public record ImageVerificationProperties(
         @DefaultValue List<String> pullSecrets,
         @DefaultValue("false") boolean podPullSecrets,
         @Nullable String caBundle,
-        @DefaultValue("1h") Duration cacheTtl) {}
+        @DefaultValue("1h") Duration cacheTtl,
+        @DefaultValue("2500ms") Duration timeout) {
+
+    /** Less than the webhook's timeout, after which {@code failurePolicy: Ignore} would admit the request. */
+    private static final Duration MAX_TIMEOUT = Duration.ofMillis(2500);
+
+    public ImageVerificationProperties {
+        if (!timeout.isPositive() || timeout.compareTo(MAX_TIMEOUT) > 0) {
+            throw new IllegalArgumentException("timeout must be positive and at most " + MAX_TIMEOUT.toMillis() + "ms");
+        }
+    }
+}

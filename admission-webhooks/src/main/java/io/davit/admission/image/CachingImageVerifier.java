@@ -37,12 +37,19 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
     private static final int MAX_QUEUED_VERIFICATIONS = 256;
     private static final int MAX_CACHED_RESULTS = 5_000;
 
+    /** Limits how long a deleted pull secret has an effect. A token that expires sooner is replaced when it is rejected. */
+    private static final Duration LOGIN_TTL = Duration.ofMinutes(5);
+
     private final RegistryTransport transport;
     private final PullSecrets pullSecrets;
     private final InstantSource clock;
     private final Map<String, ExecutorService> executorsByRegistry = new ConcurrentHashMap<>();
     private final Cache<Key, Verification> verifiedDigests;
     private final AsyncCache<Key, Attempt> attempts;
+    private final Cache<LoginKey, ImageRepository.Authorization> logins;
+    private final Duration timeout;
+
+    private record LoginKey(String repository, PullSecrets.Scope scope) {}
 
     private record Key(ImageReference image, List<Signer> signers, PullSecrets.Scope scope) {}
 
@@ -50,10 +57,12 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
 
     /** @param ttl how long a digest remains verified without contacting its registry */
     public CachingImageVerifier(
-            RegistryTransport transport, PullSecrets pullSecrets, Duration ttl, InstantSource clock) {
+            RegistryTransport transport, PullSecrets pullSecrets, Duration ttl, Duration timeout, InstantSource clock) {
         this.transport = transport;
         this.pullSecrets = pullSecrets;
         this.clock = clock;
+        this.timeout = timeout;
+        this.logins = newCacheBuilder(clock).expireAfterWrite(LOGIN_TTL).build();
         this.verifiedDigests = newCacheBuilder(clock).expireAfterWrite(ttl).build();
         this.attempts = newCacheBuilder(clock)
                 .expireAfter(Expiry.<Key, Attempt>creating(
@@ -65,6 +74,11 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
         return Caffeine.newBuilder()
                 .maximumSize(MAX_CACHED_RESULTS)
                 .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
+    }
+
+    @Override
+    public Duration timeout() {
+        return timeout;
     }
 
     @Override
@@ -118,7 +132,10 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
 
     private Verification verifyWithRegistry(Key key) {
         ImageRepository repository = new ImageRepository(
-                transport, key.image(), () -> pullSecrets.authorizationHeaders(key.image(), key.scope()));
+                transport,
+                key.image(),
+                () -> pullSecrets.authorizationHeaders(key.image(), key.scope()),
+                logins.get(new LoginKey(key.image().name(), key.scope()), _ -> new ImageRepository.Authorization()));
         try {
             String digest = repository.resolveDigest();
             Key pinned = new Key(key.image().withDigest(digest), key.signers(), key.scope());
@@ -126,7 +143,7 @@ public final class CachingImageVerifier implements ImageVerifier, AutoCloseable 
             if (verifiedDigests.getIfPresent(pinned) == null) {
                 Optional<String> failure = CosignSignatures.findVerificationError(repository, digest, key.signers());
                 if (failure.isPresent()) {
-                    return new Verification.Failed(failure.get());
+                    return new Verification.Failed(failure.get(), digest);
                 }
                 verifiedDigests.put(pinned, verified);
             }

@@ -11,15 +11,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** The {@code verifyImages} field of a ValidatingPolicy: which images need a signature, and by whom. */
@@ -105,15 +104,14 @@ public final class ImageRule {
     /**
      * Verifies the matching images of a pod concurrently.
      *
-     * @param old the pod before an update, whose unchanged images are skipped
+     * @param selected the images to consider
      * @param deadlineNanos in terms of {@link System#nanoTime()}; an image that is not verified by then fails
      */
     public Map<PodImage, Verification> verify(
-            ImageVerifier verifier, String namespace, JsonNode pod, @Nullable JsonNode old, long deadlineNanos) {
-        Set<PodImage> unchanged = old == null ? Set.of() : Set.copyOf(PodImage.findAll(old));
+            ImageVerifier verifier, String namespace, JsonNode pod, Predicate<PodImage> selected, long deadlineNanos) {
         Map<PodImage, Future<Verification>> started = new LinkedHashMap<>();
         for (PodImage each : PodImage.findAll(pod)) {
-            if (unchanged.contains(each)) {
+            if (!selected.test(each)) {
                 continue;
             }
             ImageReference image = ImageReference.parse(each.image()).orElse(null);

@@ -2,6 +2,7 @@ package io.davit.admission.image;
 
 import io.davit.admission.signature.Signer;
 import io.davit.model.image.ImageReference;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -20,6 +21,11 @@ public interface ImageVerifier {
     /** Returns whether a registry may be contacted. */
     default boolean allows(String registry) {
         return false;
+    }
+
+    /** Returns how long a review waits for its verifications. */
+    default Duration timeout() {
+        return Duration.ZERO;
     }
 
     static ImageVerifier offline() {

@@ -10,6 +10,7 @@ import io.davit.admission.verdict.PodTemplate;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.admission.verdict.TemplateUpdate;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
@@ -53,6 +54,10 @@ public final class MutatingPolicyChain {
     private final ReviewedRequest request;
     private final TypeResolver typeResolver;
     private final List<Result> results = new ArrayList<>();
+    private final List<Result> templateResults = new ArrayList<>();
+
+    /** The update before the first mutation of its template as a pod. */
+    private @Nullable TemplateUpdate templateUpdate;
 
     /** Provides the schemas for merging apply configurations. */
     public interface TypeResolver {
@@ -82,7 +87,7 @@ public final class MutatingPolicyChain {
             PolicySet policies, ReviewedRequest request, KnownObjects knownObjects, TypeResolver types) {
         MutatingPolicyChain chain = new MutatingPolicyChain(policies, request, knownObjects, types);
         chain.invokeAll(any -> true).forEach(chain::invoke);
-        return chain.results;
+        return chain.finish();
     }
 
     /** Like {@link #apply}, but invokes only the chosen policies, and each only once. */
@@ -94,7 +99,20 @@ public final class MutatingPolicyChain {
             Predicate<Mutator> selected) {
         MutatingPolicyChain chain = new MutatingPolicyChain(policies, request, knownObjects, types);
         chain.invokeAll(selected);
-        return chain.results;
+        return chain.finish();
+    }
+
+    /** Mutations that are not applied to a template do not report their failures either. */
+    private List<Result> finish() {
+        if (templateUpdate != null) {
+            templateUpdate
+                    .keepOnlyRestorations(Objects.requireNonNull(request.object(request.objectVersion())))
+                    .ifPresent(workload -> {
+                        request.replaceObject(workload);
+                        results.removeAll(templateResults);
+                    });
+        }
+        return results;
     }
 
     /** Returns the invocations to repeat. A mutation must not keep an object from being deleted. */
@@ -139,6 +157,9 @@ public final class MutatingPolicyChain {
         // The result of a policy that verifies images is that of its validation.
         if (violations != null && !call.mutator().pinsDigests()) {
             results.add(new Result(call.mutator().name(), violations, "", Map.of(), System.nanoTime() - startTime));
+            if (call.onTemplate()) {
+                templateResults.add(results.getLast());
+            }
         }
         return violations != null;
     }
@@ -158,6 +179,9 @@ public final class MutatingPolicyChain {
 
     /** The policy will also be invoked for the template's pods, so it must accept its own result unchanged. */
     private @Nullable List<Result.Violation> mutateTemplate(MutatorCall call) {
+        if (templateUpdate == null) {
+            templateUpdate = TemplateUpdate.of(request).orElse(null);
+        }
         PodTemplate template = call.mutator().findPodTemplate(request);
         MutationResult first = template == null ? null : mutate(call, template.pod(), template::createRequest);
         if (template == null || first == null) {

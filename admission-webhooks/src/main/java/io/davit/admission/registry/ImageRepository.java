@@ -16,6 +16,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -35,14 +38,23 @@ public final class ImageRepository {
     private final ImageReference image;
     private final Credentials credentials;
     private final long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-    private String authorization = "";
+    private final Authorization authorization;
+    private final Map<String, Future<HttpResponse<byte[]>>> prefetched = new HashMap<>();
+    private boolean hasLoggedIn;
 
     /** Provides the {@code Authorization} headers with which to try to log in. */
     public interface Credentials {
         List<String> get() throws RegistryException;
     }
 
-    public ImageRepository(RegistryTransport transport, ImageReference image, Credentials credentials) {
+    /** The {@code Authorization} header that last worked. Sessions with the same repository and credentials may share it. */
+    public static final class Authorization {
+        private volatile String header = "";
+    }
+
+    public ImageRepository(
+            RegistryTransport transport, ImageReference image, Credentials credentials, Authorization authorization) {
+        this.authorization = authorization;
         this.transport = transport;
         this.image = image;
         this.credentials = credentials;
@@ -65,9 +77,30 @@ public final class ImageRepository {
                                 .hashBytes(requireSuccess(send("GET", path)).body());
     }
 
+    /** Requests a tag and both forms of a digest's referrers in one round trip. A failure is reported when its result is fetched. */
+    public void prefetch(String tag, String digest) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (String path :
+                    List.of("manifests/" + tag, "referrers/" + digest, "manifests/" + digest.replace(':', '-'))) {
+                prefetched.put(path, threads.submit(() -> send("GET", path)));
+            }
+        }
+    }
+
+    private HttpResponse<byte[]> get(String path) throws RegistryException {
+        Future<HttpResponse<byte[]>> response = prefetched.get(path);
+        if (response == null) {
+            return send("GET", path);
+        }
+        if (response.state() == Future.State.FAILED && response.exceptionNow() instanceof RegistryException e) {
+            throw e;
+        }
+        return response.resultNow();
+    }
+
     /** Returns the manifest with a tag, or an empty object if there is none. */
     public JsonNode fetchManifest(String tag) throws RegistryException {
-        HttpResponse<byte[]> response = send("GET", "manifests/" + tag);
+        HttpResponse<byte[]> response = get("manifests/" + tag);
         return response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND ? Json.object() : parseJson(response);
     }
 
@@ -81,7 +114,7 @@ public final class ImageRepository {
 
     /** Returns the descriptors of the manifests that refer to a digest. Registries without that API keep them in a tag. */
     public JsonNode fetchReferrers(String digest) throws RegistryException {
-        HttpResponse<byte[]> response = send("GET", "referrers/" + digest);
+        HttpResponse<byte[]> response = get("referrers/" + digest);
         boolean unsupported = Set.of(400, 404, 405, 406).contains(response.statusCode());
         return (unsupported ? fetchManifest(digest.replace(':', '-')) : parseJson(response)).path("manifests");
     }
@@ -96,26 +129,58 @@ public final class ImageRepository {
 
     private HttpResponse<byte[]> send(String method, String path) throws RegistryException {
         String url = transport.allowedRegistries().baseUrl(image.registry()) + "/v2/" + image.repository() + "/" + path;
-        HttpResponse<byte[]> response = transport.send(method, url, authorization, deadlineNanos);
-        // The target of a redirect may not ask for the registry's credentials.
-        if (!isDenied(response)
-                || !authorization.isEmpty()
-                || !response.uri().getAuthority().equals(URI.create(url).getAuthority())) {
+        String sent = authorization.header;
+        HttpResponse<byte[]> response = transport.send(method, url, sent, deadlineNanos);
+        if (!requiresLogin(response, url)) {
             return response;
         }
-        String challenge = response.headers().firstValue("WWW-Authenticate").orElse("");
+        synchronized (this) {
+            if (!hasLoggedIn) {
+                // Not every registry repeats its challenge when it rejects an expired token.
+                boolean lacksChallenge =
+                        !sent.isEmpty() && challengeOf(response).isEmpty();
+                response =
+                        logIn(method, url, lacksChallenge ? transport.send(method, url, "", deadlineNanos) : response);
+                hasLoggedIn = !isDenied(response);
+                return response;
+            }
+        }
+        String current = authorization.header;
+        return current.equals(sent) ? response : transport.send(method, url, current, deadlineNanos);
+    }
+
+    /** The target of a redirect may not ask for the registry's credentials. */
+    private static boolean requiresLogin(HttpResponse<?> response, String url) {
+        return isDenied(response)
+                && response.uri().getAuthority().equals(URI.create(url).getAuthority());
+    }
+
+    private static String challengeOf(HttpResponse<?> response) {
+        return response.headers().firstValue("WWW-Authenticate").orElse("");
+    }
+
+    /** Repeats a request with each login until one is accepted. */
+    private HttpResponse<byte[]> logIn(String method, String url, HttpResponse<byte[]> challenged)
+            throws RegistryException {
+        if (!requiresLogin(challenged, url)) {
+            authorization.header = "";
+            return challenged;
+        }
+        String challenge = challengeOf(challenged);
         List<String> logins = new ArrayList<>(credentials.get());
         logins.add("");
         for (String login : logins) {
-            authorization = challenge.toLowerCase(Locale.ROOT).startsWith("bearer ")
+            String header = challenge.toLowerCase(Locale.ROOT).startsWith("bearer ")
                     ? fetchBearerToken(challenge, login)
                     : login;
-            response = authorization.isEmpty() ? response : transport.send(method, url, authorization, deadlineNanos);
+            HttpResponse<byte[]> response =
+                    header.isEmpty() ? challenged : transport.send(method, url, header, deadlineNanos);
             if (!isDenied(response)) {
-                break;
+                authorization.header = header;
+                return response;
             }
         }
-        return response;
+        return challenged;
     }
 
     /** Exchanges a login, which is empty for anonymous access, for a token. Returns an empty string if it is denied. */

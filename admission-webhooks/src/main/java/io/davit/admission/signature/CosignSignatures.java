@@ -39,11 +39,9 @@ public final class CosignSignatures {
     public static Optional<String> findVerificationError(
             ImageRepository repository, String digest, List<Signer> signers) throws RegistryException {
         CosignSignatures search = new CosignSignatures(repository, digest, signers);
-        boolean trusted = search.anyMatch(
-                        repository
-                                .fetchManifest(digest.replace(':', '-') + ".sig")
-                                .path("layers"),
-                        search::isTrustedLayer)
+        String tag = digest.replace(':', '-') + ".sig";
+        repository.prefetch(tag, digest);
+        boolean trusted = search.anyMatch(repository.fetchManifest(tag).path("layers"), search::isTrustedLayer)
                 || search.anyMatch(repository.fetchReferrers(digest), search::isTrustedReferrer);
         return trusted ? Optional.empty() : Optional.of(search.failureReason);
     }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JsonNode;
@@ -140,12 +141,8 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
     /** Returns the request with variables that verify its images on first use. */
     PolicyRequest withVariables(PolicyRequest request) {
         ReviewedRequest origin = ForwardingRequest.unwrap(request);
-        SingletonSupplier<Map<PodImage, Verification>> results = SingletonSupplier.of(() -> rule.verify(
-                verifier,
-                request.namespace(),
-                Objects.requireNonNull(request.object(request.requestVersion())),
-                request.oldObject(request.requestVersion()),
-                origin.deadlineNanos()));
+        SingletonSupplier<Map<PodImage, Verification>> results =
+                SingletonSupplier.of(() -> verifyChanged(request, _ -> true));
         // The tag could move before the node pulls it. The pods of a template are pinned when they are created.
         boolean needsDigests = rule.pinsDigests()
                 && origin.isFromApiServer()
@@ -155,7 +152,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
             public @Nullable Object variable(String name) {
                 return switch (name) {
                     case FAILURES_VARIABLE -> describeFailures(results.obtain(), needsDigests);
-                    case DIGEST_PATCH_VARIABLE -> buildDigestPatch(results.obtain());
+                    case DIGEST_PATCH_VARIABLE -> buildDigestPatch(request);
                     default -> null;
                 };
             }
@@ -165,8 +162,8 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
     private static String describeFailures(Map<PodImage, Verification> results, boolean needsDigests) {
         Set<String> failures = new LinkedHashSet<>();
         results.forEach((each, result) -> {
-            if (result instanceof Verification.Failed(String reason)) {
-                failures.add("image " + each.image() + " is not verified: " + reason);
+            if (result instanceof Verification.Failed failed) {
+                failures.add("image " + each.image() + " is not verified: " + failed.reason());
             } else if (needsDigests && !each.hasDigest()) {
                 failures.add("image " + each.image() + " is signed, but was not pinned to its digest; try again");
             }
@@ -174,16 +171,48 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         return String.join("; ", failures);
     }
 
-    private static ArrayNode buildDigestPatch(Map<PodImage, Verification> results) {
+    private Map<PodImage, Verification> verifyChanged(PolicyRequest request, Predicate<PodImage> selected) {
+        ObjectNode old = request.oldObject(request.requestVersion());
+        Set<PodImage> unchanged = old == null ? Set.of() : Set.copyOf(PodImage.findAll(old));
+        return rule.verify(
+                verifier,
+                request.namespace(),
+                Objects.requireNonNull(request.object(request.requestVersion())),
+                selected.and(each -> !unchanged.contains(each)),
+                ForwardingRequest.unwrap(request).deadlineNanos(verifier.timeout()));
+    }
+
+    /** A tag that is applied again keeps its digest, unless it is known to have moved and the template can follow it. */
+    private ArrayNode buildDigestPatch(PolicyRequest request) {
+        ReviewedRequest origin = ForwardingRequest.unwrap(request);
+        Optional<Workload> workload = Workload.of(origin);
+        ObjectNode old = origin.oldObject(origin.requestVersion());
+        List<PodImage> stored = old == null
+                ? List.of()
+                : PodImage.findAll(
+                        workload.map(each -> old.at(each.templatePointer())).orElse(old));
         ArrayNode patch = Json.array();
-        results.forEach((each, result) -> {
-            if (result instanceof Verification.Verified(String digest) && !each.hasDigest()) {
-                patch.addObject()
-                        .put("op", "replace")
-                        .put("path", each.pointer())
-                        .put("value", each.image() + "@" + digest);
+        if (old != null && workload.filter(Workload::hasImmutableTemplate).isPresent()) {
+            PodImage.findAll(Objects.requireNonNull(request.object(request.requestVersion())))
+                    .forEach(each -> each.findPinnedDigest(stored).ifPresent(digest -> pin(each, digest, patch)));
+            return patch;
+        }
+        verifyChanged(request, each -> !each.hasDigest()).forEach((each, result) -> {
+            switch (result) {
+                case Verification.Verified(String digest) -> pin(each, digest, patch);
+                case Verification.Failed failed ->
+                    each.findPinnedDigest(stored)
+                            .filter(digest -> failed.digest() == null || digest.equals(failed.digest()))
+                            .ifPresent(digest -> {
+                                pin(each, digest, patch);
+                                origin.addWarning("image " + each.image() + " keeps its digest: " + failed.reason());
+                            });
             }
         });
         return patch;
+    }
+
+    private static void pin(PodImage image, String digest, ArrayNode patch) {
+        patch.addObject().put("op", "replace").put("path", image.pointer()).put("value", image.image() + "@" + digest);
     }
 }

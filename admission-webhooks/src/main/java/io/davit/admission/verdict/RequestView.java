@@ -6,6 +6,7 @@ import io.davit.policy.MatchedVersion;
 import io.davit.policy.PolicyRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,6 +16,7 @@ final class RequestView extends ForwardingRequest {
     private final MatchedVersion requestVersion;
     private final ObjectNode object;
     private final @Nullable ObjectNode oldObject;
+    private @Nullable ObjectNode workload;
 
     /** @param oldObject null for a create request */
     RequestView(
@@ -27,7 +29,26 @@ final class RequestView extends ForwardingRequest {
 
     /** Returns the request that would create an object of the same resource. */
     static RequestView asCreate(PolicyRequest request, ObjectNode object) {
-        return new RequestView(request, request.requestVersion(), object, null);
+        return request instanceof RequestView view && view.workload != null
+                ? ofTemplate(request, view.workload, object)
+                : new RequestView(request, request.requestVersion(), object, null);
+    }
+
+    /** Returns the request that would create a pod from a workload's template. */
+    static RequestView ofTemplate(PolicyRequest request, ObjectNode workload, ObjectNode pod) {
+        RequestView view = new RequestView(request, Workload.POD_VERSION, pod, null);
+        view.workload = workload;
+        return view;
+    }
+
+    /** Returns the workload whose template a request stands for, or else the request's own object. */
+    static ObjectNode workloadOf(PolicyRequest request) {
+        if (request instanceof RequestView view && view.workload != null) {
+            return view.workload;
+        }
+        return Optional.ofNullable(request.object(request.requestVersion()))
+                .or(() -> Optional.ofNullable(request.oldObject(request.requestVersion())))
+                .orElseGet(Json::object);
     }
 
     /** Returns the request that would update an object of the same resource without changing it. */

@@ -10,8 +10,11 @@ import io.davit.policy.MatchConstraints;
 import io.davit.policy.MatchedVersion;
 import io.davit.policy.PolicyRequest;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -29,12 +32,10 @@ public final class ReviewedRequest implements PolicyRequest {
 
     private static final String DEFAULT_USER = "system:serviceaccount:default:default";
 
-    /** Less than the webhook's timeout, after which {@code failurePolicy: Ignore} would admit the request. */
-    private static final Duration REVIEW_TIMEOUT = Duration.ofSeconds(2);
-
     private static final Duration SCAN_TIMEOUT = Duration.ofSeconds(10);
 
     private final long receivedAtNanos = System.nanoTime();
+    private final Set<String> warnings = new LinkedHashSet<>();
     private final ObjectNode request;
     private final MatchedVersion requestVersion;
     private final MatchedVersion objectVersion;
@@ -161,8 +162,17 @@ public final class ReviewedRequest implements PolicyRequest {
     }
 
     /** Returns the {@link System#nanoTime()} until which policies may wait for other services. */
-    long deadlineNanos() {
-        return receivedAtNanos + (isFromApiServer() ? REVIEW_TIMEOUT : SCAN_TIMEOUT).toNanos();
+    long deadlineNanos(Duration reviewTimeout) {
+        return receivedAtNanos + (isFromApiServer() ? reviewTimeout : SCAN_TIMEOUT).toNanos();
+    }
+
+    void addWarning(String warning) {
+        warnings.add(warning);
+    }
+
+    /** Returns the warnings for the client that are not violations. */
+    public Set<String> warnings() {
+        return Collections.unmodifiableSet(warnings);
     }
 
     /** Replaces the request's object with a mutated one. */

@@ -10,6 +10,8 @@ import io.davit.policy.PolicyRequest;
 import io.davit.policy.ResourceRule;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
@@ -40,6 +42,17 @@ enum Workload {
         this.templatePointer = JsonPointer.compile(template);
     }
 
+    /** Returns the workload that a request is for. */
+    static Optional<Workload> of(PolicyRequest request) {
+        return Stream.of(values())
+                .filter(each -> each.resource.equals(request.requestVersion().resource()))
+                .findFirst();
+    }
+
+    boolean hasImmutableTemplate() {
+        return this == JOBS;
+    }
+
     GroupVersionResource resource() {
         return resource;
     }
@@ -49,15 +62,14 @@ enum Workload {
     }
 
     /**
-     * Returns whether a request writes this resource, and its template may be mutated. That of an existing Job is
-     * immutable. A Deployment finds its ReplicaSet by comparing templates, and would keep creating new ones.
+     * Returns whether a request writes this resource, and its template may be mutated. A Deployment finds its
+     * ReplicaSet by comparing templates, and would keep creating new ones.
      */
     boolean canMutateTemplate(PolicyRequest request) {
         ObjectNode workload = request.object(request.requestVersion());
         return workload != null
                 && request.requestVersion().resource().equals(resource)
                 && switch (this) {
-                    case JOBS -> request.operation().equals("CREATE");
                     case REPLICASETS, REPLICATIONCONTROLLERS ->
                         workload.at("/metadata/ownerReferences")
                                 .valueStream()
@@ -94,7 +106,7 @@ enum Workload {
                 || (old != null && written.equals(old.at(templatePointer)))) {
             return null;
         }
-        return new RequestView(request, POD_VERSION, podFromTemplate(workload, written), null);
+        return RequestView.ofTemplate(request, workload, podFromTemplate(workload, written));
     }
 
     private static ObjectNode podFromTemplate(ObjectNode workload, ObjectNode template) {

@@ -148,6 +148,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
         } catch (ApiException e) {
             response.reject(e.reason(), e.message());
         }
+        request.warnings().forEach(response::addWarning);
         ObjectNode after = request.object(request.objectVersion());
         if (mutates() && before != null && after != null) {
             response.setPatch(JsonPatchDiff.between(before, after));

@@ -62,7 +62,7 @@ final class ReviewResponse {
             String message = violation.message() + " (" + result.policy() + ")";
             switch (violation.action()) {
                 case Deny -> reject(violation.reason(), message);
-                case Warn -> response.withArrayProperty("warnings").add(message);
+                case Warn -> addWarning(message);
                 case Audit ->
                     auditEntries.addObject().put("policy", result.policy()).put("message", violation.message());
             }
@@ -72,6 +72,10 @@ final class ReviewResponse {
         }
         // The API server prefixes each key with the webhook's name and a slash, and rejects a second slash.
         result.auditAnnotations().forEach((key, value) -> addAuditAnnotation(key.replace('/', '.'), value));
+    }
+
+    void addWarning(String message) {
+        response.withArrayProperty("warnings").add(message);
     }
 
     /** Denies the request. The first denial determines the reason. */

@@ -28,9 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -51,6 +54,9 @@ class CachingImageVerifierTest {
             HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::serveBlob);
     private volatile HttpServer tokenServer = registry;
     private volatile String taggedDigest = DIGEST;
+    private volatile String token = "t";
+    private volatile boolean challengesExpiredTokens = true;
+    private final AtomicInteger tokenRequests = new AtomicInteger();
     private volatile Instant now = Instant.EPOCH;
     private CachingImageVerifier verifier = verifierAllowing(registry, blobServer);
 
@@ -123,8 +129,24 @@ class CachingImageVerifierTest {
         verifier = verifierAllowing(registry);
         assertThat(verify(":1", "shop")).asString().contains(host(blobServer) + " is not in");
         tokenServer = blobServer;
+        token = "next";
         assertThat(verify(":2", "shop")).asString().contains(host(blobServer) + " is not in");
         assertThat(requests).containsOnly("registry");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void reusesATokenUntilItIsRejected(boolean challenges) throws Exception {
+        challengesExpiredTokens = challenges;
+        attachReferrer(signBundle(SIGNATURE_PREDICATE_TYPE, DIGEST));
+        assertThat(verify("@" + DIGEST, "shop")).isEqualTo(VERIFIED);
+        assertThat(verify(":1", "shop")).isEqualTo(VERIFIED);
+        assertThat(tokenRequests).as("one for each pull secret").hasValue(2);
+
+        token = "next";
+
+        assertThat(verify(":2", "shop")).isEqualTo(VERIFIED);
+        assertThat(tokenRequests).hasValue(4);
     }
 
     private Verification verify(String version, String namespace) {
@@ -143,6 +165,7 @@ class CachingImageVerifierTest {
                 new RegistryTransport(allowed, ""),
                 new PullSecrets(new ApiPullSecretSource((path, _) -> readCoreObject(path)), "guard", List.of(), true),
                 Duration.ofHours(1),
+                Duration.ofSeconds(2),
                 () -> now);
     }
 
@@ -191,11 +214,14 @@ class CachingImageVerifierTest {
         String last = path.substring(path.lastIndexOf('/') + 1);
         String authorization = exchange.getRequestHeaders().getFirst("Authorization");
         if (exchange.getRequestURI().toString().equals("/token?service=mock&scope=repository:app:pull")) {
+            tokenRequests.incrementAndGet();
             respond(
                     exchange,
                     ("Basic " + base64("ci:secrets/current")).equals(authorization) ? 200 : 401,
-                    "{\"token\": \"t\"}");
-        } else if (!"Bearer t".equals(authorization)) {
+                    Json.text(Json.object().put("token", token)));
+        } else if (!challengesExpiredTokens && authorization != null && !authorization.equals("Bearer " + token)) {
+            respond(exchange, 403, "");
+        } else if (!("Bearer " + token).equals(authorization)) {
             exchange.getResponseHeaders()
                     .add(
                             "WWW-Authenticate",

@@ -149,6 +149,45 @@ class MutatingPolicyChainTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"apps/v1,Deployment", "batch/v1,Job"})
+    void applyingAgainRestoresTheStoredTemplateWithoutLaterMutations(String apiVersion, String kind) {
+        String policy = policy(
+                POD_TEMPLATES_ANNOTATION,
+                "JSONPatch{op: 'replace', path: '/spec/containers/0/image', value: 'mirror/a'}, "
+                        + ADD_TEAM_LABEL_PATCH);
+        ObjectNode stored = workload(apiVersion, kind);
+        stored.withObject("/spec/template/spec/containers/0").put("image", "mirror/a");
+
+        assertThat(mutateAndDiff(policy, workload(apiVersion, kind), stored))
+                .containsExactly("/spec/template/spec/containers/0/image=mirror/a");
+        assertThat(mutateAndDiff(policy, withNodeSelector(workload(apiVersion, kind)), stored))
+                .hasSize(kind.equals("Job") ? 1 : 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "davit.io/pod-template,pod-templates",
+        "davit.io/podTemplates,pod-templates",
+        "davit.oi/pod-templates,pod-templates",
+        "davit.io/allow-existing,allow-existing-violations",
+        "policy.davit.io/lookups,lookups"
+    })
+    void warnsAboutAMisspelledAnnotation(String key, String meant) {
+        String policy =
+                policy(key + ": 'true', example.com/pod-templates: a, davit.io/imported-from: a", ADD_TEAM_LABEL_PATCH);
+        String warning = "the annotation %s of the policy team is unknown and has no effect; did you mean davit.io/%s?"
+                .formatted(key, meant);
+
+        assertThat(new PolicySet(validate(policy), List.of(), Clock.systemUTC())
+                        .warnings()
+                        .values())
+                .containsExactly(warning);
+        try (ManifestCheck check = new ManifestCheck()) {
+            assertThat(findings(check, policy, "")).containsExactly(warning);
+        }
+    }
+
     private static List<String> findings(ManifestCheck check, String policies, String extraYaml) {
         return check.check(parseManifests(policies), parseManifests("---\n" + deployment() + extraYaml)).stream()
                 .flatMap(each -> each.findings().stream())

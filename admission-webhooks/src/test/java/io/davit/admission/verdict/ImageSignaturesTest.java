@@ -145,6 +145,26 @@ class ImageSignaturesTest {
                 .hasMessageContaining("spec.verifyImages has no effect");
     }
 
+    @Test
+    void aTagKeepsItsDigestUnlessItIsKnownToHaveMoved() {
+        String pinned = podSpecYaml("nginx:1@" + DIGEST);
+        ReviewedRequest again = request(podSpecYaml("nginx:1"), pinned);
+        verifier = ImageVerifier.failing(_ -> "the registry is down");
+
+        assertThat(admit(IMAGE_RULE_YAML, Action.Deny, again).messages()).isEmpty();
+        assertThat(String.valueOf(again.object(again.objectVersion()))).contains(DIGEST);
+        assertThat(again.warnings()).containsExactly("image nginx:1 keeps its digest: the registry is down");
+        assertThat(admit(IMAGE_RULE_YAML, Action.Deny, request(podSpecYaml("nginx:2"), pinned))
+                        .outcome())
+                .isEqualTo(Result.Outcome.DENY);
+
+        verifier = (_, _, _, _) ->
+                CompletableFuture.completedFuture(new Verification.Failed("unsigned", "sha256:" + "b".repeat(64)));
+        assertThat(admit(IMAGE_RULE_YAML, Action.Deny, request(podSpecYaml("nginx:1"), pinned))
+                        .outcome())
+                .isEqualTo(Result.Outcome.DENY);
+    }
+
     private Result admit(String rule, Action action, ReviewedRequest request) {
         PolicySet policies = compile(rule, action);
         MutatingPolicyChain.apply(policies, request, knownObjects, _ -> Optional.empty());
