@@ -19,9 +19,10 @@ final class DraftVariables {
     private static final String VARIABLE_PREFIX = "variables.";
     private static final Pattern REFERENCE_PATTERN = Pattern.compile("(?<![\\w.])variables\\.(\\w+)");
 
-    private final Set<String> usedNames = new HashSet<>();
+    private final Set<String> usedNames = new HashSet<>(Set.of(PolicyObjects.WORKLOAD_VARIABLE));
     private final Map<String, String> namesByExpression = new LinkedHashMap<>();
     private final Map<Lookup, String> namesByLookup = new LinkedHashMap<>();
+    private boolean readsWorkload;
 
     private record Lookup(String apiVersion, String kind, String resource, String namespace) {}
 
@@ -40,6 +41,15 @@ final class DraftVariables {
                 + namesByLookup.computeIfAbsent(
                         new Lookup(served.apiVersion(), served.kind(), served.resource(), namespace),
                         _ -> allocateUniqueName(served.resource() + "ByName"));
+    }
+
+    String declareWorkload() {
+        readsWorkload = true;
+        return VARIABLE_PREFIX + PolicyObjects.WORKLOAD_VARIABLE;
+    }
+
+    boolean readsWorkload() {
+        return readsWorkload;
     }
 
     private String allocateUniqueName(String preferred) {

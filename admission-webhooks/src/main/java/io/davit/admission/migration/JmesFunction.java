@@ -221,9 +221,9 @@ final class JmesFunction {
     }
 
     private CelValue changeCase(CelValue text, String function) {
-        if (derivedStringKind(text) == Kind.STRING) {
+        if (derivedStringKind(text) == Kind.STRING && !text.shape().isAsciiString()) {
             throw unsupportedFunctionError(
-                    "is supported only for names and label values, because CEL changes only ASCII letters");
+                    "is supported only for names, capabilities and label values, because CEL changes only ASCII letters");
         }
         return CelValue.of(Cel.call(text.cel(), function), derivedStringKind(text));
     }

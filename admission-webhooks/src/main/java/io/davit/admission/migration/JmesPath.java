@@ -226,8 +226,10 @@ final class JmesPath {
                 && path.getLeft() instanceof FieldExpression root
                 && root.getName().equals("request")
                 && right instanceof FieldExpression field) {
-            return scope.resolveVariable(
-                    "request." + translateKey(field.getName()).constantString());
+            String name = "request." + translateKey(field.getName()).constantString();
+            return quotedNames.containsKey(field.getName()) && name.equals(VariableScope.OBJECT_VARIABLE)
+                    ? scope.resolveQuotedObject()
+                    : scope.resolveVariable(name);
         }
         CelValue left =
                 path.isPipe() ? translateOperand(path.getLeft(), input) : translateExpression(path.getLeft(), input);

@@ -26,6 +26,14 @@ record JsonShape(
     /** A field that its parent's type lacks. It is unknown, unless another possible parent has it. */
     static final JsonShape UNDEFINED = of(Kind.ANY).withPresence(Presence.NULLABLE);
 
+    /** Text that may have wildcards, but has a meaning only if it is ASCII. */
+    static final JsonShape ASCII_STRING = new JsonShape(
+            Kind.STRING,
+            Presence.OPTIONAL,
+            Kind.STRING,
+            _ -> UNDEFINED,
+            Json.object().put("format", "ascii"));
+
     /** The JSON types, with the strings subdivided. */
     enum Kind {
         STRING,
@@ -95,6 +103,10 @@ record JsonShape(
                                     ? " uses a field that is not in the schema"
                                     : " depends on the type of a field; match specific kinds, and add CRDs that declare it to the files"));
         }
+    }
+
+    boolean isAsciiString() {
+        return openApiAttributes.equals(ASCII_STRING.openApiAttributes);
     }
 
     JsonShape field(String name) {

@@ -34,7 +34,7 @@ final class KyvernoPolicyConverter {
 
     private KyvernoPolicyConverter() {}
 
-    static PolicyDraft convertRule(Manifest source, JsonNode rule, KindResolver kinds) {
+    static PolicyDraft convertRule(Manifest source, JsonNode rule, KindResolver kinds, String trustedRoot) {
         JsonNode spec = source.object().path("spec");
         String type = ruleType(rule);
         JsonNode validate = type.equals(VerifyImagesRuleTranslator.VERIFY_IMAGES_FIELD)
@@ -82,7 +82,7 @@ final class KyvernoPolicyConverter {
             case MUTATE_FIELD -> MutateRuleTranslator.translate(rule.path(type), preconditions, scope);
             case CEL_FIELD -> copyCel(rule, draft, bindings);
             case VerifyImagesRuleTranslator.VERIFY_IMAGES_FIELD ->
-                VerifyImagesRuleTranslator.translate(Fields.list(rule, type), scope);
+                new VerifyImagesRuleTranslator(scope, trustedRoot).translate(Fields.list(rule, type));
             case POD_SECURITY_FIELD -> PodSecurityRuleTranslator.translate(validate.path(type), draft);
             default -> ValidateRuleTranslator.translate(rule, preconditions, scope, ignoresErrors);
         }

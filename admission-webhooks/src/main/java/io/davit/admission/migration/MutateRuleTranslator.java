@@ -2,8 +2,11 @@ package io.davit.admission.migration;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Translates a Kyverno mutate rule into JSON Patch mutations. Apply configurations would order lists differently, and
@@ -18,6 +21,8 @@ final class MutateRuleTranslator {
     private static final String FOREACH_FIELD = "foreach";
     private static final String PRECONDITIONS_FIELD = "preconditions";
     private static final List<String> MUTATION_TYPES = List.of(STRATEGIC_MERGE_FIELD, JSON_PATCH_FIELD, FOREACH_FIELD);
+    private static final Pattern CONTAINER_LISTS_PATTERN =
+            Pattern.compile("request\\.object\\.spec\\.\\[((?:\\w*[cC]ontainers,?)+)]\\[]");
 
     /**
      * A {@code foreach} declaration.
@@ -66,7 +71,9 @@ final class MutateRuleTranslator {
         PolicyDraft draft = scope.draft();
         List<Patch> applied = new ArrayList<>();
         List<Patch> pending = new ArrayList<>();
-        for (JsonNode each : declarations) {
+        for (JsonNode each : declarations.stream()
+                .flatMap(MutateRuleTranslator::splitByContainerList)
+                .toList()) {
             List<Patch> patches = translateForEach(each, scope);
             String expression = Patch.toExpression(patches);
             if (dependsOn(expression, pending)) {
@@ -82,6 +89,33 @@ final class MutateRuleTranslator {
             pending.addAll(patches);
         }
         addMutation(pending, draft);
+    }
+
+    /** Container names are unique in a pod, so a loop over all containers that patches each by name needs no inner loop. */
+    private static Stream<JsonNode> splitByContainerList(JsonNode declaration) {
+        Matcher lists = CONTAINER_LISTS_PATTERN.matcher(
+                declaration.path("list").asString("").replace(" ", ""));
+        JsonNode spec = declaration.path(STRATEGIC_MERGE_FIELD).path("spec");
+        boolean patchesOnlyTheElement = lists.matches()
+                && declaration.path(STRATEGIC_MERGE_FIELD).size() == 1
+                && !spec.isEmpty()
+                && List.of(lists.group(1).split(",", -1)).containsAll(spec.propertyNames())
+                && spec.valueStream()
+                        .allMatch(each -> each.at("/0/(name)")
+                                .asString("")
+                                .replace(" ", "")
+                                .equals("{{element.name}}"))
+                && !declaration.toString().contains("elementIndex");
+        if (!patchesOnlyTheElement) {
+            return Stream.of(declaration);
+        }
+        return spec.propertyNames().stream().map(list -> {
+            ObjectNode copy = ((ObjectNode) declaration).deepCopy().put("list", "request.object.spec." + list + "[]");
+            copy.withObjectProperty(STRATEGIC_MERGE_FIELD)
+                    .withObjectProperty("spec")
+                    .retain(list);
+            return copy;
+        });
     }
 
     /** Kyverno substitutes all variables first, also in the parts of a patch that anchors then skip. */
@@ -161,7 +195,7 @@ final class MutateRuleTranslator {
         CelLoop loop = iteration.loop;
         List<Patch> before = new ArrayList<>();
         List<Patch> body = new ArrayList<>();
-        List<Patch> after = new ArrayList<>();
+
         for (Patch each : patches) {
             boolean varies = loop.isUsedBy(each.condition());
             if (loop.isUsedBy(each.operationsExpr())
@@ -171,15 +205,13 @@ final class MutateRuleTranslator {
                 String condition = varies
                         ? loop.exists(Cel.all(iteration.precondition, each.condition()))
                         : Cel.all(each.condition(), loop.exists(iteration.precondition));
-                (each.effect() == Patch.Effect.REORDER ? after : before)
-                        .add(new Patch(condition, each.operationsExpr(), each.effect(), each.region()));
+                before.add(new Patch(condition, each.operationsExpr(), each.effect(), each.region()));
             }
         }
         boolean ordered = !idempotent || body.stream().anyMatch(each -> each.effect() == Patch.Effect.WRITE);
         return Stream.of(
                         before,
-                        Patch.repeatPerElement(body, loop, iteration.precondition, iteration.descending && ordered),
-                        after)
+                        Patch.repeatPerElement(body, loop, iteration.precondition, iteration.descending && ordered))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -21,9 +21,7 @@ record Patch(String condition, String operationsExpr, Effect effect, String regi
         /** Sets or removes a value, whose parent must exist. */
         WRITE,
         /** Changes the existing elements of a list. */
-        UPDATE,
-        /** Moves the elements of a list, after which their indexes are stale. */
-        REORDER
+        UPDATE
     }
 
     Patch onlyIf(String other) {

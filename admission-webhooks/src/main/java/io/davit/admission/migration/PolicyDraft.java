@@ -11,6 +11,8 @@ import io.davit.model.meta.Meta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +26,7 @@ final class PolicyDraft {
     private final String name;
     private final List<ObjectNode> matchConditions = new ArrayList<>();
     private final List<ObjectNode> bindings = new ArrayList<>();
+    private final List<ObjectNode> imageRules = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     /** @param kind {@link PolicyObjects#VALIDATING_KIND} or {@link PolicyObjects#MUTATING_KIND} */
@@ -32,7 +35,7 @@ final class PolicyDraft {
         policy.put("kind", kind);
         this.name = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.]+", "-").replaceAll("^[-.]+|[-.]+$", "");
         Meta.of(policy).name(this.name);
-        annotate("davit.io/imported-from", source.title());
+        annotate(PolicyObjects.IMPORTED_FROM_ANNOTATION, source.title());
         String description = Meta.of(source.object()).annotations().get("policies.kyverno.io/description");
         if (description != null) {
             annotate("kubernetes.io/description", description.strip());
@@ -41,6 +44,15 @@ final class PolicyDraft {
 
     boolean isMutating() {
         return kind.equals(PolicyObjects.MUTATING_KIND);
+    }
+
+    boolean appliesToPodTemplates() {
+        return Meta.of(policy).annotations().containsKey(PolicyObjects.POD_TEMPLATES_ANNOTATION);
+    }
+
+    /** Adds a {@code verifyImages} field. Each becomes a policy of its own, so all of them must be satisfied. */
+    void addImageRule(ObjectNode rule) {
+        imageRules.add(rule);
     }
 
     DraftVariables variables() {
@@ -146,10 +158,14 @@ final class PolicyDraft {
         }
         variables.writeTo(this);
         if (format == PolicyImport.Format.RESOURCES) {
-            return bindings.stream().map(this::toPolicyResource).toList();
+            return bindings.stream()
+                    .map(this::toPolicyResource)
+                    .flatMap(this::withEachImageRule)
+                    .toList();
         }
         if (Meta.of(policy).annotations().containsKey(PolicyObjects.LOOKUPS_ANNOTATION)
-                || spec().has(VerifyImagesRuleTranslator.VERIFY_IMAGES_FIELD)) {
+                || variables.readsWorkload()
+                || !imageRules.isEmpty()) {
             throw new NotConvertibleException(
                     "it reads other objects or a registry, which only the webhook service can do; omit --native");
         }
@@ -177,6 +193,18 @@ final class PolicyDraft {
                 .forEach(each -> resource.withArray("/spec/matchConstraints/namespaceSelector/matchExpressions")
                         .add(each));
         return resource;
+    }
+
+    private Stream<ObjectNode> withEachImageRule(ObjectNode resource) {
+        if (imageRules.isEmpty()) {
+            return Stream.of(resource);
+        }
+        return IntStream.range(0, imageRules.size()).mapToObj(i -> {
+            ObjectNode copy = resource.deepCopy();
+            Meta.of(copy).name(Meta.of(resource).name() + (i == 0 ? "" : "-signature-" + (i + 1)));
+            copy.withObjectProperty("spec").set(VerifyImagesRuleTranslator.VERIFY_IMAGES_FIELD, imageRules.get(i));
+            return copy;
+        });
     }
 
     private void declareGuardVariable(String guard) {
@@ -207,11 +235,10 @@ final class PolicyDraft {
     }
 
     private void guardValidations(String guard) {
-        for (String field : List.of("auditAnnotations", VerifyImagesRuleTranslator.VERIFY_IMAGES_FIELD)) {
-            if (spec().has(field)) {
-                throw new NotConvertibleException(
-                        field + " cannot be combined with conditions that read variables or namespace labels");
-            }
+        if (spec().has("auditAnnotations") || !imageRules.isEmpty()) {
+            throw new NotConvertibleException(
+                    (imageRules.isEmpty() ? "auditAnnotations" : VerifyImagesRuleTranslator.VERIFY_IMAGES_FIELD)
+                            + " cannot be combined with conditions that read variables or namespace labels");
         }
         declareGuardVariable(guard);
         for (JsonNode each : spec().path("validations")) {

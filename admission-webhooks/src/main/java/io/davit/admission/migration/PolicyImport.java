@@ -31,6 +31,7 @@ public final class PolicyImport {
 
     private final List<Manifest> manifests;
     private final Format format;
+    private final String trustedRoot;
     private final KindResolver kindResolver;
     private final List<Outcome> outcomes = new ArrayList<>();
     private final Map<String, String> sourcesByName = new HashMap<>();
@@ -57,14 +58,20 @@ public final class PolicyImport {
         NATIVE
     }
 
-    private PolicyImport(List<Manifest> manifests, Format format) {
+    private PolicyImport(List<Manifest> manifests, Format format, String trustedRoot) {
         this.format = format;
+        this.trustedRoot = trustedRoot;
         this.manifests = manifests;
         this.kindResolver = new KindResolver(manifests);
     }
 
     public static List<Outcome> convertAll(List<Manifest> manifests, Format format) {
-        PolicyImport conversion = new PolicyImport(manifests, format);
+        return convertAll(manifests, format, "");
+    }
+
+    /** @param trustedRoot the content of Sigstore's {@code trusted_root.json}, for keyless signatures; empty for none */
+    public static List<Outcome> convertAll(List<Manifest> manifests, Format format, String trustedRoot) {
+        PolicyImport conversion = new PolicyImport(manifests, format, trustedRoot);
         manifests.forEach(conversion::convertManifest);
         return conversion.outcomes;
     }
@@ -80,7 +87,7 @@ public final class PolicyImport {
             rules.forEach(rule -> convert(
                     manifest,
                     describeSource(manifest) + ", rule " + rule.path("name").asString(""),
-                    () -> KyvernoPolicyConverter.convertRule(manifest, rule, kindResolver)));
+                    () -> KyvernoPolicyConverter.convertRule(manifest, rule, kindResolver, trustedRoot)));
         } else if (group.equals("policies.kyverno.io") && kind.matches("(Namespaced)?(Validating|Mutating)Policy")) {
             convert(
                     manifest,

@@ -124,7 +124,9 @@ final class SchemaShapes {
         if (field == null) {
             return JsonShape.UNDEFINED;
         }
-        JsonShape shape = ofType(field.type(), field.name());
+        JsonShape shape = owner.simpleName().equals("Capabilities")
+                ? JsonShape.listOf(JsonShape.ASCII_STRING)
+                : ofType(field.type(), field.name());
         Kind kind = shape.kind();
         Presence presence = shape.presence();
         if (field.isSerializedWhenEmpty() && field.required() && presence == Presence.OPTIONAL) {

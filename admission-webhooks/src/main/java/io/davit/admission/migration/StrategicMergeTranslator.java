@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Translates Kyverno's {@code patchStrategicMerge}. As in Kustomize, the elements of a list that a patch adds or
- * changes come first in the result.
+ * Translates Kyverno's {@code patchStrategicMerge}. As in Kustomize, the elements of a list that a patch lists come
+ * first in the result. Unlike in Kyverno, those that it selects with anchors keep their position.
  *
  * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/mutate/#strategic-merge-patch">Strategic Merge Patch</a>
  */
@@ -288,8 +288,7 @@ final class StrategicMergeTranslator {
         }
         CelLoop loop = current && iteration != null ? iteration.loop() : new CelLoop(list.value());
         Result each = mergeFields(list.element(loop.index(), loop.element()), patch);
-        // Kyverno drops an entry of which nothing is left, so its element keeps its position.
-        String changed = Cel.all(each.condition, hasRemainingFieldsExpr(loop.element(), patch));
+
         List<Patch> patches = new ArrayList<>();
         if (current) {
             patches.add(
@@ -297,48 +296,13 @@ final class StrategicMergeTranslator {
         } else {
             patches.addAll(Patch.repeatPerElement(each.patches, loop, each.condition, false));
         }
-        if (iteration != null && (current || isElementName(name))) {
-            changed = current
-                    ? Cel.all(iteration.precondition(), changed)
-                    : iteration.loop().exists(Cel.all(iteration.precondition(), changed));
-        } else {
+        if (!isElementName(name)) {
             requireIndependentIterations(list, Patch.toExpression(patches));
         }
-        if (!changed.equals(Cel.TRUE) && !changed.equals(Cel.FALSE)) {
-            CelLoop moves = new CelLoop(
-                    CelValue.of(loop.map(changed, loop.index().cel()), JsonShape.listOf(JsonShape.of(Kind.NUMBER))));
-            String move = "JSONPatch{op: 'move', from: %s, path: %s}"
-                    .formatted(
-                            list.element(moves.element(), CelValue.NULL).pathExpr(),
-                            list.element(moves.index(), CelValue.NULL).pathExpr());
-            patches.add(new Patch(Cel.TRUE, moves.map(Cel.TRUE, move), Patch.Effect.REORDER, list.region()));
-        }
+        scope.draft()
+                .addNote("keeps the order of " + list.region()
+                        + ", whereas Kyverno moves the elements that it changes to the front");
         return new Result(Cel.TRUE, patches);
-    }
-
-    /** Returns the condition that a patch for a value still has fields after its anchors are resolved. */
-    private String hasRemainingFieldsExpr(CelValue value, JsonNode patch) {
-        if (!Anchor.occursIn(patch)) {
-            return String.valueOf(hasUnconditionalValues(patch));
-        }
-        if (patch.isArray()) {
-            CelLoop loop = new CelLoop(value);
-            PatchLocation element = PatchLocation.root(value).element(loop.index(), loop.element());
-            return loop.exists(Cel.all(
-                    mergeFields(element, patch.path(0)).condition,
-                    hasRemainingFieldsExpr(loop.element(), patch.path(0))));
-        }
-        return Cel.any(patch.propertyStream()
-                .map(each -> {
-                    Anchor anchor = Anchor.parse(template.maskVariables(each.getKey()));
-                    return switch (anchor.type()) {
-                        case NONE -> hasRemainingFieldsExpr(value.field(translateFieldName(anchor)), each.getValue());
-                        case ADD_IF_ABSENT ->
-                            Cel.not(value.field(translateFieldName(anchor)).hasValueExpr());
-                        default -> Cel.FALSE;
-                    };
-                })
-                .toList());
     }
 
     /** Kyverno resolves the inner anchors of an entry for the first element that it visits, and reuses that result. */

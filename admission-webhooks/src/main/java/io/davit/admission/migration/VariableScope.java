@@ -102,6 +102,16 @@ record VariableScope(
         };
     }
 
+    /** Autogen does not rewrite {@code request."object"}, so it is the pod controller itself. Only its metadata has a known type. */
+    CelValue resolveQuotedObject() {
+        return draft.appliesToPodTemplates()
+                ? CelValue.of(
+                        draft.variables().declareWorkload(),
+                        SchemaShapes.ofAnyResource()
+                                .withField("metadata", objectValue().shape().field("metadata")))
+                : resolveVariable(OBJECT_VARIABLE);
+    }
+
     private static CelValue requestField(String name, Kind kind) {
         return CelValue.of("request", JsonShape.of(Kind.MAP, _ -> JsonShape.of(kind)))
                 .field(name);

@@ -1,33 +1,57 @@
 package io.davit.admission.migration;
 
+import com.google.common.collect.Lists;
 import io.davit.admission.migration.KindResolver.Target;
+import io.davit.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Translates a Kyverno rule that requires a cosign signature by any one of some public keys.
+ * Translates a Kyverno rule that requires cosign signatures into one image rule for each required signature.
  *
+ * @param trustedRoot the content of Sigstore's {@code trusted_root.json}; empty if the user gave none
  * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/verify-images/">Verify Images Rules</a>
  */
-final class VerifyImagesRuleTranslator {
+record VerifyImagesRuleTranslator(VariableScope scope, String trustedRoot) {
 
     static final String VERIFY_IMAGES_FIELD = "verifyImages";
 
+    private static final String ATTESTOR_PATH = VERIFY_IMAGES_FIELD + ".attestors.entries";
     private static final Pattern PUBLIC_KEY_PATTERN =
             Pattern.compile("-----BEGIN PUBLIC KEY-----[^-{]+-----END PUBLIC KEY-----");
 
-    /** Kyverno also matches tags, and does not add {@code library/} to Docker Hub's images. Neither matters for these. */
-    private static final Pattern IMAGE_REFERENCE_PATTERN = Pattern.compile(
-            "\\*|docker\\.io/((?!library/)[\\w.-]+/[\\w./-]*)?\\*|(?!(index\\.)?docker\\.io/)[\\w-]+[.:][\\w.:-]+/[\\w./-]*\\*");
+    /** Kyverno also matches tags. These references accept all of them. */
+    private static final Pattern IMAGE_REFERENCE_PATTERN =
+            Pattern.compile("(\\*:)?\\*|[\\w*.:-]+/([\\w*./-]*/)?[\\w.-]*(\\*?:)?\\*");
 
-    private VerifyImagesRuleTranslator() {}
+    /** Kyverno does not add {@code library/} to these. */
+    private static final Pattern OFFICIAL_IMAGE_PATTERN = Pattern.compile("docker\\.io/\\w[^/]*");
 
-    static void translate(List<JsonNode> entries, VariableScope scope) {
-        JsonNode entry = entries.getFirst();
+    void translate(List<JsonNode> entries) {
+        requireSupported(
+                scope.targets().stream().allMatch(Target::isPod)
+                        && scope.operations().containsAll(List.of("CREATE", "UPDATE")),
+                "for the creation and update of pods");
+        requireSupported(
+                entries.stream()
+                                .map(each -> each.path("failureAction"))
+                                .distinct()
+                                .count()
+                        == 1,
+                "if all entries have the same failureAction");
+        entries.forEach(this::translateEntry);
+        scope.draft().matchConstraints().remove("resourceRules");
+        scope.draft()
+                .addNote(
+                        "also covers image volumes; add its registries to imageVerification.registries in the chart of the webhook service");
+    }
+
+    private void translateEntry(JsonNode entry) {
         Fields.rejectUnknownFields(
                 entry,
                 VERIFY_IMAGES_FIELD,
@@ -41,67 +65,110 @@ final class VerifyImagesRuleTranslator {
                 "useCache",
                 "failureAction");
         requireSupported(
-                entries.size() == 1 && Fields.list(entry, "attestors").size() == 1,
-                "with one entry and one set of attestors");
-        requireSupported(entry.path("type").asString("Cosign").equals("Cosign"), "with the type Cosign");
-        requireSupported(
-                scope.targets().stream().allMatch(Target::isPod)
-                        && scope.operations().containsAll(List.of("CREATE", "UPDATE")),
-                "for the creation and update of pods");
-        boolean pins = entry.path("mutateDigest").asBoolean(true);
-        requireSupported(
-                pins || !entry.path("verifyDigest").asBoolean(true), "with mutateDigest, or without verifyDigest");
-        ObjectNode result = scope.draft().spec().putObject(VERIFY_IMAGES_FIELD);
-        List<String> keys = parsePublicKeys(entry.at("/attestors/0"));
-        parseImageReferences(entry, "imageReferences").forEach(result.putArray("images")::add);
+                entry.path("type").asString("Cosign").matches("Cosign|SigstoreBundle"), "for cosign's signatures");
+        requireSupported(Fields.isSet(entry.path("attestors")), "with attestors");
+        ObjectNode images = Json.object();
+        parseImageReferences(entry, "imageReferences").forEach(images.putArray("images")::add);
         parseImageReferences(entry, "skipImageReferences")
-                .forEach(each -> result.withArrayProperty("excludeImages").add(each));
-        keys.forEach(result.putArray("publicKeys")::add);
-        result.put("pinDigest", pins);
-        scope.draft().matchConstraints().remove("resourceRules");
-        scope.draft()
-                .addNote(
-                        "also covers image volumes; add its registries to imageVerification.registries in the chart of the webhook service");
+                .forEach(each -> images.withArrayProperty("excludeImages").add(each));
+        boolean pins = entry.path("mutateDigest").asBoolean(true);
+        if (pins || !entry.path("verifyDigest").asBoolean(true)) {
+            images.put("pinDigest", pins);
+        } else {
+            scope.draft()
+                    .addNote("a signed image without a digest is not a violation; with the action Deny, it is pinned");
+        }
+        Fields.list(entry, "attestors").forEach(attestors -> translateAttestors(attestors, images));
     }
 
-    private static List<String> parseImageReferences(JsonNode entry, String field) {
-        List<String> references = Fields.strings(entry, field);
-        requireSupported(
-                references.stream().allMatch(IMAGE_REFERENCE_PATTERN.asMatchPredicate()),
-                "with " + field + " of the form HOST/PREFIX*, without a tag");
-        return references;
+    private List<String> parseImageReferences(JsonNode entry, String field) {
+        List<String> globs = new ArrayList<>();
+        for (String reference : Fields.strings(entry, field)) {
+            requireSupported(
+                    IMAGE_REFERENCE_PATTERN.matcher(reference).matches(),
+                    "with " + field + " that match every tag, such as HOST/PREFIX* or HOST/NAME:*");
+            String glob = reference.replaceFirst(":\\*$", "");
+            boolean isOfficial = OFFICIAL_IMAGE_PATTERN.matcher(glob).matches();
+            if (isOfficial) {
+                globs.add(glob.replace("/", "/library/"));
+            }
+            if (!isOfficial || glob.endsWith("*")) {
+                globs.add(glob);
+            }
+            if (!glob.endsWith("*")) {
+                scope.draft().addNote("a reference that ends in :* also matches a digest without a tag");
+            }
+        }
+        return globs;
     }
 
-    private static List<String> parsePublicKeys(JsonNode attestors) {
+    private void translateAttestors(JsonNode attestors, ObjectNode images) {
         Fields.rejectUnknownFields(attestors, VERIFY_IMAGES_FIELD + ".attestors", "count", "entries");
-        List<String> all = new ArrayList<>();
+        List<Consumer<ObjectNode>> signers = new ArrayList<>();
         for (JsonNode entry : Fields.list(attestors, "entries")) {
-            JsonNode keys = entry.path("keys");
-            Fields.rejectUnknownFields(entry, VERIFY_IMAGES_FIELD + ".attestors.entries", "keys", "signatureAlgorithm");
-            Fields.rejectUnknownFields(
-                    keys,
-                    VERIFY_IMAGES_FIELD + ".attestors.entries.keys",
-                    "publicKeys",
-                    "signatureAlgorithm",
-                    "rekor",
-                    "ctlog");
+            Fields.rejectUnknownFields(entry, ATTESTOR_PATH, "keys", "keyless", "signatureAlgorithm");
             requireSupported(
                     entry.findValues("signatureAlgorithm").stream()
                             .allMatch(each -> each.asString("").equals("sha256")),
                     "with SHA-256");
-            requireSupported(
-                    keys.at("/rekor/ignoreTlog").asBoolean(false),
-                    "with rekor.ignoreTlog, because signatures by a key are not checked against a transparency log");
-            List<String> entryKeys = PUBLIC_KEY_PATTERN
-                    .matcher(keys.path("publicKeys").asString(""))
-                    .results()
-                    .map(MatchResult::group)
-                    .toList();
-            requireSupported(!entryKeys.isEmpty(), "with PEM keys in publicKeys");
-            all.addAll(entryKeys);
+            if (Fields.requireOneOf(entry, List.of("keys", "keyless")).equals("keys")) {
+                parsePublicKeys(entry.path("keys"))
+                        .forEach(key -> signers.add(
+                                rule -> rule.withArrayProperty("publicKeys").add(key)));
+            } else {
+                ObjectNode identity = parseIdentity(entry.path("keyless"));
+                signers.add(rule -> rule.withObjectProperty("keyless")
+                        .put("trustedRoot", trustedRoot)
+                        .withArrayProperty("identities")
+                        .add(identity));
+            }
         }
-        requireSupported(attestors.path("count").asInt(all.size()) == 1, "if one signature is enough");
-        return all;
+        int count = attestors.path("count").asInt(signers.size());
+        requireSupported(
+                !signers.isEmpty() && (count == 1 || count == signers.size()),
+                "if one or all of the attestors must sign");
+        for (List<Consumer<ObjectNode>> alternatives : count == 1 ? List.of(signers) : Lists.partition(signers, 1)) {
+            ObjectNode rule = images.deepCopy();
+            alternatives.forEach(each -> each.accept(rule));
+            scope.draft().addImageRule(rule);
+        }
+    }
+
+    private List<String> parsePublicKeys(JsonNode keys) {
+        Fields.rejectUnknownFields(keys, ATTESTOR_PATH + ".keys", "publicKeys", "signatureAlgorithm", "rekor", "ctlog");
+        if (!keys.at("/rekor/ignoreTlog").asBoolean(false)) {
+            scope.draft().addNote("a signature by a key is accepted even if no transparency log has recorded it");
+        }
+        List<String> found = PUBLIC_KEY_PATTERN
+                .matcher(keys.path("publicKeys").asString(""))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        requireSupported(!found.isEmpty(), "with PEM keys in publicKeys");
+        return found;
+    }
+
+    private ObjectNode parseIdentity(JsonNode keyless) {
+        Fields.rejectUnknownFields(keyless, ATTESTOR_PATH + ".keyless", "issuer", "subject", "subjectRegExp", "rekor");
+        String field = Fields.requireOneOf(keyless, List.of("subject", "subjectRegExp"));
+        String subject = keyless.path(field).asString("");
+        String issuer = keyless.path("issuer").asString("");
+        requireSupported(
+                !Wildcards.containsWildcard(issuer) && !(issuer + subject).contains("{{"),
+                "with an exact issuer, and without variables");
+        requireSupported(
+                !keyless.at("/rekor/ignoreTlog").asBoolean(false), "with a transparency log for keyless signatures");
+        requireSupported(
+                !trustedRoot.isEmpty(),
+                "with --trusted-root for keyless signatures; cosign initialize downloads the file");
+        ObjectNode identity = Json.object().put("issuer", issuer);
+        if (field.equals("subjectRegExp")) {
+            // Kyverno accepts a match anywhere in the subject.
+            return identity.put(field, ".*(?:" + subject + ").*");
+        }
+        return Wildcards.containsWildcard(subject)
+                ? identity.put("subjectRegExp", Wildcards.toRegex(subject))
+                : identity.put(field, subject);
     }
 
     private static void requireSupported(boolean condition, String restriction) {

@@ -73,7 +73,7 @@ final class Wildcards {
         };
     }
 
-    private static String toRegex(String pattern) {
+    static String toRegex(String pattern) {
         return "(?s)^"
                 + pattern.replaceAll("[\\\\.+()|\\[\\]{}^$]", "\\\\$0")
                         .replace("?", ".")

@@ -2,6 +2,7 @@ package io.davit.admission.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.admission.application.SigstoreMock;
 import io.davit.admission.migration.PolicyImport.Format;
 import io.davit.admission.migration.PolicyImport.Outcome;
 import io.davit.model.json.Json;
@@ -154,7 +155,7 @@ class KyvernoRequestsTest {
     }
 
     @Test
-    void convertsVerifyImagesOnlyIfLossless() {
+    void convertsTheImageRulesThatASignaturePolicyCanExpress() {
         String key = """
                 -----BEGIN PUBLIC KEY-----
                 MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEwwZCs2M+b14K4GqcJ28OirK8EkAt
@@ -170,13 +171,45 @@ class KyvernoRequestsTest {
                 .isEqualTo(Json.parse("""
                 {"images": ["registry.example.com/shop/*"], "publicKeys": [%s], "pinDigest": true}""".formatted(Json.quote(key))));
         assertThat(List.of(
-                        policy.replace("ignoreTlog: true", "ignoreTlog: false"),
+                        policy.replace("publicKeys:", "kms:"),
                         policy.replace("shop/*", "shop:v1*"),
                         policy.replace("{entries:", "{count: 2, entries:"),
-                        policy.replace("attestors:", "mutateDigest: false, attestors:")))
+                        policy.replace("attestors:", "attestations: [{type: a}], attestors:")))
                 .flatMap(ImportedPolicies::convert)
                 .hasSize(4)
                 .noneMatch(Outcome::isConverted);
+
+        Outcome both = ImportedPolicies.convert(clusterPolicyWithRule("""
+                verifyImages: [{imageReferences: ["docker.io/nginx:*", "*.example.com/*"], mutateDigest: false,
+                  attestors: [{entries: [{keys: {publicKeys: %s}}]}]}]
+                """.formatted(Json.quote(key + "\n" + key))))
+                .getFirst();
+        assertThat(both.objects())
+                .map(each -> each.at("/spec/verifyImages"))
+                .hasSize(2)
+                .containsOnly(Json.parse("""
+                {"images": ["docker.io/library/nginx", "*.example.com/*"], "publicKeys": [%s]}""".formatted(Json.quote(key))));
+        assertThat(both.notes().toString()).contains("no transparency log", "without a digest", "without a tag");
+    }
+
+    @Test
+    void convertsKeylessAttestorsWithATrustedRoot() throws Exception {
+        String policy = clusterPolicyWithRule("""
+                verifyImages: [{imageReferences: ["*"], attestors: [{count: 1, entries: [
+                  {keyless: {issuer: i, subject: "https://example.com/a/*", rekor: {url: "https://rekor.example.com"}}},
+                  {keyless: {issuer: i, subjectRegExp: ^a|b}}, {keyless: {issuer: i, subject: a.b}}]}]}]
+                """);
+        assertNotConverted(policy, "--trusted-root");
+
+        try (SigstoreMock sigstore = new SigstoreMock()) {
+            assertThat(PolicyImport.convertAll(
+                            ImportedPolicies.parseManifests(policy), Format.RESOURCES, sigstore.trustedRoot()))
+                    .flatMap(Outcome::objects)
+                    .map(each -> each.at("/spec/verifyImages/keyless/identities"))
+                    .containsExactly(Json.parse("""
+                    [{"issuer": "i", "subjectRegExp": "(?s)^https://example\\\\.com/a/.*$"},
+                     {"issuer": "i", "subjectRegExp": ".*(?:^a|b).*"}, {"issuer": "i", "subject": "a.b"}]"""));
+        }
     }
 
     @Test
@@ -251,6 +284,23 @@ class KyvernoRequestsTest {
         assertNotConverted(
                 policy.formatted("evaluation: {mutateExisting: {enabled: true}}"), "changes existing objects");
         assertNotConverted(policy.formatted("reinvocationPolicy: IfNeeded"), "run again");
+    }
+
+    @Test
+    void translatesAPatchOfEachContainerToOneLoop() {
+        Outcome outcome = ImportedPolicies.convert(clusterPolicyWithRule("""
+                mutate: {foreach: [{list: "request.object.spec.[ephemeralContainers, initContainers, containers][]",
+                  patchStrategicMerge: {spec: {containers: [{(name): "{{element.name}}", tty: true}]}}}]}
+                """)).getFirst();
+
+        assertThat(outcome.objects()
+                        .getFirst()
+                        .at("/spec/mutations/0/jsonPatch/expression")
+                        .asString())
+                .isEqualTo("""
+                object.spec.containers.transformList(i, container,
+                  [JSONPatch{op: 'add', path: '/spec/containers/' + string(i) + '/tty', value: true}]).flatten()""");
+        assertThat(outcome.notes()).singleElement().asString().startsWith("keeps the order of containers");
     }
 
     @Test

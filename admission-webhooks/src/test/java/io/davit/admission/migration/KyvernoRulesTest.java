@@ -43,6 +43,7 @@ class KyvernoRulesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void translatedPolicyProducesExpectedResult(JsonNode example) throws IOException {
+        example.path("changes").forEach(patch -> ((ArrayNode) patch).removeIf(each -> each.has("onlyInKyverno")));
         ImportedPolicies policies = new ImportedPolicies(toClusterPolicy(example));
         for (ObjectNode object : readObjects(example)) {
             ImportedPolicies.Response response = policies.admitCreate(object);

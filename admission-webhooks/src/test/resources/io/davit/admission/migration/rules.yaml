@@ -1,5 +1,6 @@
 # Kyverno rules for pods. "rejects" names the objects for which a rule fails or has an error, and "changes" has the
-# effect of a mutation as a JSON Patch. "objects" names a file to use instead of objects.yaml.
+# effect of a mutation as a JSON Patch. "objects" names a file to use instead of objects.yaml. An operation with
+# "onlyInKyverno" is a documented difference.
 - name: requires a label
   validate: {pattern: {metadata: {labels: {app: "?*"}}}}
   rejects: [bare]
@@ -221,15 +222,15 @@
     web:
     - {op: add, path: /spec/containers/0/env, value: [{name: Z, value: z}, {name: B, value: c}, {name: A, value: a}]}
     agent:
-    - {op: move, from: /spec/containers/1, path: /spec/containers/0}
-    - {op: add, path: /spec/containers/0/env, value: [{name: Z, value: z}, {name: B, value: c}]}
-- name: moves changed elements first
+    - {op: add, path: /spec/containers/1/env, value: [{name: Z, value: z}, {name: B, value: c}]}
+    - {op: move, from: /spec/containers/1, path: /spec/containers/0, onlyInKyverno: true}
+- name: changes the elements that match
   mutate:
     patchStrategicMerge: {spec: {containers: [{(image): "*:latest", tty: true}]}}
   changes:
     web:
-    - {op: move, from: /spec/containers/1, path: /spec/containers/0}
-    - {op: add, path: /spec/containers/0/tty, value: true}
+    - {op: add, path: /spec/containers/1/tty, value: true}
+    - {op: move, from: /spec/containers/1, path: /spec/containers/0, onlyInKyverno: true}
 - name: merges or replaces lists by their schema
   mutate:
     patchStrategicMerge: {metadata: {finalizers: [example.com/b, example.com/c]}, spec: {tolerations: [{key: b}]}}
@@ -264,8 +265,8 @@
     bare:
     - {op: add, path: /spec/containers/0/resources, value: {requests: {memory: 1Mi}}}
     web:
-    - {op: move, from: /spec/containers/1, path: /spec/containers/0}
-    - {op: add, path: /spec/containers/0/resources, value: {requests: {memory: 1Mi}}}
+    - {op: add, path: /spec/containers/1/resources, value: {requests: {memory: 1Mi}}}
+    - {op: move, from: /spec/containers/1, path: /spec/containers/0, onlyInKyverno: true}
     agent:
     - {op: add, path: /spec/containers/0/resources, value: {requests: {memory: 1Mi}}}
 - name: creates a parent once
@@ -429,3 +430,39 @@
       conditions:
       - {key: web, operator: AnyNotIn, value: "{{ request.object.metadata.annotations.allowed }}"}
   rejects: [plain]
+- name: changes the case of a capability
+  validate:
+    foreach:
+    - list: request.object.spec.[ephemeralContainers, initContainers, containers][]
+      deny:
+        conditions:
+          all:
+          - {key: net_admin, operator: AnyIn, value: "{{ element.securityContext.capabilities.add[].to_lower(@) || `[]` }}"}
+  rejects: [agent]
+- name: patches the containers of several lists by name
+  mutate:
+    foreach:
+    - list: request.object.spec.[initContainers, containers][]
+      preconditions: {all: [{key: "{{ element.name }}", operator: AnyIn, value: [setup, sidecar]}]}
+      patchStrategicMerge:
+        spec:
+          initContainers: [{(name): "{{ element.name }}", tty: true}]
+          containers: [{(name): "{{ element.name }}", stdin: true}]
+  changes:
+    agent:
+    - {op: add, path: /spec/initContainers/0/tty, value: true}
+    - {op: add, path: /spec/containers/0/stdin, value: true}
+- name: reads the metadata of a controller through the quoted object
+  objects: controllers.yaml
+  preconditions: {all: [{key: "{{ request.\"object\".metadata.labels.exempt || '' }}", operator: NotEquals, value: "yes"}]}
+  validate: {pattern: {spec: {hostname: host}}}
+  rejects: [plain, exempt-template]
+- name: mutates a template by the metadata of its controller
+  objects: controllers.yaml
+  preconditions: {all: [{key: "{{ request.\"object\".metadata.labels.exempt || '' }}", operator: Equals, value: "yes"}]}
+  mutate: {patchStrategicMerge: {spec: {hostname: host}}}
+  changes:
+    exempt-pod:
+    - {op: add, path: /spec/hostname, value: host}
+    exempt-controller:
+    - {op: add, path: /spec/template/spec/hostname, value: host}

@@ -10,10 +10,13 @@ import io.davit.app.cli.Logging;
 import io.davit.app.cli.Yaml;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -39,6 +42,12 @@ final class PolicyImportCommand implements Callable<Integer> {
                     "Prints Kubernetes' admission policies with bindings instead. An API server ignores their davit.io annotations.")
     private boolean nativeKinds;
 
+    @Option(
+            names = "--trusted-root",
+            paramLabel = "FILE",
+            description = "Sigstore's trusted_root.json, for rules that verify keyless signatures.")
+    private @Nullable Path trustedRoot;
+
     @Spec
     private CommandSpec spec;
 
@@ -46,8 +55,10 @@ final class PolicyImportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Logging.setVerbosity(0);
         Documents documents = inputFiles.read();
-        List<Outcome> outcomes = new ArrayList<>(
-                PolicyImport.convertAll(documents.manifests(), nativeKinds ? Format.NATIVE : Format.RESOURCES));
+        List<Outcome> outcomes = new ArrayList<>(PolicyImport.convertAll(
+                documents.manifests(),
+                nativeKinds ? Format.NATIVE : Format.RESOURCES,
+                trustedRoot == null ? "" : Files.readString(trustedRoot)));
         List<String> lines = new ArrayList<>();
         for (SkippedDocument each : documents.skipped()) {
             String position = each.file() + ":" + each.line();
