@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
@@ -70,8 +71,11 @@ class Redis {
     }
 
     static <T> T call(String address, Function<Jedis, T> command) {
-        HostAndPort server = HostAndPort.from(address);
-        try (var connection = new Jedis(server.getHost(), server.getPort(), 1500)) {
+        var config = DefaultJedisClientConfig.builder()
+                .serverDefaultProtocol()
+                .timeoutMillis(1500)
+                .build();
+        try (var connection = new Jedis(HostAndPort.from(address), config)) {
             return command.apply(connection);
         }
     }
