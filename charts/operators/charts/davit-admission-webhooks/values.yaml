@@ -47,8 +47,8 @@ imageVerification:
   caBundle: ""
   # How long a digest remains verified without contacting its registry.
   cacheTtl: 1h
-  # How long a review waits for its images to be verified, at most 2500ms.
-  timeout: 2500ms
+  # How long a review waits for its images to be verified, at most 20s. With any registries, the webhooks' timeout is slightly longer.
+  timeout: 8s
 
 crds:
   # Install and upgrade the CRDs that policies.resources and scan.policyReports need. They are kept when the release is uninstalled.

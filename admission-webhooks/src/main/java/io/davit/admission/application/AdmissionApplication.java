@@ -245,11 +245,13 @@ public class AdmissionApplication {
             ActivePolicies policies,
             PolicyWebhook.ClusterAccess lookups,
             AdmissionProperties properties,
+            ImageVerifier images,
             ViolationRecorder violations,
             MeterRegistry meters) {
 
         PolicyWebhook forPhase(Phase phase) {
-            return new PolicyWebhook(phase, policies, lookups, properties.failurePolicy(), violations, meters);
+            return new PolicyWebhook(
+                    phase, policies, lookups, properties.failurePolicy(), images.timeout(), violations, meters);
         }
     }
 

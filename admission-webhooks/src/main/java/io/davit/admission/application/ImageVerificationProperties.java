@@ -23,14 +23,14 @@ public record ImageVerificationProperties(
         @DefaultValue("false") boolean podPullSecrets,
         @Nullable String caBundle,
         @DefaultValue("1h") Duration cacheTtl,
-        @DefaultValue("2500ms") Duration timeout) {
+        @DefaultValue("8s") Duration timeout) {
 
-    /** Less than the webhook's timeout, after which {@code failurePolicy: Ignore} would admit the request. */
-    private static final Duration MAX_TIMEOUT = Duration.ofMillis(2500);
+    /** A verification is abandoned after this time. */
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(20);
 
     public ImageVerificationProperties {
         if (!timeout.isPositive() || timeout.compareTo(MAX_TIMEOUT) > 0) {
-            throw new IllegalArgumentException("timeout must be positive and at most " + MAX_TIMEOUT.toMillis() + "ms");
+            throw new IllegalArgumentException("timeout must be positive and at most " + MAX_TIMEOUT.toSeconds() + "s");
         }
     }
 }

@@ -17,6 +17,7 @@ import io.davit.webhook.review.AdmissionReviews;
 import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -26,7 +27,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Serves the active policies of one phase as one webhook. */
 public final class PolicyWebhook implements ReviewEndpoint {
 
+    private static final int MIN_TIMEOUT_SECONDS = 3;
+
     private final Phase phase;
+    private final Duration maxWait;
     private final ActivePolicies policies;
     private final ClusterAccess lookups;
     private final FailurePolicy failurePolicy;
@@ -60,15 +64,20 @@ public final class PolicyWebhook implements ReviewEndpoint {
             MutatingPolicyChain.TypeResolver typeResolver,
             WorkloadOwnerResolver ownerResolver) {}
 
-    /** @param violationListener called for each policy that denies or audits a request */
+    /**
+     * @param maxWait how long policies may wait for other services
+     * @param violationListener called for each policy that denies or audits a request
+     */
     public PolicyWebhook(
             Phase phase,
             ActivePolicies policies,
             ClusterAccess lookups,
             FailurePolicy failurePolicy,
+            Duration maxWait,
             BiConsumer<ReviewedRequest, Result> violationListener,
             MeterRegistry registry) {
         this.phase = phase;
+        this.maxWait = maxWait;
         this.policies = policies;
         this.lookups = lookups;
         this.failurePolicy = failurePolicy;
@@ -80,7 +89,13 @@ public final class PolicyWebhook implements ReviewEndpoint {
     public static PolicyWebhook validating(
             PolicySet policies, ClusterAccess lookups, FailurePolicy failurePolicy, MeterRegistry registry) {
         return new PolicyWebhook(
-                Phase.VALIDATING, new ActivePolicies(policies), lookups, failurePolicy, (_, _) -> {}, registry);
+                Phase.VALIDATING,
+                new ActivePolicies(policies),
+                lookups,
+                failurePolicy,
+                Duration.ZERO,
+                (_, _) -> {},
+                registry);
     }
 
     @Override
@@ -107,9 +122,13 @@ public final class PolicyWebhook implements ReviewEndpoint {
         List<PolicyScope> scopes = mutates()
                 ? policies.get().mutatingScopes(this::shouldInvoke)
                 : policies.get().validatingScopes();
-        return isReinvoked()
+        List<ValidatingWebhook> entries = isReinvoked()
                 ? WebhookRules.buildWebhooks("reinvoked-", scopes, true, FailurePolicy.Ignore)
                 : WebhookRules.buildWebhooks("", scopes, mutates(), failurePolicy);
+        // A timeout could admit the request, and the server reserves a tenth of it for the response.
+        int seconds = Math.max(MIN_TIMEOUT_SECONDS, (int) Math.ceilDiv(maxWait.toMillis() + 500, 900));
+        entries.forEach(each -> each.setTimeoutSeconds(seconds));
+        return entries;
     }
 
     @Override

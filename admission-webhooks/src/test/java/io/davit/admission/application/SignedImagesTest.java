@@ -202,6 +202,20 @@ class SignedImagesTest extends KubernetesTestBase {
         awaitPinned(pod(signed), signed);
     }
 
+    @Test
+    void theWebhooksTimeOutLaterThanAVerification() {
+        assertThat(cluster.client()
+                        .admissionRegistration()
+                        .v1()
+                        .validatingWebhookConfigurations()
+                        .withName(WEBHOOK_CONFIGURATION_NAME)
+                        .get()
+                        .getWebhooks())
+                .filteredOn(each -> each.getName().endsWith("policies.admission.davit.io"))
+                .map(each -> each.getTimeoutSeconds())
+                .containsOnly(10);
+    }
+
     private void trustKeylessIdentity(SigstoreMock sigstore, String issuer, String field, String subject)
             throws GeneralSecurityException {
         ObjectNode patch = Json.object();

@@ -13,7 +13,7 @@ import java.util.Objects;
 /** Builds the entries of webhook configurations. */
 public final class WebhookEntries {
 
-    /** The webhook timeout. While the webhook is down, every write is delayed by this much. */
+    /** The default webhook timeout. While the webhook is down, every write is delayed by this much. */
     private static final int TIMEOUT_SECONDS = 3;
 
     /**
@@ -95,7 +95,7 @@ public final class WebhookEntries {
 
     static ValidatingWebhookBuilder withDefaults(ValidatingWebhookBuilder entry) {
         return entry.withSideEffects(Objects.requireNonNullElse(entry.getSideEffects(), "None"))
-                .withTimeoutSeconds(TIMEOUT_SECONDS)
+                .withTimeoutSeconds(Objects.requireNonNullElse(entry.getTimeoutSeconds(), TIMEOUT_SECONDS))
                 .withAdmissionReviewVersions("v1");
     }
 }
