@@ -455,6 +455,7 @@ final class ExternalModel extends Model<ExternalModel.Event> {
                     write(stored -> stored.markStarted(entry(), uid));
                 } else if (step.role() == Role.CLEANUP) {
                     require(deleted || !selected, "only an unwanted account is deleted");
+                    require(activeCall().isEmpty(), "a cleanup waits for the other calls");
                     write(stored -> stored.markCleanupStarted(entry()));
                 }
                 requestedPlan = spec;
