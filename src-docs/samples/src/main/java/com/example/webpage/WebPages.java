@@ -57,6 +57,6 @@ class WebPages {
     }
 
     @Reported WebPage.Status status(WebPage page, Service service, Optional<Ingress> ingress) {
-        return new WebPage.Status("http://" + ingress.map(_ -> page.getSpec().host()).orElse(name(service)));
+        return new WebPage.Status("http://" + ingress.map(it -> page.getSpec().host()).orElse(name(service)));
     }
 }

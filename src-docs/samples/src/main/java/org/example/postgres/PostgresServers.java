@@ -60,7 +60,7 @@ class PostgresServers {
     /** Exists only while an upgrade is pending. */
     @Desired(value = "migration", once = true)
     Optional<Job> migration(PostgresServer server, Optional<StatefulSet> running, Service service, Secret superuser) {
-        return running.filter(it -> !version(it).equals(server.getSpec().version())).map(_ -> Template.of("""
+        return running.filter(it -> !version(it).equals(server.getSpec().version())).map(outdated -> Template.of("""
                 spec:
                   template:
                     spec:
