@@ -29,7 +29,7 @@ class CronJobs {
 
     @Check void schedule(CronJob cron) {
         if (!CronExpression.isValidExpression("0 " + cron.getSpec().schedule()))
-            throw new Stalled("InvalidSchedule", "spec.schedule: '%s' is no cron expression such as '*/5 * * * *'".formatted(cron.getSpec().schedule()));
+            throw new Stalled("InvalidSchedule", "spec.schedule: '%s' is not a cron expression such as '*/5 * * * *'".formatted(cron.getSpec().schedule()));
     }
 
     /** Runs that are not in the list are deleted: finished ones beyond the limits, and active ones that are replaced. */

@@ -79,6 +79,6 @@ class ScheduledJobsTest {
     @Test
     void rejectAnInvalidSchedule(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.apply(REPORT.replace("*/5 * * * *", "at noon")))
-                .hasMessageContaining("spec.schedule: 'at noon' is no cron expression such as '*/5 * * * *'");
+                .hasMessageContaining("spec.schedule: 'at noon' is not a cron expression such as '*/5 * * * *'");
     }
 }
