@@ -14,9 +14,12 @@ import org.springframework.stereotype.Component;
  * is the type of their first parameter.
  *
  * <p>The methods must depend only on their arguments. They may be called again at any time and concurrently, so fields
- * should hold
- * beans, not state. A parameter other than the resource, {@link Now} and {@link Events} receives the result of the
- * method with the same name.
+ * should hold beans, not state.
+ *
+ * <p>Parameters of the types {@link Now}, {@link Events}, {@link Progress}, {@link TaskContext},
+ * {@link ExternalIdentity}, {@link Admission} and {@link Disruption} are resolved by type. The second parameter of a
+ * {@link BeforeDisruption} or {@link Join} method is the member. Any other parameter after the resource receives the
+ * result of the method with the same name.
  *
  * <pre>{@code
  * @Operator
