@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
-/** Expressions that are made to hurt are refused or stopped, soon and with the words of upstream. */
+/** Expensive expressions are rejected or aborted quickly, with Kubernetes' messages. */
 class ExpressionLimitsTest {
 
     private static final Declarations DECLARATIONS = Declarations.none()

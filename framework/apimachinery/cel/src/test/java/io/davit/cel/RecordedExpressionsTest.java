@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What Kubernetes 1.36's own CEL made of expressions over one schema and one object: the faults of those it refuses, and the value or
- * the error, the type, the cost and the estimated cost of the others.
+ * Compares CEL results with those recorded from Kubernetes 1.36 for one schema and object: compilation errors, or the
+ * value or error, type, cost and estimated cost.
  */
 class RecordedExpressionsTest {
 
@@ -74,7 +74,7 @@ class RecordedExpressionsTest {
                     assertThat("?" + value.typeName())
                             .isEqualTo(testCase.get("text").stringValue());
                 } else if (testCase.has("text")) {
-                    // upstream's JSON has no fraction that is 0
+                    // Go's JSON encoder omits a zero fraction.
                     assertThat(Json.text(value.toJson()).replaceAll("\\.0(?![0-9])", ""))
                             .isEqualTo(Json.text(Json.parse(testCase.get("text").stringValue())));
                 }

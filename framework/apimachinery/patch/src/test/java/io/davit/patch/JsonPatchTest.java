@@ -103,7 +103,7 @@ class JsonPatchTest {
                 .isEqualTo(422);
     }
 
-    /** One value has many texts. */
+    /** A value can have several JSON representations. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -197,7 +197,6 @@ class JsonPatchTest {
                 .isInstanceOf(ApiException.class);
     }
 
-    /** Whatever is generated, the patch either applies or is refused in the words of the API. */
     @Test
     void randomPatchesThrowOnlyApiExceptions() {
         Random random = new Random(11);
@@ -234,7 +233,7 @@ class JsonPatchTest {
         }
     }
 
-    /** Adding what is not there and removing it again, or moving it there and back, is no change. */
+    /** The inverse of an add is a remove, and that of a move is the opposite move. */
     @Test
     void anInversePatchRestoresTheDocument() {
         Random random = new Random(3);

@@ -67,7 +67,6 @@ class MergePatchTest {
                 .containsExactly("duplicate field \"spec.a\"");
     }
 
-    /** Without lists the standard's own algorithm, written the plainest way, says the same. */
     @Test
     void matchesTheRfcAlgorithmOnMaps() {
         Random random = new Random(5);

@@ -166,7 +166,7 @@ class StrategicMergePatchTest {
                 .isEqualTo(object);
     }
 
-    /** Lists in whatever order, with elements that come, go and are ordered. */
+    /** Covers added, removed and reordered elements. */
     @Test
     void ordersListsAsKubernetesDoes() throws IOException {
         try (var lines = new BufferedReader(new InputStreamReader(
@@ -205,7 +205,6 @@ class StrategicMergePatchTest {
         assertThat(twice).isEqualTo(once);
     }
 
-    /** Whatever is generated, the patch either applies or is refused in the words of the API. */
     @Test
     void randomPatchesThrowOnlyApiExceptions() {
         Random random = new Random(13);

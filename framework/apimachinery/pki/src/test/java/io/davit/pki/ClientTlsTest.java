@@ -61,7 +61,7 @@ class ClientTlsTest {
                 .hasMessageContaining("does not match the pinned hash");
     }
 
-    /** Whoever has a client certificate could otherwise pass for a server. */
+    /** Any client with a certificate could otherwise impersonate a server. */
     @Test
     void rejectsAClientCertificateAsServerCertificate() {
         assertThatThrownBy(() -> readGreeting(
@@ -80,7 +80,7 @@ class ClientTlsTest {
         assertThat(read).isEqualTo(user);
     }
 
-    /** What a server with our certificate says to such a client. */
+    /** Connects to a TLS server with this client, and returns the server's greeting. */
     private String readGreeting(SSLContext client) throws Exception {
         return readGreeting(client, keyring.serving());
     }
@@ -103,11 +103,11 @@ class ClientTlsTest {
         try (SSLSocket socket = (SSLSocket) server.accept()) {
             socket.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
         } catch (IOException rejection) {
-            // The client's side of the test tells.
+            // The client reports the failure.
         }
     }
 
-    /** With the authority, as the API server shows it. */
+    /** Includes the CA in the chain, as the API server does. */
     private SSLContext serverContext(Credential credential) throws Exception {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);

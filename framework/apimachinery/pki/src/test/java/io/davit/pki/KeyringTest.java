@@ -329,7 +329,7 @@ class KeyringTest {
         return Clock.fixed(now, ZoneOffset.UTC);
     }
 
-    /** What a keyring holds, to compare. */
+    /** A keyring's contents, for comparison. */
     private record KeyringContents(X509Certificate ca, Credential serving, Credential administrator) {
 
         static KeyringContents of(Keyring keyring) {

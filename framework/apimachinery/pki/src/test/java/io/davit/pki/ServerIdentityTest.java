@@ -42,7 +42,7 @@ class ServerIdentityTest {
                 .isAfter(initialIdentity.serving().certificate().getNotAfter());
     }
 
-    /** Whoever knows the step before or the one after trusts what is shown: ten years and more of hourly looks, an hour of which clients may lag. */
+    /** A client whose CA bundle is one rotation step behind or ahead always trusts the certificate. */
     @Test
     void staysTrustedDuringCaRotation() throws CertificateException {
         List<ServerIdentity> steps = new ArrayList<>(List.of(initialIdentity));

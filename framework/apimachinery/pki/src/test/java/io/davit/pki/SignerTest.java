@@ -84,7 +84,7 @@ class SignerTest {
                 .hasMessageStartingWith("the request cannot be read: ");
     }
 
-    /** It asks to be an authority, too. */
+    /** The CSR also requests to be a CA. */
     private static byte[] createCsrPem(KeyPair pair, KeyPair signing, String subject)
             throws IOException, OperatorCreationException {
         ExtensionsGenerator extensions = new ExtensionsGenerator();

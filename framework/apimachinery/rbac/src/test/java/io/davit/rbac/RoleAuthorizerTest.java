@@ -194,11 +194,11 @@ class RoleAuthorizerTest {
             authorizer.binding(new Binding("", "of-" + i, new RoleRef("", "scaler"), List.of(subject)));
         }
 
-        // it would be thousands of times as much if each were looked at
+        // A linear scan would be thousands of times slower.
         assertThat(measureDenialNanos(action)).isLessThan(few * 50 + 1_000_000);
     }
 
-    /** What a thousand refusals take, which must look at everything that could allow. */
+    /** Times a thousand denials, each of which must check every applicable rule. */
     private long measureDenialNanos(Action action) {
         User stranger = parseUser("zoe:a:b");
         long best = Long.MAX_VALUE;

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where a pattern ignores case, it does for every letter that has one in Unicode 15, as in Go. */
+/** Case-insensitive patterns follow the case folding of Unicode 15, as in Go. */
 class CaseFoldingTest {
 
     @ParameterizedTest

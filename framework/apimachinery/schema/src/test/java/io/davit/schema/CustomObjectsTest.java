@@ -238,7 +238,7 @@ class CustomObjectsTest {
                 .hasMessage("v.kind: Invalid value: 5: must be a string");
     }
 
-    /** Whatever the object and the schema, no other exception comes out; and pruning and defaulting are idempotent. */
+    /** Also checks that no input causes an unexpected exception. */
     @Test
     void pruningAndDefaultingRandomObjectsIsIdempotent() {
         Random random = new Random(17);

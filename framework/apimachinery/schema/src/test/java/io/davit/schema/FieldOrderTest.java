@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** In which order fields stand, in an object or in its schema, changes nothing about what becomes of the object. */
+/** The order of the fields in an object or its schema does not affect the result. */
 class FieldOrderTest {
 
     private static final List<String> FIELD_NAMES = List.of("a", "b", "c", "d", "apiVersion", "kind", "metadata");

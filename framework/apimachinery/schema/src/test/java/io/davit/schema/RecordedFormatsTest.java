@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every format takes what it takes in Kubernetes: {@code formats.tsv} has its answers. */
+/** Each format accepts the same values as in Kubernetes, whose results are in {@code formats.tsv}. */
 class RecordedFormatsTest {
 
     @TestFactory

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What is made to take long, or much: it is refused, or it is done with soon. */
+/** Input that would take excessive time or memory is rejected or processed quickly. */
 @Timeout(30)
 class SchemaLimitsTest {
 

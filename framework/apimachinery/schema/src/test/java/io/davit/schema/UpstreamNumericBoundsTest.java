@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Numbers beside bounds that their type may not hold: {@code bounds.tsv} has the answers of upstream's validator. */
+/** Numeric bounds that may exceed their type's range. {@code bounds.tsv} has the results of Kubernetes' validator. */
 class UpstreamNumericBoundsTest {
 
     @Test

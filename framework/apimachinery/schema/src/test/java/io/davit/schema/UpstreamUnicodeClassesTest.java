@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every class of Unicode has the characters that it has in Kubernetes: {@code patterns.tsv} has its answers. */
+/** Each Unicode class matches the same characters as in Kubernetes, whose results are in {@code patterns.tsv}. */
 class UpstreamUnicodeClassesTest {
 
     @TestFactory
@@ -39,7 +39,7 @@ class UpstreamUnicodeClassesTest {
         assertThat(new TextPattern("^\\p{old italic}$").foundIn("𐌀")).isTrue();
     }
 
-    /** What is wrong with a pattern, or the characters in which it is found. */
+    /** Returns the pattern's error, or the characters that it matches. */
     private static String evaluate(String pattern, List<String> characters) {
         String problem = TextPattern.problem(pattern);
         TextPattern compiled = new TextPattern(pattern);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An extension API server with weather, behind the service {@code weather} of the namespace {@code sky}. */
+/** Tests an extension API server behind the Service {@code sky/weather}. */
 class AggregationTest {
 
     private static final String SERVICES_PATH = "/api/v1/namespaces/sky/services";

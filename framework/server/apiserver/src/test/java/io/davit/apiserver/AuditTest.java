@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** What the log says of requests. */
 class AuditTest {
 
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
@@ -206,7 +205,6 @@ class AuditTest {
         assertThat(Files.readAllLines(path)).hasSize(100).allMatch(line -> line.endsWith("}"));
     }
 
-    /** Returns the request's name. */
     private static String sendAndGetAuditId(String method, String path, String body, String token) throws Exception {
         return server.send(method, path, body, token)
                 .headers()
@@ -214,7 +212,7 @@ class AuditTest {
                 .orElseThrow();
     }
 
-    /** The events of a request, once there are so many. */
+    /** Waits until a request has this many audit events, and returns them. */
     private static List<JsonNode> awaitEvents(String id, int count) {
         List<JsonNode> found = Await.atMost(Duration.ofSeconds(10))
                 .alias(count + " audit events")

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A server whose administrator asks a webhook before the roles, and another that is out of order after them. */
+/** The authorizer chain is a webhook, RBAC, and a failing webhook. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AuthorizationTest {
 
@@ -76,7 +76,7 @@ class AuthorizationTest {
         unavailableWebhook.close();
     }
 
-    /** Alice may list ConfigMaps of the team blue; what is named hidden nobody may see. */
+    /** Allows Alice to list the ConfigMaps of team blue, and denies all access to objects named hidden. */
     private void handleAccessReview(HttpExchange exchange) throws IOException {
         try (exchange) {
             JsonNode review = Json.parse(exchange.getRequestBody().readAllBytes());
@@ -158,7 +158,7 @@ class AuthorizationTest {
                 .contains("webhook authorizer does not support user rule resolution");
     }
 
-    /** Code and body. */
+    /** Returns the status code and the body. */
     private String getAsAlice(String path) throws Exception {
         var response = server.send("GET", path, "", TestApiServer.ALICE_TOKEN);
         return response.statusCode() + " " + response.body();

@@ -43,7 +43,7 @@ class CertificateRenewalTest {
         }
     }
 
-    /** The certificate that a new client, known by its own, is shown. */
+    /** Connects with a client certificate, and returns the server's certificate. */
     private static X509Certificate fetchServingCertificate(DavitServer server, Keyring keyring) throws Exception {
         try (HttpClient client = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()))

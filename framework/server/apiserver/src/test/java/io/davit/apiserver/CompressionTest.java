@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Large answers are compressed for those who accept it. */
+/** Large responses are compressed for clients that accept it. */
 class CompressionTest {
 
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";

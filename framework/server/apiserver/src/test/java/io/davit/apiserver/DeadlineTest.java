@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Requests that take too long: for themselves, or for a server that lets none take more than a second. */
+/** Requests that exceed their own timeout, or the server's timeout of one second. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeadlineTest {
 

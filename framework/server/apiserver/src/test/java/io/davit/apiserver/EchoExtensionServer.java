@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import javax.net.ssl.SSLServerSocket;
 
-/** An extension API server without resources. Connections that change their protocol get back what they send. */
+/** An extension API server without resources, which echoes the data of upgraded connections. */
 final class EchoExtensionServer implements AutoCloseable {
 
     private static final String EMPTY_RESOURCE_LIST_JSON =
@@ -23,7 +23,7 @@ final class EchoExtensionServer implements AutoCloseable {
     private final SSLServerSocket serverSocket;
     private volatile String lastUpgradeRequest = "";
 
-    /** @param clientCa signs the certificates of those who may come */
+    /** @param clientCa the CA that verifies client certificates */
     EchoExtensionServer(X509Certificate clientCa) throws IOException {
         Keyring keyring = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
         serverSocket = (SSLServerSocket) ClientTls.trusting(List.of(clientCa), keyring.serving())
@@ -37,7 +37,7 @@ final class EchoExtensionServer implements AutoCloseable {
         return serverSocket.getLocalPort();
     }
 
-    /** The head of the last request for another protocol. */
+    /** Returns the request line and headers of the last upgrade request. */
     String lastUpgradeRequest() {
         return lastUpgradeRequest;
     }
@@ -48,7 +48,7 @@ final class EchoExtensionServer implements AutoCloseable {
                 Socket client = serverSocket.accept();
                 Thread.ofVirtual().start(() -> serve(client));
             } catch (IOException e) {
-                // it is closed
+                // The server was closed.
             }
         }
     }
@@ -67,7 +67,7 @@ final class EchoExtensionServer implements AutoCloseable {
                                 .formatted(EMPTY_RESOURCE_LIST_JSON.length(), EMPTY_RESOURCE_LIST_JSON));
             }
         } catch (IOException e) {
-            // the client is gone
+            // The client disconnected.
         }
     }
 
@@ -75,7 +75,7 @@ final class EchoExtensionServer implements AutoCloseable {
         client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Everything up to an empty line. */
+    /** Reads up to the first empty line. */
     static String readHead(InputStream in) throws IOException {
         StringBuilder head = new StringBuilder();
         for (int next = in.read(); next >= 0; next = in.read()) {

@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The threads that all connections share do nothing that takes long, whatever clients ask for. */
+/** No request blocks the event loops that all connections share. */
 @Tag("e2e")
 class EventLoopTest {
 
@@ -37,7 +37,7 @@ class EventLoopTest {
             "application/json;as=Table;v=v1;g=meta.k8s.io",
             "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io");
 
-    /** How much each event loop has computed for us without turning to anything else. */
+    /** The CPU time that each event loop has spent in Davit's code without yielding. */
     private final Map<Long, Long> cpuTimeByThread = new HashMap<>();
 
     private final ThreadMXBean threadMxBean = ManagementFactory.getThreadMXBean();
@@ -87,7 +87,10 @@ class EventLoopTest {
                         BodyHandlers.discarding());
     }
 
-    /** The event loops that have been in our code for long, other than to send what is ready; processor time counts, since a machine may stand still for other reasons. */
+    /**
+     * Returns the event loops that have run Davit's code for too long, except to send prepared data. Measures CPU
+     * time, because the machine may pause for other reasons.
+     */
     private List<String> findBlockedEventLoops() {
         List<String> blocked = new ArrayList<>();
         for (ThreadInfo thread : threadMxBean.dumpAllThreads(false, false)) {

@@ -22,7 +22,7 @@ class ExtensionsTest {
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
     private static TestApiServer server;
 
-    /** Names the writer, and wants a team that a later step gives. */
+    /** Labels the object with its author, and requires the team label that a later step adds. */
     private static final class AuthorLabelStep implements AdmissionStep {
 
         @Override
@@ -43,7 +43,7 @@ class ExtensionsTest {
         }
     }
 
-    /** Gives what a first step has marked to a team, except in the namespace kube-public. */
+    /** Adds a team label to objects that the first step has labeled, except in kube-public. */
     private static final class TeamLabelStep implements AdmissionStep {
 
         @Override
@@ -61,7 +61,7 @@ class ExtensionsTest {
         }
     }
 
-    /** Alice may read ConfigMaps, whatever the roles say; nobody may read the one called {@code hidden}. */
+    /** Allows Alice to read ConfigMaps regardless of RBAC, and denies all reads of {@code hidden}. */
     private record CustomAuthorizer(Authorizer rbac) implements Authorizer {
 
         @Override

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reading objects and lists as they were. */
+/** Reads objects and lists at past revisions. */
 class HistoricalReadsTest {
 
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";

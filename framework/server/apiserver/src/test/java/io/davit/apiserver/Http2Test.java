@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** HTTP/2 is offered beside HTTP/1.1; its streams don't hold up each other. */
+/** HTTP/2 is served alongside HTTP/1.1, and its streams do not block each other. */
 class Http2Test {
 
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tools.jackson.databind.JsonNode;
 
-/** A server that asks another one which images may run. That one is out of order where an image is called {@code broken}. */
+/** Tests the image policy webhook, with a backend that fails for images named {@code broken}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImagePolicyTest {
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Long Tables and lists of metadata are sent while they are made, and partly copied from the stored bytes. */
+/** Large Tables and metadata lists are streamed, and partly copied from the stored bytes. */
 class LargeListTest {
 
     private static final int OBJECT_COUNT = 2_500;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What kube-apiserver's dashboards and alerts read. The numbers are those of the whole process, other tests' included. */
+/** The metrics that kube-apiserver's dashboards and alerts use. Their values include other tests in this process. */
 class MetricsTest {
 
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the API server asks a node for the log of a pod. The node is a plain HTTPS server. */
+/** The API server requests pod logs from a node, which is a plain HTTPS server here. */
 class NodeLogsTest {
 
     private static final Credential NODE_CERTIFICATE = Keyring.inMemory(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of many requests at a time, in priority levels that have one seat each. */
+/** Concurrent requests in priority levels that have one seat each. */
 class PriorityAndFairnessTest {
 
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
@@ -107,7 +107,7 @@ class PriorityAndFairnessTest {
         watch.body().close();
     }
 
-    /** A request that lasts until its connection is closed: the end of its body never comes. */
+    /** Sends a request with an incomplete body, which holds a seat until the connection is closed. */
     private static SSLSocket occupySeat(String user) throws Exception {
         SSLSocket socket = (SSLSocket) server.sslContext().getSocketFactory().createSocket("127.0.0.1", server.port());
         String request = "POST " + CONFIG_MAPS_PATH + " HTTP/1.1\r\nHost: davit\r\nAuthorization: Bearer "

@@ -8,7 +8,7 @@ import java.time.Duration;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 
-/** What clients see of a server that stops. */
+/** Server shutdown, as clients observe it. */
 class ShutdownTest {
 
     @Test
@@ -24,7 +24,7 @@ class ShutdownTest {
         }
     }
 
-    /** An open watch, of which the head and the first event have come. */
+    /** Opens a watch, and reads its headers and first event. */
     private static SSLSocket openWatch(TestApiServer server) throws Exception {
         SSLSocket socket = (SSLSocket) server.sslContext().getSocketFactory().createSocket("127.0.0.1", server.port());
         String request = "GET /api/v1/namespaces?watch=true HTTP/1.1\r\nHost: davit\r\nAuthorization: Bearer "

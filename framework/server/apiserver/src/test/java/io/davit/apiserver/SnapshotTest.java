@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Everything that is stored, Secrets included, in one answer. */
+/** A snapshot returns all stored objects, including Secrets, in one response. */
 class SnapshotTest {
 
     private static final String SNAPSHOT_PATH = "/davit/snapshot";

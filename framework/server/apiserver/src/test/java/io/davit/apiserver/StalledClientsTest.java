@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clients that ask and then don't read cost little, and the others go on. */
+/** Clients that do not read their responses use few resources, and do not block others. */
 @Tag("e2e")
 class StalledClientsTest {
 
@@ -91,7 +91,7 @@ class StalledClientsTest {
         return server.send(method, path, body, TestApiServer.ADMIN_TOKEN).statusCode();
     }
 
-    /** Sends a request and reads the first bytes of its answer, so that it has begun. */
+    /** Sends a request, and reads only the first bytes of the response. */
     private void startStalledRequest(String path) throws IOException {
         Socket plain = new Socket();
         plain.setReceiveBufferSize(4096);

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 
-/** A server in memory with an administrator ({@code admin-token}) and a user without rights ({@code alice-token}), and clients that trust it. */
+/**
+ * An in-memory API server with an administrator ({@code admin-token}), a user without permissions
+ * ({@code alice-token}), and clients that trust its certificate.
+ */
 final class TestApiServer implements AutoCloseable {
 
     static final String ADMIN_TOKEN = "admin-token";
@@ -66,7 +69,7 @@ final class TestApiServer implements AutoCloseable {
         return server.port();
     }
 
-    /** A request as the bearer of a token; none when it is empty. */
+    /** Builds a request with a bearer token, or without one if the token is empty. */
     HttpRequest.Builder newRequest(String path, String token) {
         HttpRequest.Builder request = HttpRequest.newBuilder(server.url().resolve(path));
         return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLParameters;
 
-/** Another server on loopback, with an authority of its own. */
+/** A TLS server on loopback, with its own CA. */
 public final class TlsServer implements AutoCloseable {
 
     private final Keyring keyring;
@@ -30,9 +30,9 @@ public final class TlsServer implements AutoCloseable {
     }
 
     /**
-     * Only for clients with a certificate, where there are authorities for them.
+     * Requires a client certificate if client CAs are given.
      *
-     * @param host whom its own certificate is for
+     * @param host the host name in the server's certificate
      */
     TlsServer(String host, List<X509Certificate> clientCas, HttpHandler handler) throws IOException {
         keyring = Keyring.inMemory(HostNames.of(List.of(host)), Clock.systemUTC());
@@ -58,7 +58,6 @@ public final class TlsServer implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    /** How it is called as a webhook. */
     public WebhookTarget webhookTarget() {
         return new WebhookTarget(URI.create(url()), ClientTls.trusting(List.of(caCertificate()), null), "");
     }

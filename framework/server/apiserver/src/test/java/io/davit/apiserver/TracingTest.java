@@ -20,7 +20,7 @@ import reactor.netty.http.HttpProtocol;
 import reactor.netty.http.server.HttpServer;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A server that tells a collector only of what its clients want to be told of. */
+/** The server exports spans only for requests that their clients have sampled. */
 class TracingTest {
 
     private static final String TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736";
@@ -70,7 +70,7 @@ class TracingTest {
         return new String(HexFormat.of().parseHex(id), StandardCharsets.ISO_8859_1);
     }
 
-    /** It speaks gRPC as far as it must. */
+    /** Starts a collector with a minimal gRPC implementation. */
     private DisposableServer startCollector() {
         return HttpServer.create()
                 .host("127.0.0.1")

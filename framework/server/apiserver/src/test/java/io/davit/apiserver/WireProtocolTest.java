@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What only the wire shows: request targets as clients may spell them, and watches over WebSocket. */
+/** Wire-level behavior: unusual request targets, and watches over WebSocket. */
 class WireProtocolTest {
 
     private static final String ADMIN_AUTHORIZATION_HEADER = "Bearer admin-token";
@@ -97,7 +97,7 @@ class WireProtocolTest {
         socket.abort();
     }
 
-    /** A whole answer, as text; the connection is closed after it. */
+    /** Returns the raw response, and closes the connection. */
     private static String sendRawGet(String target, String authorization) throws IOException {
         try (SSLSocket socket =
                 (SSLSocket) server.sslContext().getSocketFactory().createSocket("127.0.0.1", server.port())) {

@@ -15,7 +15,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the kinds that are neither pods nor made of pods do to objects, one example per kind of rule. */
+/** One example for each type of rule of the kinds without a pod spec. */
 class KindRulesTest {
 
     private static final BuiltInKinds KINDS = BuiltInKinds.load();
@@ -271,7 +271,7 @@ class KindRulesTest {
         return cause.field() + ": " + cause.message();
     }
 
-    /** Written with single quotes, where the text has no others. */
+    /** Parses JSON, which may use single quotes if it has no double quotes. */
     private static ObjectNode parseObject(String json) {
         String quoted = json.contains("'") ? json.replace('\'', '"') : json;
         return Json.parseObject(quoted.getBytes(java.nio.charset.StandardCharsets.UTF_8));

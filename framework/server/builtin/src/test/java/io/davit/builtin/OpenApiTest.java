@@ -31,7 +31,7 @@ class OpenApiTest {
     private static final Pattern ENUM_ENTRY_PATTERN = Pattern.compile("(?m)^ - `\"(.*?)\"`");
     private static final String META_V1_PREFIX = "io.k8s.apimachinery.pkg.apis.meta.v1.";
 
-    /** What kubectl explain shows and what a client checks against must be the same values. */
+    /** The values that kubectl explain shows must be those that clients validate against. */
     @Test
     void enumValuesInDescriptionsMatchSchema() {
         int compared = 0;
@@ -333,7 +333,7 @@ class OpenApiTest {
         for (byte[] protobuf :
                 List.of(OPEN_API.v2Document().protobuf(), v3Document("api/v1").protobuf())) {
             String text = new String(protobuf, StandardCharsets.ISO_8859_1);
-            // readable by a person: names, texts and extensions are plain in the wire format
+            // Names, descriptions and extensions are plain strings in the wire format.
             assertThat(text)
                     .contains("Kubernetes")
                     .contains("readCoreV1NamespacedPod")

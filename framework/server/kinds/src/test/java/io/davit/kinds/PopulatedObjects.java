@@ -13,7 +13,7 @@ import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Makes an object of a kind with something in every field; a type inside itself is left out. */
+/** Creates objects with a value in every field, except those of recursive types. */
 public final class PopulatedObjects {
 
     private final Deque<StructType> typeStack = new ArrayDeque<>();
@@ -33,7 +33,7 @@ public final class PopulatedObjects {
         ObjectNode object = Json.object();
         for (Field field : type.fields()) {
             if (type.isKind() && (field.name().equals("kind") || field.name().equals("apiVersion"))) {
-                // a kind inside another is not named in protobuf
+                // Protobuf omits the type of an embedded object.
                 continue;
             }
             JsonNode value = sampleValue(field.type(), field.name());

@@ -7,7 +7,7 @@ import io.davit.storage.memory.MemoryStore;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A store in memory in which somebody else may write just before one does. */
+/** An in-memory store that injects concurrent writes. */
 public final class RacingStore extends ForwardingStore {
 
     private Runnable beforeWrite = () -> {};
@@ -19,12 +19,11 @@ public final class RacingStore extends ForwardingStore {
         super(MemoryStore.create());
     }
 
-    /** From now on this runs before each write, those that it makes itself aside. */
+    /** Runs the action before each write, except the action's own. */
     public void beforeEachWrite(Runnable action) {
         beforeWrite = action;
     }
 
-    /** This runs before the next write. */
     public void beforeNextWrite(Runnable action) {
         beforeWrite = () -> {
             beforeWrite = () -> {};
@@ -32,12 +31,12 @@ public final class RacingStore extends ForwardingStore {
         };
     }
 
-    /** The next so many new keys are taken by somebody else with the same value. */
+    /** Makes the next creates fail, because another writer has created the key with the same value. */
     public void collideOnNextCreates(int times) {
         remainingCollisions = times;
     }
 
-    /** The next write below this prefix is done, but nobody is told so. */
+    /** Applies the next write under this prefix, but loses its response. */
     public void loseNextResponse(String prefix) {
         lostResponsePrefix = prefix;
     }

@@ -28,7 +28,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A registry in memory at a fixed time, with verbs that take and answer JSON with single quotes. */
+/** An in-memory registry with a fixed clock, whose verbs take single-quoted JSON. */
 public final class TestRegistry implements AutoCloseable {
 
     public static final Caller ADMIN = Caller.of("admin", "system:masters", "system:authenticated");
@@ -59,7 +59,6 @@ public final class TestRegistry implements AutoCloseable {
         return warnings;
     }
 
-    /** Who writes, and how. */
     public WriteOptions writeOptions(String manager) {
         return new WriteOptions(false, FieldValidation.WARN, manager, ADMIN, warnings::add);
     }
@@ -118,7 +117,7 @@ public final class TestRegistry implements AutoCloseable {
         return registry.deleter().delete(target, deletion, writeOptions(""));
     }
 
-    /** The object as it is; null when there is none. */
+    /** Returns null if the object does not exist. */
     public @Nullable ObjectNode get(ResourceTarget target) {
         CachedObject cached = target.servedVersion().storage().cache().get(target.key());
         return cached == null ? null : parse(target.servedVersion().render(cached));

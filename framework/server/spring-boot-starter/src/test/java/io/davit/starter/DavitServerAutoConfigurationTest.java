@@ -92,7 +92,7 @@ class DavitServerAutoConfigurationTest {
                 .isInstanceOf(ConnectException.class);
     }
 
-    /** An application with parts of its own. */
+    /** An application that provides its own beans. */
     @Configuration(proxyBeanMethods = false)
     static class CustomBeansConfiguration {
 
@@ -116,7 +116,7 @@ class DavitServerAutoConfigurationTest {
             };
         }
 
-        /** Nobody deletes ConfigMaps; the roles decide the rest. */
+        /** Denies the deletion of ConfigMaps, and delegates the rest to RBAC. */
         @Bean
         Authorizer authorizer(RbacAuthorizer rbac) {
             return new Authorizer() {
@@ -227,7 +227,7 @@ class DavitServerAutoConfigurationTest {
         return Objects.requireNonNull(new StartFailure.Analyzer().analyze(failure));
     }
 
-    /** @param token null for nobody; empty for the administrator's certificate */
+    /** @param token null for an anonymous request; empty for the administrator's certificate */
     private static HttpResponse<String> send(
             ApplicationContext context, @Nullable String token, String method, String path, String body)
             throws IOException, InterruptedException {

@@ -39,7 +39,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.security.oauth2.server.authorization.token.JwtEncodingContext;
 import org.springframework.security.oauth2.server.authorization.token.OAuth2TokenCustomizer;
 
-/** Tokens of Spring Authorization Server, as a company may run it. */
+/** Authenticates tokens from a real Spring Authorization Server. */
 @Tag("slow")
 class RealIssuerTest {
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A watch listener that keeps what it is told, and notices when it is told by two threads at a time. */
+/** A watch listener that records events, and detects concurrent calls. */
 public final class RecordingWatchListener implements WatchListener {
 
     private final List<Change> changes = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class RecordingWatchListener implements WatchListener {
         return failure;
     }
 
-    /** Waits, for engines that deliver the past from another thread. */
+    /** Waits, because some engines replay history on another thread. */
     public synchronized List<Change> awaitChanges(int count) {
         long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
         try {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a store ought to do, written to be obviously right: a list of all changes ever, from which every answer is computed. */
+/** A simple reference model of a store, which computes every result from a list of all changes. */
 final class ReferenceModel {
 
     private final List<Change> changes = new ArrayList<>();

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one of several processes has of a store that they share: it learns of every write a little later than the store has it. Closing it
- * leaves the store open for the others.
+ * One replica's view of a shared store, which observes each write with a delay. Closing it leaves the shared store
+ * open.
  */
 public final class ReplicaStore extends ForwardingStore {
 
@@ -27,7 +27,7 @@ public final class ReplicaStore extends ForwardingStore {
     private long publishedRevision;
     private boolean closed;
 
-    /** @param maxDelay how long it may take until a write is known here */
+    /** @param maxDelay the longest delay until this replica observes a write */
     public ReplicaStore(Store shared, Duration maxDelay) {
         super(shared);
         this.maxDelay = maxDelay;

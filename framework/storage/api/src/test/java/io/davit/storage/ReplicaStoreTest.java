@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Tests of replicas build on it, so it has to keep what engines promise. */
+/** Replica tests depend on this store, so it must satisfy the store contract. */
 class ReplicaStoreTest extends StoreContract {
 
     @Test

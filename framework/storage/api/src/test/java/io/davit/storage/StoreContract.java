@@ -35,9 +35,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What every engine promises. An engine's test extends this class and says how to open an empty store.
+ * The contract of a storage engine. Each engine's test extends this class.
  *
- * <p>The random tests print their seed when they fail; {@code -Ddavit.seed=N} repeats one.
+ * <p>Randomized tests print their seed when they fail; {@code -Ddavit.seed=N} repeats a run.
  */
 @Timeout(120)
 public abstract class StoreContract {
@@ -177,7 +177,7 @@ public abstract class StoreContract {
         assertThat(store.get("/large").orElseThrow().value()).isEqualTo(large);
     }
 
-    // The past
+    // History
 
     @Test
     void readsAKeyAtAPastRevision() {
@@ -835,7 +835,7 @@ public abstract class StoreContract {
                 .hasMessageContaining(directory.toString());
     }
 
-    // All together
+    // Randomized operations
 
     static LongStream seeds() {
         String selected = System.getProperty("davit.seed");
@@ -913,9 +913,9 @@ public abstract class StoreContract {
         assertThat(page.revision()).isEqualTo(revision == 0 ? store.revision() : revision);
     }
 
-    // Words of the tests
+    // Helpers
 
-    /** Creates, updates or deletes the key, whichever is possible and comes up; the revision when it did. */
+    /** Randomly creates, updates or deletes the key, and returns the revision if it succeeded. */
     private Optional<Long> writeOrDeleteRandomly(String key, Random random) {
         long expected = store.get(key).map(Entry::modRevision).orElse(0L);
         byte[] value = expected != 0 && random.nextInt(3) == 0 ? null : bytes("v" + random.nextInt());

@@ -15,7 +15,7 @@ class BoltWriterTest {
     @TempDir
     Path tempDir;
 
-    /** Enough for branches of branches, and values that are larger than a page. */
+    /** Writes enough for two levels of branch pages, and values that are larger than a page. */
     @Test
     void writesDatabaseThatEtcdDatabaseCanRead() throws IOException {
         int count = 100_000;

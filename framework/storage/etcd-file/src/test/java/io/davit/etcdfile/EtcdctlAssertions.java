@@ -7,12 +7,12 @@ import java.util.Base64;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** Compares what was read here with what etcdctl answered. */
+/** Compares results with the output of etcdctl. */
 final class EtcdctlAssertions {
 
     private EtcdctlAssertions() {}
 
-    /** @param etcdctlKvs the member {@code kvs} of what {@code etcdctl get -w json} says */
+    /** @param etcdctlKvs the field {@code kvs} in the output of {@code etcdctl get -w json} */
     static void assertSameKeyValues(List<KeyValue> actual, JsonNode etcdctlKvs) {
         assertThat(actual).hasSize(etcdctlKvs.size());
         for (int i = 0; i < etcdctlKvs.size(); i++) {

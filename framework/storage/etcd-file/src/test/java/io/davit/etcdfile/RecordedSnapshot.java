@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import tools.jackson.databind.JsonNode;
 
-/** A snapshot that {@code record.sh} made with a real etcd, and what etcdctl said then. */
+/** A snapshot of a real etcd and the output of etcdctl, as recorded by {@code record.sh}. */
 enum RecordedSnapshot {
     ETCD_3_4("etcd-3.4"),
     ETCD_3_6("etcd-3.6");

@@ -11,10 +11,10 @@ import java.util.Locale;
 import java.util.Random;
 
 /**
- * How long it takes to check a snapshot of a gigabyte, and to find one object in it, beside just reading the file. A real etcd makes the snapshot once, in the
- * directory that is given.
+ * Measures verifying a 1 GB snapshot and finding one object in it, compared with only reading the file. A real etcd
+ * creates the snapshot once, in the given directory.
  *
- * <p>{@code java -Xmx128m -cp framework/storage/etcd-file/target/classes:framework/storage/etcd-file/target/test-classes:… io.davit.etcdfile.SnapshotBench DIRECTORY}
+ * <p>{@code java -Xmx128m -cp … io.davit.etcdfile.SnapshotBench DIRECTORY}
  */
 final class SnapshotBench {
 
@@ -81,7 +81,7 @@ final class SnapshotBench {
         byte[] buffer = new byte[1 << 20];
         try (InputStream in = Files.newInputStream(file)) {
             while (in.read(buffer) >= 0) {
-                // only to read
+                // Discard the data.
             }
         }
     }

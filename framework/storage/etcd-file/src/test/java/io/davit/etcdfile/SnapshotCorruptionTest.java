@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code etcdctl snapshot status} takes for good, or breaks on. */
+/** Corruption that {@code etcdctl snapshot status} misses or crashes on. */
 class SnapshotCorruptionTest {
 
     private static final int PAGE_SIZE = 4096;
@@ -82,7 +82,7 @@ class SnapshotCorruptionTest {
     @Test
     void detectsGapInKeyVersions() throws IOException {
         byte[] bytes = withoutChecksum(recordedSnapshotBytes());
-        // The field for the version, behind the name and two revisions of one byte each.
+        // The version field follows the key and two revisions of one byte each.
         int version =
                 lastIndexOf(bytes, "/registry/pods/default/pod-50") + "/registry/pods/default/pod-50".length() + 5;
         assertThat(bytes[version]).isEqualTo((byte) 3);
@@ -103,7 +103,7 @@ class SnapshotCorruptionTest {
         }
     }
 
-    /** With the checksum every change is found. Without it reading ends, too, and with nothing but a finding. */
+    /** The checksum detects every change. Without it, reading still terminates, and reports only findings. */
     @Test
     @Timeout(120)
     void reportsFindingsWithoutCrashingOnRandomCorruption() throws IOException {
@@ -131,7 +131,7 @@ class SnapshotCorruptionTest {
         }
     }
 
-    /** Mostly where numbers are that lead to other places. */
+    /** Prefers the positions of offsets and page references. */
     private static int corruptionOffset(byte[] bytes, Random random) {
         int page = random.nextInt(bytes.length / PAGE_SIZE) * PAGE_SIZE;
         return page + random.nextInt(random.nextBoolean() ? 64 : PAGE_SIZE);
@@ -143,7 +143,7 @@ class SnapshotCorruptionTest {
         }
     }
 
-    /** All that can be asked for, as far as it can be read. */
+    /** Returns all readable content. */
     private String dumpContent(byte[] bytes) throws IOException {
         StringBuilder read = new StringBuilder();
         try (EtcdDatabase snapshot = EtcdDatabase.open(Files.write(snapshotPath(), bytes))) {
@@ -170,7 +170,7 @@ class SnapshotCorruptionTest {
         return Arrays.copyOf(bytes, Math.max(0, bytes.length - CHECKSUM_SIZE));
     }
 
-    /** The last place: pages that are no longer used come first. */
+    /** Finds the last occurrence, because free pages come first. */
     private static int lastIndexOf(byte[] bytes, String text) {
         int at = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf(text);
         assertThat(at).isPositive();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonDocumentTest {
 
-    /** The table of names has a seed: what overflows it in one process may fit in another. */
+    /** The symbol table is seeded randomly, so keys that overflow it in one process may fit in another. */
     @Test
     void readsObjectsWithManyDistinctKeys() {
         for (int round = 0; round < 20; round++) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 
 class UnicodeTest {
 
-    /** Bytes are written as Latin-1 letters; what comes out is what Go's decoder makes of them. */
+    /** Bytes are written as Latin-1 characters. The expected output is that of Go's decoder. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -78,7 +78,6 @@ class UnicodeTest {
         assertThat(Unicode.text(text)).isSameAs(text);
     }
 
-    /** Whatever stands in a string: the same comes out when it is read, written and read again. */
     @Test
     void randomStringsRoundTripAfterSanitizing() {
         List<String> parts = List.of(

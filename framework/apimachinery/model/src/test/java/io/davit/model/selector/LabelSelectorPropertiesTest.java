@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What holds of every text, not only of those that somebody thought of. A failure prints the text that made it. */
+/** Property tests with random selectors. A failure prints its input. */
 @Timeout(60)
 class LabelSelectorPropertiesTest {
 
@@ -131,7 +131,7 @@ class LabelSelectorPropertiesTest {
         tryParse("a in (" + part.repeat(1_000_000 / part.length()) + ")");
     }
 
-    /** Null when it was refused. */
+    /** Returns null if the selector is invalid. */
     private static @Nullable LabelSelector tryParse(String text) {
         try {
             return LabelSelector.parse(text);
@@ -142,7 +142,7 @@ class LabelSelectorPropertiesTest {
         }
     }
 
-    /** Adds a requirement's text; answers what it means. */
+    /** Adds a random requirement, and returns the equivalent predicate. */
     private Predicate<Map<String, String>> addRandomRequirement(List<String> parts) {
         String key = KEYS.get(random.nextInt(KEYS.size()));
         String value = VALUES.get(random.nextInt(VALUES.size()));

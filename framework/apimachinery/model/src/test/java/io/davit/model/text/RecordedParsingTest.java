@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Every reader of a text beside the one of Go that Kubernetes has for it: {@code texts.tsv} has its answers. */
+/** Compares each parser with its Go counterpart in Kubernetes, whose results are in {@code texts.tsv}. */
 class RecordedParsingTest {
 
     private interface Parser {

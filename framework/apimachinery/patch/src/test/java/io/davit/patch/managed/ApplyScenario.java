@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A story about one object: who writes what, what the object becomes, who owns which fields. Texts are JSON with single quotes, of the
- * object's spec alone. Time goes on by a second with each write.
+ * A sequence of writes to one object, with assertions on its content and field managers. Arguments are the spec as
+ * single-quoted JSON. Each write advances the clock by one second.
  */
 final class ApplyScenario {
 
@@ -38,7 +38,7 @@ final class ApplyScenario {
         return of(Map.of("v1", specSchema), "v1");
     }
 
-    /** A kind with several versions, whose objects are the same but for the version. */
+    /** A kind with several versions, whose objects differ only in {@code apiVersion}. */
     static ApplyScenario of(Map<String, String> specSchemas, String first) {
         Map<String, Type> types = new HashMap<>();
         specSchemas.forEach((version, schema) -> types.put(version, type(schema)));
@@ -86,14 +86,14 @@ final class ApplyScenario {
         return this;
     }
 
-    /** The message with which an apply is refused; the object stays as it is. */
+    /** Returns the message with which the apply is rejected. The object is unchanged. */
     String applyExpectingError(String manager, String spec) {
         ApiException rejection = catchThrowableOfType(ApiException.class, () -> applyAs(manager, spec));
         assertThat(rejection).as("refusal of " + spec).isNotNull();
         return rejection.message();
     }
 
-    /** The object's spec becomes this one. */
+    /** Replaces the object's spec. */
     ApplyScenario updateAs(String manager, String spec) {
         return update(manager, defaultVersion, spec);
     }
@@ -109,7 +109,7 @@ final class ApplyScenario {
         return this;
     }
 
-    /** The managers become what the client says. */
+    /** Sets {@code managedFields} explicitly, as a client can. */
     ApplyScenario setManagedFieldsAs(String manager, String managedFields) {
         clockSeconds++;
         ObjectNode before = objectInVersion(defaultVersion);
@@ -125,7 +125,7 @@ final class ApplyScenario {
         return this;
     }
 
-    /** Everybody who owns something, as {@code name Operation version time: paths}, in the order of managedFields. */
+    /** Returns the entries of {@code managedFields} in order, as {@code name Operation version time: paths}. */
     List<String> describeManagers() {
         List<String> all = new ArrayList<>();
         for (JsonNode entry : object.path("metadata").path("managedFields")) {

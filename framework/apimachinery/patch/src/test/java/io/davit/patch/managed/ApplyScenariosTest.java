@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Stories of several writers and one object. */
+/** Scenarios in which several field managers write one object. */
 class ApplyScenariosTest {
 
     private static final String STRING_SCHEMA = "{'type':'string'}";
@@ -76,7 +76,7 @@ class ApplyScenariosTest {
                         "up Update: map.y ports[port=81,protocol=\"TCP\"] ports[port=80,protocol=\"TCP\"].name"
                                 + " ports[port=81,protocol=\"TCP\"].port")
                 .applyAs("one", "{}")
-                // an element goes with whoever applied it, also where somebody else has written into it
+                // An element is removed when its applier omits it, even if another manager has updated it.
                 .assertSpec("{'map':{'y':'2'},'ports':[{'port':81}]}");
     }
 

@@ -17,8 +17,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * After any sequence of applies and updates the object and its owners are what a naive model says, in which an object is nothing but a
- * bag of leaves with values, and each writer has a set of leaves.
+ * Compares random sequences of applies and updates with a reference model, in which an object is a map of leaf fields
+ * and each manager owns a set of them.
  */
 class OwnershipModelTest {
 
@@ -35,7 +35,7 @@ class OwnershipModelTest {
             List.of("a", "b", "map.p", "map.q", "deep.x", "deep.y", "set[=\"s\"]", "set[=\"t\"]", "whole");
     private static final List<String> MANAGERS = List.of("one", "two", "three");
 
-    /** The model: what is there, and who owns what. */
+    /** The model's values and owners. */
     private final TreeMap<String, String> valuesByLeaf = new TreeMap<>();
 
     private final TreeMap<String, TreeSet<String>> leavesByManager = new TreeMap<>();
@@ -172,7 +172,7 @@ class OwnershipModelTest {
         return all;
     }
 
-    /** Owners of leaves: that a map or list is there is not the model's concern. */
+    /** Returns the owners of leaf fields. The model ignores the ownership of maps and lists. */
     private static Map<String, TreeSet<String>> ownersOf(ApplyScenario scenario) {
         TreeMap<String, TreeSet<String>> all = new TreeMap<>();
         for (String manager : scenario.describeManagers()) {

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class CrdRulesTest {
 
-    /** Definitions that a kube-apiserver was given, and what it said. */
+    /** A CRD and the validation errors that kube-apiserver returned for it. */
     record RecordedCase(String name, ObjectNode crd, List<Cause> causes) {
 
         @Override
@@ -51,7 +51,7 @@ class CrdRulesTest {
                         recorded.causes().stream().map(CrdRulesTest::normalize).toList());
     }
 
-    /** The list of versions is shown in another form: only what is said of it counts. */
+    /** The list of versions is formatted differently, so only the error's detail is compared. */
     private static Cause normalize(Cause cause) {
         int value = cause.message().lastIndexOf("]: ");
         return cause.field().equals("spec.versions")
@@ -60,7 +60,7 @@ class CrdRulesTest {
                 : cause;
     }
 
-    /** What the rules of every kind's metadata say of the name. */
+    /** Validates the name with the metadata rules that apply to all kinds. */
     private static List<Cause> validateMetadataName(ObjectNode crd) {
         String name = crd.path("metadata").path("name").asString("");
         return Names.dns1123Subdomain(name).stream()
@@ -124,7 +124,6 @@ class CrdRulesTest {
                 .containsExactly("unrecognized format \"colour-name\"", "unrecognized format \"int64\"");
     }
 
-    /** Whatever stands in a definition, there is an answer. */
     @Test
     void validatesRandomCrdsWithoutThrowing() {
         Random random = new Random(23);

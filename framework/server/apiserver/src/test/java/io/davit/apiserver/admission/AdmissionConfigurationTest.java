@@ -43,7 +43,7 @@ class AdmissionConfigurationTest {
         }
     };
 
-    /** As the documentation of Kubernetes shows them. */
+    /** Examples from the Kubernetes documentation. */
     private static final String UPSTREAM_EXAMPLES_YAML = """
             apiVersion: apiserver.config.k8s.io/v1
             kind: AdmissionConfiguration

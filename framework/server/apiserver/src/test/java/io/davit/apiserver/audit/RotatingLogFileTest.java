@@ -73,7 +73,7 @@ class RotatingLogFileTest {
                 .hasMessageContaining("cannot be written");
     }
 
-    /** Lines of which one fits into a file, but not two. */
+    /** Writes lines so long that only one fits into a file. */
     private void writeLargeLines(int backups, int days, boolean compress, String... letters) throws IOException {
         RotatingLogFile file =
                 RotatingLogFile.open(logOptions(directory.resolve("audit.log"), backups, days, compress), FIXED_CLOCK);

@@ -48,7 +48,7 @@ class WebhookBackendTest {
         }
     }
 
-    /** Refuses the first batch. */
+    /** Rejects the first batch. */
     private HttpServer startFlakyReceiver() throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/events", exchange -> {

@@ -212,7 +212,7 @@ class ReloadingJwtAuthenticatorTest {
                 .hasMessage("jwt[1].issuer.url: Duplicate value: \"" + issuer.url() + "\"");
     }
 
-    /** The issuer's entry; the fields of the change take the place of its own, those in {@code issuer} one by one. */
+    /** Returns the issuer's entry with these fields replaced. The fields of {@code issuer} are merged. */
     private ObjectNode issuerEntry(String change) {
         ObjectNode entry = issuer.jwtConfigEntry();
         ObjectNode changes = Json.parseObject(change.getBytes(StandardCharsets.UTF_8));

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An issuer of tokens on loopback that tells its keys as OpenID Connect asks for. */
+/** An OpenID Connect issuer on loopback that publishes its signing keys. */
 final class TestIssuer implements AutoCloseable {
 
     private final AtomicInteger requestCount = new AtomicInteger();
@@ -50,17 +50,16 @@ final class TestIssuer implements AutoCloseable {
         return server.url();
     }
 
-    /** How many requests it has answered. */
     int requestCount() {
         return requestCount.get();
     }
 
-    /** Signs with another key from now on, and does not know the old one. */
+    /** Replaces the signing key, and stops publishing the old one. */
     void rotateKey() {
         signingKey = newKey();
     }
 
-    /** An entry of {@code jwt} for the audience {@code davit}, to which more can be added. */
+    /** Returns a modifiable {@code jwt} entry for the audience {@code davit}. */
     ObjectNode jwtConfigEntry() {
         ObjectNode entry = Json.object();
         entry.putObject("issuer")
@@ -75,7 +74,7 @@ final class TestIssuer implements AutoCloseable {
         return entry;
     }
 
-    /** A file with these entries. */
+    /** Returns a configuration file with these entries. */
     static String configurationJson(ObjectNode... entries) {
         ObjectNode root = Json.object()
                 .put("apiVersion", "apiserver.config.k8s.io/v1")
@@ -86,7 +85,7 @@ final class TestIssuer implements AutoCloseable {
         return Json.text(root);
     }
 
-    /** A good token; claims in JSON come on top of what it needs, and replace it. */
+    /** Issues a valid token. The given JSON claims extend or override the defaults. */
     String issueToken(String... claims) {
         ObjectNode all = Json.object()
                 .put("iss", url())

@@ -178,7 +178,6 @@ class ContentNegotiatorTest {
         }
     }
 
-    /** Whatever the header: a form or a 406. */
     @Test
     void failsOnlyWith406Or415ForFuzzedHeaders() {
         Random random = new Random(3);

@@ -34,7 +34,7 @@ class DelayedWatchEventsTest {
         }
     }
 
-    /** As an etcd with much to do: a write is acknowledged before this process is told of it. */
+    /** Acknowledges a write before it delivers the watch event, as a busy etcd does. */
     private static final class DelayedEventStore extends ForwardingStore {
 
         private final Store shared;

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three servers behind a balancer, one of which is always about to be killed or to come back: no watch misses or repeats a change, and nothing
- * that was acknowledged is lost.
+ * Kills and restarts three servers behind a load balancer in turn. No watch misses or repeats an event, and no
+ * acknowledged write is lost.
  *
- * <p>{@code -Ddavit.failover=long} makes it 64 writers and 1,000 watchers for 5 minutes.
+ * <p>{@code -Ddavit.failover=long} runs 64 writers and 1,000 watchers for 5 minutes.
  */
 @Tag("e2e")
 class FailoverTest {

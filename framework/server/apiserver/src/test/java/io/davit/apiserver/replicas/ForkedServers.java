@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Servers in processes of their own, which end without a warning. */
+/** Servers in child processes, which can be killed. */
 final class ForkedServers implements ServerCluster {
 
     private final String etcdUrls;
@@ -30,13 +30,13 @@ final class ForkedServers implements ServerCluster {
 
     private record RunningServer(Process process, URI url) {}
 
-    /** @param etcdUrls its members, all of which each server knows */
+    /** @param etcdUrls the etcd members, all of which each server uses */
     ForkedServers(int count, Path tempDir, URI... etcdUrls) {
         this.etcdUrls = Stream.of(etcdUrls).map(URI::toString).collect(Collectors.joining(","));
         this.tempDir = tempDir;
         this.servers = new AtomicReferenceArray<>(count);
         Keyring keyring = Keyring.in(pkiDirectory(), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
-        // all processes have one directory, so nobody must have to make it there
+        // Create the CA first, because all processes share the directory.
         keyring.frontProxy().authority();
         keyring.accountKeys().signing();
         this.client = HttpClient.newBuilder()
@@ -89,7 +89,7 @@ final class ForkedServers implements ServerCluster {
                     timeout.cancel(false);
                     String port = line.substring(ServerMain.READY_PREFIX.length());
                     servers.set(index, new RunningServer(process, URI.create("https://127.0.0.1:" + port)));
-                    // what it says later must not stop it
+                    // Drain the output, so that the process does not block.
                     Thread.ofVirtual().start(() -> lines.lines().forEach(any -> {}));
                     return;
                 }
@@ -109,7 +109,7 @@ final class ForkedServers implements ServerCluster {
         }
     }
 
-    /** Starts it again if it has ended by itself, as a service manager would. */
+    /** Restarts the server if it has exited, as a service manager would. */
     void restartIfExited(int index) {
         RunningServer running = servers.get(index);
         if (running != null && !running.process().isAlive()) {
@@ -117,7 +117,7 @@ final class ForkedServers implements ServerCluster {
         }
     }
 
-    /** Stops it in its tracks: its connections stay open, and nobody answers. */
+    /** Suspends the process. Its connections stay open, but it does not respond. */
     void freeze(int index) {
         sendSignal(index, "STOP");
     }

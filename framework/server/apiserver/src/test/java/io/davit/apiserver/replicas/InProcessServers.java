@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Servers on one store in memory, each of which learns a little late of what the others write. */
+/** Servers that share an in-memory store, and observe each other's writes with a delay. */
 final class InProcessServers implements ServerCluster {
 
     static final String ADMIN_TOKEN = "admin-token";
@@ -80,7 +80,7 @@ final class InProcessServers implements ServerCluster {
         replicas.set(index, new Replica(store, DavitServer.start(optionsCustomizer.apply(options))));
     }
 
-    /** As when its process ends: the store first, so that it can finish nothing. */
+    /** Simulates a crash. The store is closed first, so that no pending write completes. */
     @Override
     public void kill(int index) {
         Replica killed = replicas.getAndSet(index, null);
@@ -108,7 +108,7 @@ final class InProcessServers implements ServerCluster {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    /** What the administrator is answered, who must not be refused. */
+    /** Sends a request that must succeed, and returns the response. */
     ObjectNode sendAsAdmin(int index, String method, String path, String body)
             throws IOException, InterruptedException {
         HttpResponse<String> response = send(index, method, path, body, ADMIN_TOKEN);

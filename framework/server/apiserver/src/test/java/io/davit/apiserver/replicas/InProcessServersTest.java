@@ -37,7 +37,7 @@ import org.junit.jupiter.api.TestInstance;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Three servers on one store answer as one would. */
+/** Three servers that share a store behave like one. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InProcessServersTest {
 

@@ -16,7 +16,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A client that lists ConfigMaps in pages, each from any of the servers: together they must show one moment, or be refused since it is forgotten. */
+/**
+ * Lists ConfigMaps, and requests each page from any of the servers. The pages must form a consistent snapshot, unless
+ * the continue token has expired.
+ */
 final class PagingClient {
 
     private static final String PAGED_LIST_PATH = "/api/v1/namespaces/default/configmaps?limit=2";
@@ -35,7 +38,6 @@ final class PagingClient {
         this.onError = onError;
     }
 
-    /** How many lists were read to their end. */
     long completedListCount() {
         return completedLists.sum();
     }
@@ -71,7 +73,7 @@ final class PagingClient {
         }
     }
 
-    /** Null when it is refused, or no answer comes. */
+    /** Returns null if the request is rejected or gets no response. */
     private @Nullable JsonNode fetchPage(String continueToken) throws InterruptedException {
         URI server = servers.url(random.nextInt(servers.count()));
         if (server == null) {

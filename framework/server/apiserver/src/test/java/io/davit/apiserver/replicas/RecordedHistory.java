@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** What has really happened under a prefix, as the store itself tells it. */
+/** The actual changes under a prefix, recorded directly from the store. */
 final class RecordedHistory implements WatchListener, AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -26,7 +26,7 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
         subscription = store.watch(prefix, store.revision(), this);
     }
 
-    /** A store may tell a server, and the server its clients, before it tells this listener. */
+    /** A client may receive an event before this listener does. */
     private void awaitRevision(long revision) {
         if (observedRevision < revision) {
             store.catchUp();
@@ -56,16 +56,16 @@ final class RecordedHistory implements WatchListener, AutoCloseable {
     }
 
     /**
-     * What a watch must tell next after a revision; null when nothing more has happened.
+     * Returns the event that a watch must deliver after a revision, or null if there is none.
      *
-     * @param deliveredRevision what it has told
+     * @param deliveredRevision the revision that the watch has delivered
      */
     Map.@Nullable Entry<Long, String> nextEventAfter(long revision, long deliveredRevision) {
         awaitRevision(deliveredRevision);
         return eventsByRevision.higherEntry(revision);
     }
 
-    /** What there was at a revision, by name, with the revision of its last change. */
+    /** Returns the objects at a revision by name, each with the revision of its last change. */
     Map<String, Long> stateAt(long revision) {
         awaitRevision(revision);
         Map<String, Long> existing = new TreeMap<>();

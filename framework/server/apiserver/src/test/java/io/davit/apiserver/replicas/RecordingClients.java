@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Clients that read and write the same ConfigMaps, each time at any of the servers, and note what they are told. */
+/** Clients that read and write the same ConfigMaps through random servers, and record the results. */
 final class RecordingClients {
 
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
@@ -34,7 +34,7 @@ final class RecordingClients {
 
     private final ServerCluster servers;
     private final Map<String, List<Step>> historyByKey = new ConcurrentHashMap<>();
-    /** Until when nobody asks a server that has not answered. */
+    /** The time until which an unresponsive server is skipped. */
     private final Map<URI, Long> cooldownEndNanosByServer = new ConcurrentHashMap<>();
 
     private final LongAdder acknowledgedWrites = new LongAdder();
@@ -60,17 +60,15 @@ final class RecordingClients {
         stopped = true;
     }
 
-    /** How many writes were acknowledged. */
     long acknowledgedWriteCount() {
         return acknowledgedWrites.sum();
     }
 
-    /** How many were refused because etcd was full. */
+    /** Returns the number of writes that were rejected because etcd was full. */
     long rejectedWriteCount() {
         return rejectedWrites.sum();
     }
 
-    /** The objects of which no order of events explains what the clients were told. */
     List<String> nonLinearizableKeys() {
         return historyByKey.entrySet().stream()
                 .filter(each -> !LinearizabilityChecker.isLinearizable(each.getValue()))
@@ -78,7 +76,7 @@ final class RecordingClients {
                 .toList();
     }
 
-    /** Until stopped; what it does follows from the number. */
+    /** Runs until stopped. The number determines the operations. */
     void run(int number) throws InterruptedException {
         Random random = new Random(number);
         for (int i = 0; !stopped; i++) {
@@ -92,7 +90,7 @@ final class RecordingClients {
         }
     }
 
-    /** Null when there was no answer. */
+    /** Returns null if there was no response. */
     private @Nullable ReadResult read(String name, Random random) throws InterruptedException {
         long startTime = System.nanoTime();
         HttpResponse<String> response = send(random, "GET", CONFIG_MAPS_PATH + "/" + name, "");
@@ -130,7 +128,7 @@ final class RecordingClients {
             case 404 -> recordOperation(name, startTime, new Action.Read(ABSENT_VALUE));
             case 409 -> recordOperation(name, startTime, new Action.Conflict(lastRead.value));
             case 429, 503 -> {
-                // It says that nothing was written, which the judge notices if something was.
+                // The write was rejected. The linearizability check fails if it took effect.
             }
             case 500 -> {
                 assertThat(responseBody).contains("etcd is full");
@@ -164,7 +162,7 @@ final class RecordingClients {
         return "{\"preconditions\":{\"resourceVersion\":\"" + version + "\"}}";
     }
 
-    /** Null when no answer came. */
+    /** Returns null if there was no response. */
     private @Nullable HttpResponse<String> send(Random random, String method, String path, String body)
             throws InterruptedException {
         URI server = servers.url(random.nextInt(servers.count()));

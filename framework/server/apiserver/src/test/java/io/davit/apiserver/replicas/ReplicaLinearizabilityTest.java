@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clients of three servers on one etcd, whatever fails meanwhile: all that they were told could have happened one after the other.
+ * Operations on three servers that share an etcd stay linearizable during failures.
  *
  * <p>{@code -Ddavit.failover=long} repeats the failures for 5 minutes.
  */
@@ -36,13 +36,13 @@ class ReplicaLinearizabilityTest {
     private static final int SERVER_COUNT = 3;
     private static final int CLIENT_COUNT = 6;
 
-    /** Before anything fails. */
+    /** The writes before the first fault. */
     private static final int INITIAL_WRITES = 100;
 
     /** The writes between two faults. */
     private static final int WRITES_BETWEEN_FAULTS = 20;
 
-    /** For longer than a server's Lease lasts. */
+    /** Longer than the duration of a server's Lease. */
     private static final Duration FREEZE_DURATION = Duration.ofSeconds(17);
 
     @TempDir
@@ -116,7 +116,7 @@ class ReplicaLinearizabilityTest {
         }
     }
 
-    /** One server is frozen until its Lease is over; the others have a bad time meanwhile. */
+    /** Suspends one server until its Lease has expired, and injects other faults meanwhile. */
     private static void injectFaults(
             ForkedServers servers, List<LocalEtcd> members, EtcdStore store, RecordingClients clients)
             throws InterruptedException {
@@ -144,7 +144,7 @@ class ReplicaLinearizabilityTest {
         Thread.sleep(Math.max(0, Duration.ofNanos(thaw - System.nanoTime()).toMillis()));
         servers.thaw(2);
         clients.awaitWrites(WRITES_BETWEEN_FAULTS);
-        // it ends where etcd has compacted what it missed
+        // The server exits if etcd has compacted the revisions that it missed.
         servers.restartIfExited(2);
     }
 

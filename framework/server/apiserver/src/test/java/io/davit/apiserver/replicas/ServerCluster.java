@@ -4,12 +4,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import org.jspecify.annotations.Nullable;
 
-/** Several servers on one store, by number, which can be killed and started again. */
+/** Indexed servers that share a store, and can be killed and restarted. */
 interface ServerCluster extends AutoCloseable {
 
     int count();
 
-    /** Null while the server is away. */
+    /** Returns null while the server is down. */
     @Nullable
     URI url(int index);
 
@@ -17,7 +17,7 @@ interface ServerCluster extends AutoCloseable {
 
     void start(int index);
 
-    /** Trusts all of them. */
+    /** Returns a client that trusts all servers. */
     HttpClient client();
 
     @Override

@@ -16,17 +16,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A server on etcd in a process of its own, which prints its port, and ends with whoever started it. */
+/** Runs a server on etcd in a child process, which prints its port and exits with its parent. */
 final class ServerMain {
 
     static final String READY_PREFIX = "port ";
 
-    /** For machines that start everything at once. */
+    /** Allows for a heavily loaded machine. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(1);
 
     private ServerMain() {}
 
-    /** @param args the URLs of etcd with commas between them, and the directory with the certificates */
+    /** @param args the comma-separated etcd URLs, and the certificate directory */
     public static void main(String[] args) throws IOException {
         Keyring keyring = Keyring.in(Path.of(args[1]), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         URI[] urls = Stream.of(args[0].split(",")).map(URI::create).toArray(URI[]::new);
@@ -37,7 +37,7 @@ final class ServerMain {
                         List.of(new StaticToken(InProcessServers.ADMIN_TOKEN, Caller.of("admin", "system:masters")))));
         System.out.println(READY_PREFIX + server.port());
         while (System.in.read() >= 0) {
-            // until the other side ends
+            // Wait until the parent exits.
         }
         Runtime.getRuntime().halt(0);
     }

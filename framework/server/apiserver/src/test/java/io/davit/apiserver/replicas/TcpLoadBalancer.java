@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A plain TCP balancer: each connection goes to the next server that takes it. */
+/** A round-robin TCP load balancer that skips servers which refuse the connection. */
 final class TcpLoadBalancer implements AutoCloseable {
 
     private final int backendCount;
@@ -22,7 +22,7 @@ final class TcpLoadBalancer implements AutoCloseable {
     private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger nextIndex = new AtomicInteger();
 
-    /** @param backendUrls by number; null for one that is away */
+    /** @param backendUrls the URLs by index; null for a server that is down */
     TcpLoadBalancer(int backendCount, IntFunction<@Nullable URI> backendUrls) throws IOException {
         this.backendCount = backendCount;
         this.backendUrls = backendUrls;
@@ -54,7 +54,7 @@ final class TcpLoadBalancer implements AutoCloseable {
             copy(client, server);
             back.join();
         } catch (IOException | UncheckedIOException e) {
-            // the client is cut off, and comes again
+            // The client is disconnected, and reconnects.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -78,13 +78,13 @@ final class TcpLoadBalancer implements AutoCloseable {
         throw new IOException("no server takes a connection");
     }
 
-    /** Whichever side ends, both do. */
+    /** Closes both sockets when either is closed. */
     private static void copy(Socket from, Socket to) {
         try (from;
                 to) {
             from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException cut) {
-            // closed by now
+            // Already closed.
         }
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Clients that write and watch ConfigMaps at one address, and compare what they are told with what has really happened. */
+/** Clients that write and watch ConfigMaps at one address, and compare the results with the recorded history. */
 final class TrafficGenerator {
 
     private static final String CONFIG_MAPS_PATH = "/api/v1/namespaces/default/configmaps";
@@ -53,12 +53,12 @@ final class TrafficGenerator {
         writing = false;
     }
 
-    /** Watches end when they have told of everything. Nobody may write any more. */
+    /** Stops the watches once they have delivered all events. The writers must have stopped. */
     void stopWatching() {
         finalRevision = history.latestRevision();
     }
 
-    /** Creates an object, changes it, and deletes it, again and again; tells how often it tried. */
+    /** Repeatedly creates, updates and deletes an object, and returns the number of attempts. */
     int runWriter(String name) throws InterruptedException {
         long acknowledgedRevision = 0;
         ObjectNode existing = null;
@@ -95,7 +95,7 @@ final class TrafficGenerator {
         return step;
     }
 
-    /** What has become of a write whose answer did not come. */
+    /** Reads the object, to find the outcome of a write whose response was lost. */
     private @Nullable ObjectNode getWithRetry(String name) throws InterruptedException {
         while (true) {
             HttpResponse<String> response = send("GET", CONFIG_MAPS_PATH + "/" + name, "");
@@ -122,7 +122,7 @@ final class TrafficGenerator {
         return Long.parseLong(object.path("metadata").path("resourceVersion").asString());
     }
 
-    /** Lists, and then follows the changes, wherever it ends up when a watch is over; tells up to where. */
+    /** Lists and watches, resuming on any server, and returns the last revision. */
     long runWatcher() throws InterruptedException {
         HttpResponse<String> list = null;
         while (list == null || list.statusCode() != 200) {
@@ -188,7 +188,7 @@ final class TrafficGenerator {
                 .header("Authorization", "Bearer " + InProcessServers.ADMIN_TOKEN);
     }
 
-    /** Null when no answer came. */
+    /** Returns null if there was no response. */
     private @Nullable HttpResponse<String> send(String method, String path, String body) throws InterruptedException {
         try {
             return client.send(

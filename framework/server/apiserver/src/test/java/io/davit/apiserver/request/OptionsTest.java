@@ -159,7 +159,6 @@ class OptionsTest {
                 .hasMessageContaining("no kind \"ConfigMap\" is registered for version \"meta.k8s.io/v1\"");
     }
 
-    /** Whatever the query: options or a refusal with a 4xx. */
     @Test
     void failsOnlyWith4xxForFuzzedQueries() {
         Random random = new Random(11);

@@ -112,7 +112,7 @@ class RequestInfoTest {
         assertThatThrownBy(() -> parse("GET", "/api/v1/pods/%2")).isInstanceOf(ApiException.class);
     }
 
-    /** Whatever is sent: an answer or an ApiException, and never more parts than the path has characters. */
+    /** Also checks that a path never has more segments than characters. */
     @Test
     void failsOnlyWith4xxForFuzzedPaths() {
         Random random = new Random(7);

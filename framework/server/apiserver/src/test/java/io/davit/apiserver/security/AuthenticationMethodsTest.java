@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** One server that lets people in by all ways but other issuers' tokens. */
+/** One server with every authentication method except external JWT issuers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AuthenticationMethodsTest {
 
@@ -73,7 +73,7 @@ class AuthenticationMethodsTest {
         store.close();
     }
 
-    /** Knows the tokens that begin with {@code badge}. */
+    /** Authenticates tokens that start with {@code badge}. */
     private void handleTokenReview(HttpExchange exchange) throws IOException {
         try (exchange) {
             webhookRequestCount.incrementAndGet();
@@ -161,7 +161,7 @@ class AuthenticationMethodsTest {
                 .isEqualTo(UNAUTHORIZED_STATUS);
     }
 
-    /** Name and groups, or the code of a refusal. */
+    /** Returns the user's name and groups, or the status code of the rejection. */
     private String whoAmI(@Nullable Credential credential, String... headers) throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(server.url().resolve(SELF_SUBJECT_REVIEWS_PATH))
                 .header("Content-Type", "application/json")

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** Nobody gains rights by the ways in {@code escalation.yaml}. */
+/** The privilege escalations in {@code escalation.yaml} are denied. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EscalationTest {
 
@@ -160,7 +160,6 @@ class EscalationTest {
         return Json.parse(response.body()).path("status").path("token").asString();
     }
 
-    /** For a member of {@code system:masters}. */
     private static String createSystemMastersCsr() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);

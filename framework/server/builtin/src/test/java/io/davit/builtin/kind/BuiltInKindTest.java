@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Declares kinds that nobody serves. */
+/** Declares kinds that are not served. */
 class BuiltInKindTest {
 
     @Test

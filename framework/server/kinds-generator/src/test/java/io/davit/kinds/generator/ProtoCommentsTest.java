@@ -27,7 +27,7 @@ class ProtoCommentsTest {
                 .noneMatch(text -> text.contains("+optional") || text.contains("+required"));
     }
 
-    /** That the two libraries are of one release shows in that they say the same. */
+    /** Matching descriptions show that the two libraries are from the same Kubernetes release. */
     @Test
     @Tag("slow")
     void protoCommentsAgreeWithJavaClientDescriptions() throws IOException {

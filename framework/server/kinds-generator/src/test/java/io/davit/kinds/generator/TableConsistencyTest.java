@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The overlay of Go types and the published Java libraries are two tellings of one thing. */
+/** The overlay of Go types must agree with the published Java libraries. */
 class TableConsistencyTest {
 
     private static final List<FileDescriptor> PROTO_FILES = List.of(
@@ -122,7 +122,7 @@ class TableConsistencyTest {
                 && (field.isInline() || descriptor.getName().equalsIgnoreCase(plainName));
     }
 
-    /** A named list of texts is a message of its own in protobuf, a named map or list of structs is not. */
+    /** In protobuf, a named list of strings is a separate message, but a named map or list of structs is not. */
     private boolean isRepeated(String type) {
         GoTypes.Type named = types.get(type);
         if (named != null && !named.underlying().isEmpty()) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Broken YAML, and what a kube-apiserver says to it. */
+/** Compares the errors for invalid YAML with those of kube-apiserver. */
 class YamlSyntaxErrorsTest {
 
     @ParameterizedTest
@@ -100,7 +100,7 @@ class YamlSyntaxErrorsTest {
                         "yaml: invalid map key: map[interface {}]interface {}{\"a\":\"d\", \"b\":\"c\"}"));
     }
 
-    /** Whatever nests, in a body of 3 MB. */
+    /** Repeats each nesting construct in a body of 3 MB. */
     @ParameterizedTest
     @ValueSource(strings = {"[", "{a: ", "- ", "? ", "[\n", "{a: [", "[&a ", "{[a]: b, c: ", "!!int x, [", "- [a, "})
     void rejectsExcessiveNestingQuickly(String unit) {
@@ -131,7 +131,7 @@ class YamlSyntaxErrorsTest {
                 "yaml: exceeded max depth of 1000");
     }
 
-    /** Brackets within texts are no levels. */
+    /** Brackets inside strings do not count as nesting. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -154,7 +154,7 @@ class YamlSyntaxErrorsTest {
         return (System.nanoTime() - start) / 1e9;
     }
 
-    /** Pieces of the grammar in any order: most are refused, none in any other way. */
+    /** The input consists of YAML tokens in random order. */
     @Test
     void randomInputThrowsOnlyInvalidYamlException() {
         List<String> parts = List.of(
@@ -257,7 +257,7 @@ class YamlSyntaxErrorsTest {
                 .hasToString("[9223372036854775807,12345678901234567000]");
     }
 
-    /** Clients escape emojis in halves; what is half an emoji is none. */
+    /** Clients escape emojis as surrogate pairs. An unpaired surrogate is not a character. */
     @Test
     void readsEscapedSurrogates() throws YamlBody.InvalidYamlException {
         assertThat(YamlBody.read("\"\\ud83d\": \"x\\ud83c\\udf89 \\ud83d!\"".getBytes(StandardCharsets.UTF_8))

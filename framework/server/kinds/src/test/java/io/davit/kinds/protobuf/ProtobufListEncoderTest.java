@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 class ProtobufListEncoderTest {
 
-    /** The longest list is more than is kept from measuring it. */
+    /** The longest list exceeds what the encoder retains from its sizing pass. */
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 30_000})
     void chunkedEncodingMatchesSinglePassEncoding(int size) {

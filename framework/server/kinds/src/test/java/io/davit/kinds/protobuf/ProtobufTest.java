@@ -62,7 +62,7 @@ class ProtobufTest {
         assertThat(fromJson.strictErrors()).isEmpty();
     }
 
-    /** A definition of custom resources was recorded twice while its status still changed. */
+    /** The status of a CRD changed between its two recordings. */
     private static ObjectNode withoutUnstableFields(ObjectNode object) {
         ObjectNode settled = object.deepCopy();
         if (object.path("kind").asString("").equals("CustomResourceDefinition")) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Columns as upstream's own printer shows them: {@code columns.tsv} has its answers. */
+/** Compares columns with those of Kubernetes' printer, whose results are in {@code columns.tsv}. */
 class JsonPathTest {
 
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");

@@ -122,7 +122,7 @@ class LimitRangerTest {
                 + "\"},\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"i\",\"resources\":" + resources + "}]}}";
     }
 
-    /** Creates in the namespace default; the object as it is kept. */
+    /** Creates an object in the default namespace, and returns it as stored. */
     private JsonNode create(String resource, String json) {
         ServedVersion servedVersion =
                 Objects.requireNonNull(registry.catalog().find(new GroupVersionResource("", "v1", resource)));

@@ -9,7 +9,7 @@ import java.time.Clock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The Service {@code kubernetes} where its address is taken already. */
+/** The Service {@code kubernetes} when its cluster IP is already allocated. */
 class KubernetesServiceTest {
 
     private final TestRegistry registry = new TestRegistry();

@@ -96,7 +96,7 @@ class ApiServiceRegistrationTest {
         localRegistry.patch(
                 apiServiceTarget("v1"),
                 "{'spec':{'versionPriority':7},'metadata':{'labels':{'" + AUTOMANAGED_LABEL + "':'onstart'}}}");
-        // a step that was made after the change
+        // Registering a later CRD proves that the controller has seen the patch.
         createCrd("ships", "v3");
         awaitCondition(() -> isRegistered("v3"));
         assertThat(apiService("v1").at("/spec/versionPriority").asInt()).isEqualTo(7);

@@ -42,7 +42,7 @@ class ConversionTest {
     private final MemoryStore store = MemoryStore.create();
     private final List<ObjectNode> receivedReviews = new ArrayList<>();
 
-    /** What the webhook does beside converting. */
+    /** An additional change that the webhook makes. */
     private Consumer<ObjectNode> sideEffect = object -> {};
 
     private final WebhookClient webhook = (endpoint, review, timeout) -> {
@@ -163,7 +163,6 @@ class ConversionTest {
                 .isEmpty();
     }
 
-    /** What was written in one version comes back from the other and is the same. */
     @Test
     void roundTripsRandomObjectsBetweenVersions() {
         Random random = new Random(11);

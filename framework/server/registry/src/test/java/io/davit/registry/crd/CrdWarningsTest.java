@@ -29,7 +29,7 @@ class CrdWarningsTest {
 
         registry.patch(
                 crdTarget, crdJson("'a':{'type':'string','format':'colour'},'b':{'type':'string','format':'shape'}"));
-        // a write that meets another begins again, and warns again; an answer has each text once
+        // A write repeats its warnings when it is retried after a conflict. Responses omit duplicates.
         assertThat(registry.warnings()).containsOnly("unrecognized format \"shape\"");
     }
 

@@ -51,7 +51,7 @@ class EventExpiryTest {
         }
     }
 
-    /** Also where restarts come more often than Events expire. */
+    /** Events must expire even if the server restarts more often than their TTL. */
     @Test
     void preservesEventAgeAcrossRestarts() {
         startExpiry(ONE_HOUR_TTL).close();

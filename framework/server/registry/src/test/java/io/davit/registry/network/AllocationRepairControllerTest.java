@@ -12,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What a Service held whose deletion was not finished. */
+/** Repairs the allocations that an interrupted Service deletion has leaked. */
 class AllocationRepairControllerTest {
 
     private static final String SERVICE_JSON =
@@ -80,7 +80,7 @@ class AllocationRepairControllerTest {
         assertThat(allocatedAddresses()).contains("10.0.9.9");
     }
 
-    /** As when the server is killed right after the Service is gone. */
+    /** Simulates a crash right after the Service is deleted. */
     private void leakAllocations() {
         localRegistry.create(serviceTarget(), SERVICE_JSON);
         Entry stored = localRegistry.store().get(serviceTarget().key()).orElseThrow();

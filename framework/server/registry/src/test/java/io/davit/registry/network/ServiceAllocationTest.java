@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Addresses and node ports of Services: each held by one, and free again when it lets go. */
+/** Each cluster IP and node port is allocated to one Service, and is released when that no longer uses it. */
 class ServiceAllocationTest {
 
     private static final AddressRange SERVICE_CIDR_RANGE = AddressRange.parse("10.0.0.0/16");
@@ -300,7 +300,7 @@ class ServiceAllocationTest {
         return held;
     }
 
-    /** Whether a service can have the port, tried without keeping it. */
+    /** Returns whether a Service can allocate the port, without keeping it. */
     private boolean isNodePortFree(int port) {
         NodePortAllocator ports = new NodePortAllocator(registry.store(), new Random());
         boolean free = ports.allocate(port);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What administrators write as policies, and what becomes of their users' objects. */
+/** Typical admission policies, and their effect on users' objects. */
 class AdmissionPolicyScenariosTest {
 
     private final TestRegistry localRegistry = new TestRegistry();

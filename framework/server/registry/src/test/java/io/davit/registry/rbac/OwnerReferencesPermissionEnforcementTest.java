@@ -56,7 +56,7 @@ class OwnerReferencesPermissionEnforcementTest {
                 .hasMessageContaining("cannot set an ownerRef on a resource you can't delete");
     }
 
-    /** Gives Jane a rule everywhere. */
+    /** Grants Jane a cluster-wide rule. */
     private void grantRule(String name, String rule) {
         String rbac = "rbac.authorization.k8s.io/v1/";
         localRegistry.create(

@@ -12,7 +12,7 @@ import io.davit.registry.write.WriteOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Rights as they follow from what is stored, and what they keep writers from. */
+/** Permissions from stored roles and bindings, and the writes that they prevent. */
 class StoredRbacAuthorizerTest {
 
     private static final Caller JANE = Caller.of("jane", "system:authenticated");

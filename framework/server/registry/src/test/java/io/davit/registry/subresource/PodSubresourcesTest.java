@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What binding and eviction leave behind on a pod. */
+/** The effects of binding and eviction on a pod. */
 class PodSubresourcesTest {
 
     private final TestRegistry localRegistry = new TestRegistry();

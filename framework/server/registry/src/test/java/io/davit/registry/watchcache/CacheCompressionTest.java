@@ -57,7 +57,7 @@ class CacheCompressionTest {
         return retained;
     }
 
-    /** Only a compressed object makes its bytes anew for each call. */
+    /** Only a compressed object returns a new byte array for each call. */
     @SuppressWarnings("ReferenceEquality")
     private static boolean isCompressed(CachedObject object) {
         byte[] first = object.json();

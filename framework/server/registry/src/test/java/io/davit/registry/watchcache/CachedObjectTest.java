@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class CachedObjectTest {
 
-    /** Earlier releases stored texts as they came. */
+    /** Earlier releases stored strings without sanitizing them. */
     @Test
     void replacesUnpairedSurrogatesInStoredJson() {
         String stored =

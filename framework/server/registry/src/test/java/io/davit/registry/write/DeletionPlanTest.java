@@ -17,7 +17,7 @@ class DeletionPlanTest {
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05.678Z");
     private static final DeletionRules DEFAULT_RULES = DeletionRules.DEFAULT;
 
-    /** Waits as long as it is asked to, else 30 seconds. */
+    /** Uses the requested grace period, or 30 seconds by default. */
     private static final DeletionRules GRACEFUL_RULES = new DeletionRules() {
         @Override
         public Long gracePeriodSeconds(ObjectNode object, @Nullable Long requested) {

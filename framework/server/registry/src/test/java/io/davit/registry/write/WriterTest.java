@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What every write goes through, seen on kinds with few rules of their own. */
+/** The common write path, tested with kinds that have few rules of their own. */
 class WriterTest {
 
     private static final String CONFLICT_MESSAGE =

@@ -140,7 +140,7 @@ class CompactionScheduleTest {
         return ((Outcome.Committed) store.compareAndSet(key, 0, new byte[0])).revision();
     }
 
-    /** A clock that only moves when told, and a scheduler that runs its one task whenever it has moved. */
+    /** A manual clock, and a scheduler that runs its only task whenever the clock advances. */
     private static final class FakeTime {
 
         private Instant now = Instant.EPOCH;

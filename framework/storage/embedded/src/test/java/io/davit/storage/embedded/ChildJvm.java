@@ -12,12 +12,12 @@ import java.util.Optional;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
-/** A JVM of its own for a main class of the tests, started as lightly as possible. */
+/** Runs a test's main class in a child JVM, with minimal startup cost. */
 final class ChildJvm {
 
     private ChildJvm() {}
 
-    /** @param libraryDirectory where it finds the native library, or else unpacks it */
+    /** @param libraryDirectory the directory from which the native library is loaded, or to which it is unpacked */
     static Process start(Path libraryDirectory, Class<?> main, Object... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

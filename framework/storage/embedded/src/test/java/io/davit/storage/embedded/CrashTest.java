@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a process that writes to a store with SIGKILL, at random moments, again and again on the same data, and looks each time what came back:
- * every acknowledged write, every change that a watch was told of, no revision twice or missing, no revision that went back.
+ * Repeatedly kills a writing process with SIGKILL at random times, and reopens its store. Every acknowledged write and
+ * delivered watch event must survive, and revisions must be consecutive.
  *
- * <p>By default 100 times. {@code -Ddavit.crash.kills=10000} does it on demand, {@code -Ddavit.crash.seed=N} repeats the moments of a run whose seed
- * is in the failure's message; {@code -Ddavit.crash.lanes=N} sets how many stores are tortured at the same time.
+ * <p>{@code -Ddavit.crash.kills=N} sets the number of kills (default: 100), {@code -Ddavit.crash.seed=N} repeats the
+ * timing of a failed run, and {@code -Ddavit.crash.lanes=N} sets how many stores are tested concurrently.
  */
 @Tag("e2e")
 class CrashTest {
@@ -63,7 +63,7 @@ class CrashTest {
         assertThat(acknowledged).isGreaterThan(KILL_COUNT);
     }
 
-    /** One store, and what is known of it. */
+    /** A store and its expected state. */
     private static final class StoreUnderTest {
 
         private static final int KILLS_PER_STORE = 20;
@@ -133,7 +133,7 @@ class CrashTest {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            // Not by the Process: that would also close the pipe, with reports in it.
+            // Process.destroyForcibly would also close the pipe, and lose unread reports.
             child.toHandle().destroyForcibly();
         }
 
@@ -143,7 +143,7 @@ class CrashTest {
                     reports.add(readReport(in));
                 }
             } catch (EOFException e) {
-                // The pipe ends when the writer is dead; a report that was cut off does not count.
+                // The pipe is closed when the writer dies. A truncated report is ignored.
                 assertThat(e).isNotNull();
             }
         }

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.Random;
 
 /**
- * Writes to a store from several threads until it is killed, and reports on its standard output what a watch was told and what
- * was acknowledged. Each report is one write to the pipe, so whatever was reported before the kill arrives.
+ * Writes to a store from several threads until it is killed, and reports watch events and acknowledged writes on its
+ * standard output. Each report is one write to the pipe, so all reports before the kill arrive.
  */
 final class CrashWriter {
 
@@ -96,7 +96,7 @@ final class CrashWriter {
         }
     }
 
-    /** Tells values apart; 0 for a deletion. */
+    /** Returns a hash of the value, or 0 for a deletion. */
     static int fingerprint(byte @org.jspecify.annotations.Nullable [] value) {
         return value == null ? 0 : java.util.Arrays.hashCode(value) | 1;
     }

@@ -3,7 +3,7 @@ package io.davit.storage.embedded;
 import io.davit.storage.StoreException;
 import java.nio.file.Path;
 
-/** Opens the store that it is given and says what came of it. */
+/** Opens the given store, and prints the outcome. */
 final class OpenStoreMain {
 
     private OpenStoreMain() {}

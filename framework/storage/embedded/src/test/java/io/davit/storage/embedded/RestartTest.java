@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
-/** What a store has kept when it is opened again. */
+/** The state that survives reopening a store. */
 class RestartTest {
 
     @TempDir

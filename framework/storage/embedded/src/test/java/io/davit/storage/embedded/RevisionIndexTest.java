@@ -37,7 +37,7 @@ class RevisionIndexTest {
         Random random = new Random(11);
         Map<Long, Long> map = new HashMap<>();
         for (int i = 0; i < 200_000; i++) {
-            // Few homes, so that long runs form, grow and shrink.
+            // Few buckets, so that long probe sequences form, grow and shrink.
             long hash = random.nextInt(3000) * 0x100_0001L + random.nextInt(2) * 0x40_0000_0000L;
             if (random.nextInt(3) == 0) {
                 revisionIndex.remove(hash);

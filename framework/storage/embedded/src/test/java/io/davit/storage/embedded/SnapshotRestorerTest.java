@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A copy in the place of a store. */
+/** Replaces a store with a snapshot. */
 class SnapshotRestorerTest {
 
     @TempDir

@@ -38,7 +38,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
-/** What the engine says when it cannot work, and that it then has lost nothing. */
+/** The engine reports failures clearly, and loses no data. */
 @Timeout(120)
 class StoreFailureTest {
 
@@ -120,7 +120,7 @@ class StoreFailureTest {
         assertContainsKeys(tempDir, 3);
     }
 
-    // Two at a time
+    // Locking
 
     @Test
     void rejectsASecondStoreInTheSameProcess() {
@@ -138,7 +138,7 @@ class StoreFailureTest {
         Path data = tempDir.resolve("data");
         Path libraries = ChildJvm.unpackLibrary(tempDir);
         try (EmbeddedStore store = EmbeddedStore.open(data)) {
-            // A refused open in this process must not give the lock away.
+            // A rejected open in this process must not release the lock.
             assertOpenFails(data, "is in use by another Davit");
             assertThat(openInChildJvm(libraries, data))
                     .isEqualTo(data + " is in use by another Davit process; stop it, or specify another directory");
@@ -163,7 +163,7 @@ class StoreFailureTest {
         return output;
     }
 
-    // Damage
+    // Corruption
 
     @ParameterizedTest
     @ValueSource(strings = {"CURRENT", "MANIFEST-*", "*.log", "*.sst"})
@@ -228,7 +228,7 @@ class StoreFailureTest {
         assertContainsKeys(tempDir, 3);
     }
 
-    /** Damages one random place, and expects an error or everything: never less than what was acknowledged without a word. {@code -Ddavit.damage.rounds=N} does it more often. */
+    /** Acknowledged writes are never lost silently. {@code -Ddavit.damage.rounds=N} sets the number of rounds. */
     @Test
     void reportsErrorOrKeepsAllDataAfterRandomCorruption() throws IOException {
         long seed = Long.getLong("davit.seed", System.nanoTime());
@@ -346,7 +346,7 @@ class StoreFailureTest {
                         .isInstanceOf(Outcome.Committed.class);
                 assertThat(store.list("/k/", null, 0, 0).entries()).hasSize(acknowledged);
                 pauseBackgroundWork(database[0]);
-                // as if it had been killed now
+                // Simulates a crash at this point.
                 copy(data, tempDir.resolve("killed"));
             }
             for (Path each : List.of(data, tempDir.resolve("killed"))) {
@@ -365,7 +365,7 @@ class StoreFailureTest {
         });
     }
 
-    /** RocksDB looks every five seconds whether it can go on. */
+    /** RocksDB checks every five seconds whether it can resume. */
     private static Outcome retryUntilSpaceIsFree(Supplier<Outcome> write) {
         return Await.atMost(Duration.ofMinutes(2))
                 .ignoreExceptionsMatching(e -> e instanceof StoreException
@@ -374,7 +374,7 @@ class StoreFailureTest {
                 .until(write::get, unused -> true);
     }
 
-    // A disk that fails
+    // I/O errors
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -462,11 +462,11 @@ class StoreFailureTest {
         }
     }
 
-    // Words of the tests
+    // Helpers
 
     private void assertOpenReportsCorruption() {
         assertOpenFails(tempDir, "the data in " + tempDir + " is damaged", "restore a snapshot");
-        // The refusal has let go of the directory.
+        // The failed open has released the directory's lock.
         assertOpenFails(tempDir, "the data in " + tempDir + " is damaged");
     }
 
@@ -485,7 +485,6 @@ class StoreFailureTest {
         }
     }
 
-    /** Some of it in a sorted table, some in the log. */
     private static void writeKeysToSstAndWal(Path directory) {
         writeKeys(directory, 30);
         try (RocksDatabase rocks = RocksDatabase.open(directory.resolve("db"), false);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.WriteBatch;
 
-/** What is left of a damaged store when somebody asks for it. */
+/** Explicit recovery of a corrupt store. */
 class StoreRecoveryTest {
 
     private static final int KEY_COUNT = 60;

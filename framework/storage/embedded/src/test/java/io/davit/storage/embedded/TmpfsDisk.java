@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A small disk of its own, in memory. Mounting one needs root. */
+/** A small tmpfs file system. Mounting it requires root. */
 final class TmpfsDisk implements AutoCloseable {
 
     private final Path path;

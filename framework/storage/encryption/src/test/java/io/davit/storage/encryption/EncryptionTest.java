@@ -135,7 +135,7 @@ class EncryptionTest {
             Store secrets = encryption.over(underlyingStore).keeping(SECRETS_RESOURCE);
             secrets.compareAndSet(FIRST_KEY, 0, "one".getBytes(UTF_8));
             secrets.compareAndSet(SECOND_KEY, 0, "two".getBytes(UTF_8));
-            // somebody with access to the store swaps them
+            // An attacker with access to the store swaps the values.
             underlyingStore.compareAndSet(
                     FIRST_KEY,
                     underlyingStore.revision() - 1,

@@ -19,7 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How fast objects are created and read, beside bare calls to the same etcd. It starts one in the directory that is given.
+ * Measures creates and reads, compared with direct calls to the same etcd, which it starts in the given directory.
  *
  * <p>{@code java -cp … io.davit.storage.etcd.EtcdBench DIRECTORY}
  */

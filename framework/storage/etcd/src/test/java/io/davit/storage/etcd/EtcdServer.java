@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A real etcd on this machine, with etcd's own command line. */
+/** A local etcd process, accessed with etcdctl. */
 public final class EtcdServer implements AutoCloseable {
 
     private static final Path ETCDCTL_PATH = Path.of("/usr/bin/etcdctl");
@@ -25,15 +25,15 @@ public final class EtcdServer implements AutoCloseable {
         this.clientFlags = List.of(access);
     }
 
-    /** @param directory for its log, and for its data in {@code data}, which may be there */
+    /** @param directory holds the log, and the data directory {@code data}, which may already exist */
     public static EtcdServer start(Path directory, String... flags) throws IOException, InterruptedException {
         return new EtcdServer(directory, LocalEtcd.start(directory.resolve("data"), flags)).awaitReady();
     }
 
     /**
-     * One that lets in only clients with a certificate.
+     * Starts an etcd that requires client certificates.
      *
-     * @param certificates has those for etcd, as {@code davit certs} writes them
+     * @param certificates the etcd certificates that {@code davit certs} writes
      */
     public static EtcdServer startSecure(Path directory, Path certificates) throws IOException, InterruptedException {
         return new EtcdServer(
@@ -46,10 +46,10 @@ public final class EtcdServer implements AutoCloseable {
     }
 
     /**
-     * Members that have their data already.
+     * Starts members from existing data.
      *
-     * @param directory has a directory for each, as {@link #start} takes it
-     * @param cluster as etcd's {@code --initial-cluster}, with one URL for each
+     * @param directory has a subdirectory for each member, as for {@link #start}
+     * @param cluster etcd's {@code --initial-cluster}, with one URL for each member
      */
     public static List<EtcdServer> startMembers(Path directory, String cluster)
             throws IOException, InterruptedException {
@@ -57,7 +57,7 @@ public final class EtcdServer implements AutoCloseable {
         for (String member : cluster.split(",")) {
             String[] nameAndUrl = member.split("=");
             Path memberDirectory = directory.resolve(nameAndUrl[0]);
-            // Each waits until the others are there.
+            // Start them concurrently, because each waits for the others.
             starting.add(CompletableFuture.supplyAsync(
                     () -> new EtcdServer(
                             memberDirectory,
@@ -93,7 +93,7 @@ public final class EtcdServer implements AutoCloseable {
         return etcd.url().toString();
     }
 
-    /** What etcdctl answers. */
+    /** Returns the command's output. */
     public String runEtcdctl(String... arguments) throws IOException, InterruptedException {
         return runEtcdctl("", arguments);
     }

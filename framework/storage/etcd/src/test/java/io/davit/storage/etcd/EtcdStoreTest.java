@@ -42,7 +42,7 @@ class EtcdStoreTest extends StoreContract {
         return open(LocalEtcd.start(data));
     }
 
-    /** A newer release than the one on the PATH takes only what its own {@code etcdutl} has written, which is beside it. */
+    /** An etcd that is newer than the one on the PATH needs the {@code etcdutl} in its own directory. */
     private static String findRestoreExecutable() {
         String selected = System.getProperty("davit.etcd");
         Path etcdutl = selected == null ? Path.of("none") : Path.of(selected).resolveSibling("etcdutl");

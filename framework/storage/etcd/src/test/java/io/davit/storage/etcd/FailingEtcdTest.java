@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients see while etcd has a bad day. */
+/** etcd failures, as clients observe them. */
 @NeedsEtcd
 @Timeout(180)
 class FailingEtcdTest {
@@ -53,7 +53,7 @@ class FailingEtcdTest {
 
     @Test
     void failsFastWhenEtcdIsUnreachable() throws IOException {
-        try (Socket silent = new Socket()) { // has the port, and does not listen
+        try (Socket silent = new Socket()) { // Reserves the port without listening.
             silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String url = "http://127.0.0.1:" + silent.getLocalPort();
             assertThatThrownBy(() -> EtcdStore.open(EtcdOptions.at(URI.create(url))))
@@ -198,7 +198,7 @@ class FailingEtcdTest {
         Await.atMost(Duration.ofMinutes(1)).until(acknowledged::size, count -> count >= target);
     }
 
-    /** Members that have just been frozen may need longer than a client would wait. */
+    /** Members that were just suspended may take longer than a client's timeout. */
     private static void awaitCatchUp(EtcdStore store) {
         Await.atMost(Duration.ofMinutes(1))
                 .ignoreExceptionsInstanceOf(UnavailableException.class)
@@ -212,7 +212,7 @@ class FailingEtcdTest {
         return recorder.changes().stream().map(Change::revision).collect(Collectors.toList());
     }
 
-    /** Reads and writes some keys, and notes what it is told. */
+    /** Reads and writes some keys, and records the results. */
     private record RandomWorkloadClient(
             EtcdStore store, int number, Map<String, List<Step>> history, Set<Long> acknowledged) {
 
@@ -228,7 +228,7 @@ class FailingEtcdTest {
             }
         }
 
-        /** With revision 0 when the key is absent; null when there was no answer. */
+        /** Returns revision 0 if the key is absent, and null if there was no response. */
         private @Nullable Entry read(String key) {
             long startTime = System.nanoTime();
             try {
@@ -268,7 +268,7 @@ class FailingEtcdTest {
             } catch (UnknownOutcomeException e) {
                 recordStep(key, new Step(startTime, Long.MAX_VALUE, write));
             } catch (UnavailableException e) {
-                // It was not done, which the judge will notice if it was.
+                // The write was rejected. The linearizability check fails if it took effect.
             }
         }
 

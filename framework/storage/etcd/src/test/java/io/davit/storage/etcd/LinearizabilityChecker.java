@@ -8,9 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges what clients have seen of one key: whether all of it could have happened one after the other, each step between its beginning and its end.
- *
- * <p>It is the search of Wing and Gong, which remembers what it has tried, as Lowe proposed.
+ * Checks whether the operations on one key are linearizable, with the algorithm of Wing and Gong and Lowe's
+ * memoization.
  *
  * @see <a href="https://www.cs.ox.ac.uk/people/gavin.lowe/LinearizabiltyTesting/">Testing for linearizability</a>
  */
@@ -26,10 +25,10 @@ public final class LinearizabilityChecker {
                 steps.stream().sorted(Comparator.comparingLong(Step::startTime)).toList();
     }
 
-    /** What a client did with the key, whose values are all different. */
+    /** An operation on the key. All written values are distinct. */
     public sealed interface Action {
 
-        /** The value after it, where the value before allows it; else null. */
+        /** Returns the next value, or null if the operation is impossible with this one. */
         @Nullable
         String apply(String value);
 
@@ -47,7 +46,7 @@ public final class LinearizabilityChecker {
             }
         }
 
-        /** A write that was refused because of another value, which was not told. */
+        /** A write that failed with a conflict, without returning the current value. */
         record Conflict(String expectedValue) implements Action {
             @Override
             public @Nullable String apply(String value) {
@@ -55,7 +54,7 @@ public final class LinearizabilityChecker {
             }
         }
 
-        /** A write that was refused because of another value. */
+        /** A write that failed with a conflict, and returned the current value. */
         record ConflictWithValue(String expectedValue, String observedValue) implements Action {
             @Override
             public @Nullable String apply(String value) {
@@ -64,12 +63,12 @@ public final class LinearizabilityChecker {
         }
     }
 
-    /** @param endTime {@link Long#MAX_VALUE} when nobody knows whether it was done at all */
+    /** @param endTime {@link Long#MAX_VALUE} if the outcome is unknown */
     public record Step(long startTime, long endTime, Action action) {}
 
     private record SearchState(BitSet done, String value) {}
 
-    /** Whether these steps, from an absent key on, have an order. */
+    /** The key is initially absent. */
     public static boolean isLinearizable(List<Step> steps) {
         LinearizabilityChecker search = new LinearizabilityChecker(steps);
         return search.search(new BitSet(steps.size()), ABSENT_VALUE);

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real etcd for tests, on free ports of this machine. It ends with the test's process, however that ends.
+ * A real etcd on free local ports. It exits with the test process, even if that is killed.
  *
- * <p>{@code -Ddavit.etcd=FILE} names another program than the {@code etcd} on the PATH.
+ * <p>{@code -Ddavit.etcd=FILE} overrides the {@code etcd} on the PATH.
  */
 public final class LocalEtcd implements AutoCloseable {
 
@@ -61,10 +61,10 @@ public final class LocalEtcd implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster of one.
+     * Starts a single member.
      *
-     * @param directory where it keeps its data; it may have some already
-     * @param flags more of etcd's own
+     * @param directory the data directory, which may already have data
+     * @param flags additional etcd flags
      */
     public static LocalEtcd start(Path directory, String... flags) {
         LocalEtcd etcd = start("default", directory, FreePort.next(), "default=" + localUrl(FreePort.next()), flags);
@@ -73,9 +73,9 @@ public final class LocalEtcd implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster of one that speaks TLS, and lets in only clients with a certificate.
+     * Starts a single member that requires TLS and client certificates.
      *
-     * @param certificates has those for etcd, as {@code davit certs} writes them
+     * @param certificates the etcd certificates that {@code davit certs} writes
      */
     public static LocalEtcd startSecure(Path directory, Path certificates) {
         int port = FreePort.next();
@@ -94,7 +94,7 @@ public final class LocalEtcd implements AutoCloseable {
         return new LocalEtcd(etcd, URI.create(client));
     }
 
-    /** Starts a cluster of several, below a directory. */
+    /** Starts several members, with their data below one directory. */
     public static List<LocalEtcd> startCluster(int members, Path directory, String... flags) {
         List<String> peers = new ArrayList<>();
         for (int i = 0; i < members; i++) {
@@ -103,7 +103,7 @@ public final class LocalEtcd implements AutoCloseable {
         List<LocalEtcd> cluster = new ArrayList<>();
         for (int i = 0; i < members; i++) {
             String name = "member-" + i;
-            // Elections need calmer times than one member alone.
+            // Several members need longer election timeouts than one.
             List<String> memberFlags = new ArrayList<>(List.of("--heartbeat-interval=100", "--election-timeout=1000"));
             memberFlags.addAll(List.of(flags));
             cluster.add(start(
@@ -159,7 +159,7 @@ public final class LocalEtcd implements AutoCloseable {
         return etcd;
     }
 
-    /** Where clients reach it. */
+    /** Returns the client URL. */
     public URI url() {
         return url;
     }
@@ -180,7 +180,7 @@ public final class LocalEtcd implements AutoCloseable {
         }
     }
 
-    /** Waits until it takes connections. */
+    /** Waits until it accepts connections. */
     public void awaitReady() {
         Await.atMost(Duration.ofSeconds(30))
                 .alias("etcd starts; see " + logFile)
@@ -195,14 +195,13 @@ public final class LocalEtcd implements AutoCloseable {
                 });
     }
 
-    /** Whether the other members of its cluster follow it. */
     public boolean isLeader() {
         try (RawEtcdClient client = new RawEtcdClient(url)) {
             return client.isLeader();
         }
     }
 
-    /** Ends it at once, as a power failure would. */
+    /** Kills the process without a graceful shutdown. */
     public void kill() {
         Process running = shellProcess;
         if (running == null) {
@@ -220,7 +219,7 @@ public final class LocalEtcd implements AutoCloseable {
         shellProcess = null;
     }
 
-    /** Stops it in its tracks: its connections stay open, and nobody answers. */
+    /** Suspends the process. Its connections stay open, but it does not respond. */
     public void suspend() {
         sendSignal("STOP");
     }

@@ -19,7 +19,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
-/** Other programs that use the same etcd. */
+/** Simulates another client of the same etcd. */
 final class RawEtcdClient implements AutoCloseable {
 
     private final Members members;
@@ -32,7 +32,7 @@ final class RawEtcdClient implements AutoCloseable {
         return put(PutRequest.newBuilder(), key, value);
     }
 
-    /** The key is deleted when the time is over. */
+    /** The key is deleted when the lease expires. */
     long putWithLease(int seconds, String key, String value) {
         long lease = members.write(
                         LeaseGrpc.getLeaseGrantMethod(),
@@ -51,7 +51,7 @@ final class RawEtcdClient implements AutoCloseable {
                 .getRevision();
     }
 
-    /** Deletes all keys from one to before another, in one revision. */
+    /** Deletes the keys in a half-open range, in one revision. */
     long deleteRange(String from, String to) {
         return members.write(
                         KVGrpc.getDeleteRangeMethod(),
@@ -73,7 +73,7 @@ final class RawEtcdClient implements AutoCloseable {
                 .until(() -> members.read(KVGrpc.getRangeMethod(), probeRequest), unused -> true);
     }
 
-    /** Whether the member that is asked leads the others. */
+    /** Returns whether the connected member is the leader. */
     boolean isLeader() {
         StatusResponse status = members.read(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
         return status.getLeader() == status.getHeader().getMemberId();

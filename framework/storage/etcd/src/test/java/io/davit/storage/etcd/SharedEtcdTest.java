@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What others do to the etcd that keeps our objects. */
+/** Other clients use the etcd in which Davit stores its objects. */
 @NeedsEtcd
 @Timeout(60)
 class SharedEtcdTest {

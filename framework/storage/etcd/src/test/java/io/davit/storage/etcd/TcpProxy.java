@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/** The way to a server. It can freeze: connections then stay open, and nothing gets through. */
+/** A TCP proxy that can block all traffic while its connections stay open. */
 final class TcpProxy implements AutoCloseable {
 
     private static final int CHUNK_SIZE = 1 << 16;
@@ -20,7 +20,7 @@ final class TcpProxy implements AutoCloseable {
     private final URI upstreamUrl;
     private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
 
-    /** Read-locked by whatever gets through, write-locked while frozen. */
+    /** Read-locked while forwarding, and write-locked while traffic is blocked. */
     private final ReentrantReadWriteLock forwardingLock = new ReentrantReadWriteLock();
 
     private TcpProxy(ServerSocket serverSocket, URI upstreamUrl) {
@@ -46,7 +46,7 @@ final class TcpProxy implements AutoCloseable {
         forwardingLock.writeLock().lock();
     }
 
-    /** Lets new connections through. Those that were frozen end, and what was on its way is lost. */
+    /** Accepts new connections. Blocked ones are closed, and their pending data is lost. */
     void resetAndUnblockTraffic() {
         openSockets.forEach(TcpProxy::closeSocket);
         forwardingLock.writeLock().unlock();
@@ -63,7 +63,7 @@ final class TcpProxy implements AutoCloseable {
                 Thread.ofVirtual().start(() -> forward(upstream, client));
             }
         } catch (IOException e) {
-            // closed, or the server is gone
+            // The proxy is closed, or the server is down.
         }
     }
 
@@ -80,7 +80,7 @@ final class TcpProxy implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // the other direction ends, too
+            // The other direction is closed too.
         } finally {
             closeSocket(from);
             closeSocket(to);

@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Pods before standards, a table per check: the version, the pod, and what is found. */
+/** A table for each Pod Security check, with the version, the pod and the expected violation. */
 class ChecksTest {
 
     @ParameterizedTest
@@ -265,7 +265,7 @@ class ChecksTest {
                         .toList());
     }
 
-    /** What a check finds, whatever others do. */
+    /** Returns the violation of one check, and ignores the others. */
     private static String violationDetail(String reason, String level, String version, String spec) {
         return String.join(
                 ", ",

@@ -58,7 +58,7 @@ class KmsProviderTest {
     private EventLoopGroup eventLoopGroup;
     private Server pluginServer;
 
-    /** A plugin whose encryption is none worth the name. */
+    /** Starts a KMS plugin with a trivial cipher. */
     @BeforeEach
     void startPlugin() throws IOException {
         socket = directory.resolve("kms.sock");
@@ -156,7 +156,7 @@ class KmsProviderTest {
         assertThat(pluginCalls).containsExactly("Encrypt", "Decrypt");
     }
 
-    /** Made with the packages of kube-apiserver 1.36: with a key for each value, and as older versions did. */
+    /** Encrypted by the packages of kube-apiserver 1.36, with a key for each value and in the older format. */
     @ParameterizedTest
     @ValueSource(
             strings = {

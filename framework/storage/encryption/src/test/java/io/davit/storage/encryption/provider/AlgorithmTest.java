@@ -39,7 +39,7 @@ class AlgorithmTest {
                 .isNotEqualTo(stored);
     }
 
-    /** Made with the packages of kube-apiserver 1.36. */
+    /** Encrypted by the packages of kube-apiserver 1.36. */
     @ParameterizedTest
     @CsvSource({
         "AESGCM, azhzOmVuYzphZXNnY206djE6a2V5MTor9XImLLsVI2qsPIsMHXRhfQ1Om6Ok0sPwT9ogLXiqgn2rN4RW7yoaeX7oME+inNI3bbbvzSuwygg1774gHPLz4IgK+V//TdaeeX7j/WKTNwkl8uc3ilK5AxNBjWeNdjgJudautNBmIi2vGcGWaXY5sAtSVNRLBPA=",
@@ -58,7 +58,7 @@ class AlgorithmTest {
     void detectsAnyModifiedByte(Algorithm algorithm) throws Exception {
         Provider provider = newProvider(algorithm);
         byte[] stored = provider.encrypt(ASSOCIATED_DATA, SECRET_JSON.getBytes(UTF_8));
-        // without a tag, the first block can be changed through its start value
+        // Without an authentication tag, the first block can be modified through the IV.
         int from = provider.prefix().length + (algorithm == Algorithm.AESCBC ? 16 : 0);
 
         for (int i = from; i < stored.length; i++) {
