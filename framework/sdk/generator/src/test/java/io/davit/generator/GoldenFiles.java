@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Files that say what is expected. {@code -Dgolden.write=true} writes them anew; look at the difference before a commit. */
+/** Compares output with golden files. {@code -Dgolden.write=true} regenerates them; review the diff. */
 public final class GoldenFiles {
 
     private static final Path DIRECTORY = Path.of("src/test/resources/golden");

@@ -3,7 +3,7 @@ package io.davit.generator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The classes of each sample, as an application has them. */
+/** The application classes of each sample. */
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Samples {
     CERTIFICATE("certificate.Certificates", "certificate.Certificate"),

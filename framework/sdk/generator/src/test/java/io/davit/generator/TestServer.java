@@ -21,7 +21,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** An API server in memory, for what only a server can judge. */
+/** An in-memory API server, for checks that need server-side validation. */
 public final class TestServer implements AutoCloseable {
 
     private final Store store = MemoryStore.create();
@@ -39,12 +39,12 @@ public final class TestServer implements AutoCloseable {
         return new TestServer();
     }
 
-    /** A client of the administrator. */
+    /** Returns an administrator's client. */
     public KubernetesClient client() {
         return client;
     }
 
-    /** Creates definitions and waits until their resources are served. */
+    /** Creates the CRDs, and waits until their resources are served. */
     public void installCrds(List<CustomResourceDefinition> crds) {
         crds.forEach(each -> client.resource(each).create());
         crds.forEach(each -> client.resource(each).waitUntilCondition(TestServer::isEstablished, 10, TimeUnit.SECONDS));
@@ -68,7 +68,7 @@ public final class TestServer implements AutoCloseable {
                 .build();
     }
 
-    /** The administrator's, for programs. */
+    /** Returns an administrator's kubeconfig, for external programs. */
     public String kubeconfig() {
         return """
                 apiVersion: v1

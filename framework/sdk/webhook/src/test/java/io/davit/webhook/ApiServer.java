@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** An API layer that asks webhooks, for the tests of this module. */
+/** An API server that calls webhooks, for this module's tests. */
 public final class ApiServer implements AutoCloseable {
 
     private static final String ADMIN_TOKEN = "test-token";
@@ -40,7 +40,7 @@ public final class ApiServer implements AutoCloseable {
                 .build();
     }
 
-    /** What fails here is meant to: nothing is gained by trying again. */
+    /** Disables retries, because the failures are intended. */
     public Config config() {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.url().toString())

@@ -8,7 +8,7 @@ import jakarta.validation.constraints.NotBlank;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What these tests write. */
+/** The custom resource of these tests. */
 @Group("harbour.example.com")
 @Version("v1")
 public class Boat extends CustomResource<Boat.Spec, Boat.Status> implements Namespaced {

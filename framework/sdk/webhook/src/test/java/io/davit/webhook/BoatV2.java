@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The same with its measures in an object of their own. */
+/** A second API version, with the dimensions in a nested object. */
 @Group("harbour.example.com")
 @Version(value = "v2", storage = false)
 @Kind("Boat")

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** An operator that checks {@link Boat}s, with all that a check may do. */
+/** An operator that validates {@link Boat}s with every feature of a check. */
 @Operator
 public class Boats {
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Ways in which admission webhooks have locked clusters, and how each ends here. */
+/** Known ways in which admission webhooks have locked out clusters, and how Davit prevents each. */
 @Timeout(120)
 class LockOutTest {
 
@@ -48,7 +48,7 @@ class LockOutTest {
     private static KubernetesClient client;
     private static final HostNames LOOPBACK_HOST_NAMES = HostNames.of(List.of("127.0.0.1"));
 
-    /** A policy that refuses what it cannot look at: the dangerous kind. */
+    /** A policy that fails closed. */
     @Webhook(name = "image-policy", failurePolicy = FailurePolicy.Fail)
     static class ImagePolicy {
 
@@ -104,7 +104,7 @@ class LockOutTest {
                 crdNames);
     }
 
-    /** The policies in a namespace of their own, {@code guard}. */
+    /** Starts the webhooks in their own namespace, {@code guard}. */
     private Webhooks startWebhooks() {
         Webhooks webhooks = newWebhooks(Duration.ofSeconds(30), this::newRegistration);
         webhooks.start();
@@ -128,7 +128,7 @@ class LockOutTest {
                 registration);
     }
 
-    /** What is left when all replicas are killed at once: configurations, and nobody who answers. */
+    /** Simulates a crash of all replicas, which leaves webhook configurations without a server. */
     private void leaveStaleRegistration() {
         Webhooks webhooks = startWebhooks();
         var left = client.admissionRegistration()
@@ -159,7 +159,7 @@ class LockOutTest {
                 .create();
     }
 
-    /** 1. Nobody can start the pods that would answer, since nobody answers. */
+    /** Otherwise the webhook's own pods could not start. */
     @Test
     void admitsPodsInExemptNamespacesWhileWebhookIsDown() {
         leaveStaleRegistration();
@@ -175,7 +175,7 @@ class LockOutTest {
         again.stop();
     }
 
-    /** 1. Registered before anybody answers, and left when nobody does any more. */
+    /** A registration without a server would reject all matching writes. */
     @Test
     void staysRegisteredOnlyWhileAReplicaServes() {
         assertThatThrownBy(() -> newRegistration(1)
@@ -197,7 +197,7 @@ class LockOutTest {
                 .isEmpty();
     }
 
-    /** 1. Told of some webhooks, but never of all, since one definition is missing. */
+    /** Only some webhooks are registered, because one CRD is missing. */
     @Test
     void removesPartialRegistrationOnStop() {
         Webhooks webhooks = newWebhooks(Duration.ZERO, port -> newRegistration(port, Set.of("ships.example.com")));
@@ -228,7 +228,7 @@ class LockOutTest {
         webhooks.stop();
     }
 
-    /** 1. Namespaces that never go, since the finalizers of what is in them cannot be removed. */
+    /** Otherwise namespaces would stay terminating, because finalizers could not be removed. */
     @Test
     void deletionsCompleteWhileTheWebhookIsDown() {
         Pod pod = createPod("shop", "nginx:1.29");
@@ -246,7 +246,7 @@ class LockOutTest {
                 .isNull();
     }
 
-    /** 2. Nodes that are replaced over and over, since their heartbeats are refused. */
+    /** Otherwise node heartbeats would be rejected, and the nodes replaced repeatedly. */
     @Test
     void admitsSystemNamespaceWritesWhileWebhookIsDown() {
         leaveStaleRegistration();
@@ -255,7 +255,7 @@ class LockOutTest {
         }
     }
 
-    /** 3. Reports that fill the store. */
+    /** A report for each denial could fill the store. */
     @Test
     void doesNotWriteToStoreOnDenial() {
         Webhooks webhooks = startWebhooks();
@@ -271,7 +271,7 @@ class LockOutTest {
         return client.pods().inAnyNamespace().list().getMetadata().getResourceVersion();
     }
 
-    /** 4. A certificate that the API server does not trust, for a day. */
+    /** With a wrong CA bundle, the API server does not trust the webhook. */
     @Test
     void repairsTheCaBundle() {
         Webhooks webhooks = startWebhooks();
@@ -294,7 +294,7 @@ class LockOutTest {
         return webhooks.isEmpty() ? "" : webhooks.getFirst().getClientConfig().getCaBundle();
     }
 
-    /** 5. Webhooks that take as long as the request may, so that nobody learns which. */
+    /** Otherwise the error would not identify the slow webhook. */
     @Tag("slow")
     @Test
     void reportsASlowCheckBeforeTheApiServerTimesOut() {

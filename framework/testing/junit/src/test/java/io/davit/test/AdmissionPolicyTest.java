@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Admission policies over HTTPS, as an administrator and a user meet them. */
+/** Admission policies over HTTPS, as an administrator and as a user. */
 class AdmissionPolicyTest {
 
     @RegisterExtension

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Webhooks that judge and change ConfigMaps, called over HTTPS. What they do is in the object's data. */
+/** Validating and mutating webhooks over HTTPS. Each ConfigMap's data selects their behavior. */
 @ExtendWith(DavitExtension.class)
 @Timeout(60)
 class AdmissionWebhookTest {
@@ -39,7 +39,7 @@ class AdmissionWebhookTest {
     private final List<HasMetadata> configurations = new ArrayList<>();
 
     AdmissionWebhookTest(RunningDavit davit) {
-        // what fails here fails for good: nothing is gained by trying again
+        // Disables retries, because the failures are permanent.
         this.client = new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(davit.config("admin"))
                         .withRequestRetryBackoffLimit(0)

@@ -50,7 +50,7 @@ class ConversionWebhookTest {
     private final KubernetesClient client;
 
     ConversionWebhookTest(RunningDavit davit) {
-        // what fails here fails for good: nothing is gained by trying again
+        // Disables retries, because the failures are permanent.
         this.client = new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(davit.config("admin"))
                         .withRequestRetryBackoffLimit(0)
@@ -163,7 +163,7 @@ class ConversionWebhookTest {
                         TimeUnit.SECONDS);
     }
 
-    /** An address of this machine that an endpoint may have: loopback ones it may not. */
+    /** Endpoints cannot have loopback addresses. */
     private static String findNonLoopbackAddress() throws SocketException {
         Optional<String> address = NetworkInterface.networkInterfaces()
                 .flatMap(NetworkInterface::inetAddresses)

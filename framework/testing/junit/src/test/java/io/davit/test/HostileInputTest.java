@@ -23,10 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * What somebody sends who means no good: it is refused with a word that helps, or it is done, and whoever asks for something else
- * meanwhile is answered.
- */
+/** Malicious input is processed or rejected with a useful message, and the server stays responsive. */
 @Timeout(60)
 @Tag("e2e")
 class HostileInputTest {
@@ -90,7 +87,7 @@ class HostileInputTest {
                 .isEqualTo(200);
     }
 
-    /** Texts of one hash: a set that only hashes them compares each with each. */
+    /** A plain hash set takes quadratic time for strings with the same hash code. */
     @Test
     void distinguishesValuesWithCollidingHashes() throws Exception {
         createCrd(
@@ -254,7 +251,6 @@ class HostileInputTest {
         assertThat(reply.message()).endsWith("spec.s in body should match '^(a+)+$'");
     }
 
-    /** The answer to a request, while another one is answered too. */
     private ApiResponse sendAndAssertServerStaysResponsive(String method, String path, String type, String body)
             throws Exception {
         CompletableFuture<HttpResponse<byte[]>> result =

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What fabric8's client does with the API layer. */
+/** Tests the API server with the fabric8 client. */
 @Tag("slow")
 class KubernetesClientTest {
 
@@ -147,7 +147,7 @@ class KubernetesClientTest {
     @Test
     void watchDeliversAddedModifiedAndDeletedEvents() throws Exception {
         BlockingQueue<String> seen = new LinkedBlockingQueue<>();
-        // A server that is busy must not answer before it knows the state that the watch begins with.
+        // A busy server must not respond before it has determined the watch's initial state.
         client.configMaps().inNamespace(namespace).list();
         long busyUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500);
         for (int i = 0; i < 4 + Runtime.getRuntime().availableProcessors(); i++) {

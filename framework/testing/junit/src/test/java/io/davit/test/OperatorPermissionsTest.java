@@ -38,7 +38,7 @@ class OperatorPermissionsTest {
         }
     }
 
-    /** Makes the best of what it may not do. */
+    /** Handles forbidden requests without failing. */
     @RbacRule(
             resources = "services",
             verbs = {"get", "list"})

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
-/** On an API layer without operators: the test itself plays them. */
+/** Uses an API server without operators, whose writes the test simulates. */
 class TestClusterTest {
 
     static final String CONFIG_MAP_YAML = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n";

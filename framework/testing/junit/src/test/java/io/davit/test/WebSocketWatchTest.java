@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 
-/** A watch over WebSocket, an event a message: what fabric8's and other clients use by default. */
+/** Watches over WebSocket, with one event per message, as fabric8 and other clients use by default. */
 @ExtendWith(DavitExtension.class)
 class WebSocketWatchTest {
 

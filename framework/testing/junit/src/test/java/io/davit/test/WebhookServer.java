@@ -23,7 +23,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A webhook over HTTPS, with a certificate of its own authority. */
+/** An HTTPS webhook server with its own CA. */
 final class WebhookServer implements AutoCloseable {
 
     private final Keyring keyring;
@@ -32,8 +32,8 @@ final class WebhookServer implements AutoCloseable {
     private final HttpsServer server;
 
     /**
-     * @param hosts whom its certificate is for
-     * @param handler makes the {@code response} to a review's {@code request}
+     * @param hosts the host names in its certificate
+     * @param handler computes a review's {@code response} from its {@code request}
      */
     WebhookServer(List<String> hosts, Function<ObjectNode, ObjectNode> handler) {
         this.keyring = Keyring.inMemory(HostNames.of(hosts), Clock.systemUTC());
@@ -58,7 +58,7 @@ final class WebhookServer implements AutoCloseable {
         return "https://127.0.0.1:" + port() + "/webhook";
     }
 
-    /** Its authority, as a {@code caBundle}. */
+    /** Returns its CA as a {@code caBundle}. */
     String caBundle() {
         return caBundle(keyring);
     }

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The words for an author's most likely mistakes. Those that show only while an operator runs have a table beside its runtime. */
+/** The messages for common mistakes in operator classes. The runtime's tests cover those that appear later. */
 class OperatorErrorMessagesTest {
 
     @Group("example.com")

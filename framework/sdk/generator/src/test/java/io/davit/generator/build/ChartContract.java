@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The chart of a bundled operator, as administrators install it, is the one that the operator's classes make. {@code -Ddavit.chart.update} makes it
- * anew.
+ * Checks that a bundled operator's committed chart matches the one generated from its classes.
+ * {@code -Ddavit.chart.update} regenerates it.
  *
- * <p>A test of the operator's module extends this. Surefire gives it the property {@code davit.version}.
+ * <p>A test in the operator's module extends this class. Surefire sets the property {@code davit.version}.
  */
 public abstract class ChartContract {
 
@@ -22,7 +22,7 @@ public abstract class ChartContract {
     private final String kubeVersion;
     private final String description;
 
-    /** @param chartDirectory its folder; what is installed is called {@code davit-} and the folder's name */
+    /** @param chartDirectory the chart's directory, whose name with the prefix {@code davit-} is the chart's name */
     protected ChartContract(Path chartDirectory, String kubeVersion, String description) {
         this.chartDirectory = chartDirectory;
         this.kubeVersion = kubeVersion;

@@ -21,7 +21,7 @@ import java.util.Map;
  */
 public record Helm(Path home) {
 
-    /** Runs it successfully, and gives what it prints. */
+    /** Runs a command that must succeed, and returns its output. */
     public String run(String... arguments) throws IOException, InterruptedException {
         return run(true, arguments);
     }
@@ -60,7 +60,7 @@ public record Helm(Path home) {
                 .toList();
     }
 
-    /** Runs it where it has to fail, and returns what it prints. */
+    /** Runs a command that must fail, and returns its output. */
     public String runExpectingFailure(String... arguments) throws IOException, InterruptedException {
         return run(false, arguments);
     }

@@ -46,7 +46,7 @@ class HelmTest {
         return writeChart(ChartTest.generateChart(sample));
     }
 
-    /** Of an application that checks and converts. */
+    /** Writes the chart of an application with validating and conversion webhooks. */
     private String writeChartWithWebhooks() throws IOException {
         return writeChart(ChartWebhooks.generateChart(
                 new Application("versions", "1.0", "", "registry.example.com/versions", true),
@@ -163,7 +163,7 @@ class HelmTest {
                 .doesNotContain("ValidatingWebhookConfiguration", "secretName");
     }
 
-    /** An operator that needs its own conversions to read its resources would otherwise never be ready to give them. */
+    /** Otherwise, an operator that needs its own conversion webhook to sync its caches would never become ready. */
     @Test
     void usesTcpReadinessProbeWithConversionWebhook() throws Exception {
         assertThat(renderDeployment(writeSampleChart(Samples.WEBPAGE), "replicas=1"))
@@ -220,7 +220,7 @@ class HelmTest {
                 .getAllowed();
     }
 
-    /** What the operator fills is not emptied by the next release. */
+    /** An upgrade must not reset the fields that the operator has set. */
     @Test
     void upgradesKeepWebhookRegistrations() throws Exception {
         String chart = writeChartWithWebhooks();
@@ -301,7 +301,7 @@ class HelmTest {
                 .build();
     }
 
-    /** As the controller of Deployments makes it. */
+    /** Builds the pod as the Deployment controller would. */
     private static Pod buildOperatorPod(KubernetesClient client) {
         Deployment operator = client.apps().deployments().list().getItems().getFirst();
         return new PodBuilder()

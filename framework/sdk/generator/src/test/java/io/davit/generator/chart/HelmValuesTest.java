@@ -225,7 +225,6 @@ class HelmValuesTest {
         assertThat(renderAggregatedRoles("crds: {install: false}")).isEmpty();
     }
 
-    /** As helm upgrade --reuse-values leaves them out. */
     @Test
     void rendersDefaultsForValuesOmittedByReuseValues() throws Exception {
         assertThat(render("""

@@ -103,7 +103,7 @@ class CrdGeneratorTest {
         private static final long serialVersionUID = 1;
     }
 
-    /** An API server refuses a default that breaks a rule. */
+    /** The API server rejects a default that violates a rule. */
     @Test
     void specIsOptionalIfAnEmptyOneIsValid() {
         assertThat(specSchema(Easy.class).getDefault()).isEmpty();

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An API server accepts and refuses the same resources as Jakarta Validation, with a message that helps. */
+/** The API server accepts and rejects the same resources as Jakarta Validation, with useful messages. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JakartaConstraintsTest {
 
@@ -204,7 +204,7 @@ class JakartaConstraintsTest {
         }
     }
 
-    /** Jakarta's messages are not looked at. */
+    /** The tests ignore Jakarta Validation's messages. */
     private static final class NoOpMessageInterpolator implements MessageInterpolator {
 
         @Override

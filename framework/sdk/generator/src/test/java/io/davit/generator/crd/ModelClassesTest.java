@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Kubernetes' own types have the fields that fabric8's generator finds by asking Jackson. */
+/** Built-in types get the same fields as from fabric8's generator, which uses Jackson's introspection. */
 class ModelClassesTest {
 
     public record Spec(

@@ -1,2 +1,2 @@
-/** The operators that the generator is tried with. */
+/** Sample operators for the generator's tests. */
 package io.davit.generator.samples;

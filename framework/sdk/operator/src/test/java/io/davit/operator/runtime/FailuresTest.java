@@ -433,7 +433,7 @@ class FailuresTest {
         set.setMetadata(
                 Items.metadataBuilder(name).addToLabels("workloads/part", "").build());
         server.client().resource(set).create();
-        // One that the watch reports later shows that the operator has seen the first.
+        // A later watch event proves that the operator has seen the first item.
         items.applyAndAwaitReconciled("workloads", "later", "memory");
         TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
 

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** What an operator does with objects that others touch, and when its resources go. */
+/** How an operator handles changes by others, and the deletion of its resources. */
 class LifecycleTest {
 
     @Group("example.com")
@@ -54,7 +54,7 @@ class LifecycleTest {
         public record Status(String place) {}
     }
 
-    /** A registry somewhere outside. */
+    /** Simulates an external registry. */
     static final Set<String> REGISTERED_TOOL_NAMES = ConcurrentHashMap.newKeySet();
 
     @Operator(selector = "team=a")
@@ -101,7 +101,7 @@ class LifecycleTest {
 
     @Operator
     static class Badges {
-        /** Valid for an hour, and renewed when that is over. */
+        /** Valid for an hour, and renewed when it expires. */
         @Desired
         ConfigMap card(Badge badge, Optional<ConfigMap> card, Now now) {
             return card.filter(it -> !now.reached(Instant.parse(it.getData().get("until"))))
@@ -112,7 +112,7 @@ class LifecycleTest {
         }
     }
 
-    /** Of a kind without a status of its own. */
+    /** Reconciles a kind without a status. */
     @Operator(name = "keys", selector = "key=yes")
     static class Keys {
         @Desired
@@ -127,7 +127,7 @@ class LifecycleTest {
         public record Status(int miles, boolean arrived) {}
     }
 
-    /** Where ships that sail get to know that they may land; one that was called back is among the returned. */
+    /** Signals that let background calls complete. */
     static final Map<String, BlockingQueue<String>> COMPLETION_SIGNALS = new ConcurrentHashMap<>();
 
     static final Set<String> INTERRUPTED_VOYAGE_NAMES = ConcurrentHashMap.newKeySet();
@@ -275,7 +275,7 @@ class LifecycleTest {
         assertThat(application.getBean(Operators.class).isIdle()).isFalse();
 
         completionSignal("crete").add("storm");
-        completionSignal("crete").add("land"); // after the next try
+        completionSignal("crete").add("land"); // after the retry
 
         server.awaitObject(
                 Voyage.class,
@@ -304,7 +304,7 @@ class LifecycleTest {
                 "rhodes",
                 each -> new Lookout.Status(2).equals(each.getStatus())
                         && readyStatusAndReason(each).equals("True Reconciled"));
-        server.client().resource(lookout).delete(); // others wait until all is quiet
+        server.client().resource(lookout).delete(); // other tests wait for idle operators
     }
 
     @Test
@@ -322,7 +322,7 @@ class LifecycleTest {
         Voyage first = applyVoyage("delos");
         TestServer.await("the first ship sails", () -> COMPLETION_SIGNALS.containsKey("delos"));
 
-        server.client().resource(first).delete(); // while its reconcile stays for a moment, so that none sees it gone
+        server.client().resource(first).delete(); // during a reconcile, so that none sees the deletion
         applyVoyage("delos");
 
         TestServer.await("the first ship is back", () -> INTERRUPTED_VOYAGE_NAMES.contains("delos"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The words for an author's mistakes that show only while an operator runs, as its resource's condition has them. */
+/** The condition messages for mistakes in operator classes that appear only at run time. */
 class RuntimeErrorMessagesTest {
 
     @Group("example.com")
@@ -49,7 +49,7 @@ class RuntimeErrorMessagesTest {
         }
 
         @Desired
-        @SuppressWarnings("NullAway") // that is the mistake
+        @SuppressWarnings("NullAway") // the mistake under test
         Ingress door(WebPage page) {
             return null;
         }

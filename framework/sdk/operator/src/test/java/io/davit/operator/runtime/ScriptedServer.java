@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/** Serves ConfigMaps as an API server does, and fails as a test says. */
+/** Serves ConfigMaps like an API server, with scripted failures. */
 public final class ScriptedServer implements AutoCloseable {
 
     /** The names of the objects, each with its revision. */
@@ -47,7 +47,7 @@ public final class ScriptedServer implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final HttpServer server;
 
-    /** @param maxConcurrentStreams how many a connection may have at once; 0 for a server without HTTP/2 */
+    /** @param maxConcurrentStreams the limit for each connection; 0 disables HTTP/2 */
     public ScriptedServer(int maxConcurrentStreams) {
         Credential credential = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC())
                 .serving();
@@ -74,7 +74,7 @@ public final class ScriptedServer implements AutoCloseable {
                 .build();
     }
 
-    /** How many connections there have been. */
+    /** Returns the number of connections accepted so far. */
     public int connectionCount() {
         return connections.size();
     }
@@ -94,7 +94,7 @@ public final class ScriptedServer implements AutoCloseable {
         } else if ("true".equals(request.getParam("watch"))) {
             watchQueries.add(request.query());
             openWatches.add(request.response().setChunked(true));
-            // Nothing but space, so that the answer begins.
+            // Whitespace flushes the response headers.
             request.response().write("\n");
         } else {
             request.response()
@@ -110,12 +110,12 @@ public final class ScriptedServer implements AutoCloseable {
         }
     }
 
-    /** An event of an object, for all watches. */
+    /** Sends an event to all watches. */
     public void sendWatchEvent(String type, String name, int resourceVersion) {
         writeToWatches("{\"type\": \"%s\", \"object\": %s}\n".formatted(type, objectJson(name, resourceVersion)));
     }
 
-    /** No watch may go on from where it is. */
+    /** Expires the resource versions of all watches. */
     public void expireWatches() {
         writeToWatches(
                 "{\"type\": \"ERROR\", \"object\": {\"kind\": \"Status\", \"code\": 410, \"message\": \"too old\"}}\n");
@@ -131,13 +131,12 @@ public final class ScriptedServer implements AutoCloseable {
                 .formatted(name, name, resourceVersion);
     }
 
-    /** Ends all connections. */
     public void closeConnections() {
         openWatches.clear();
         connections.forEach(HttpConnection::close);
     }
 
-    /** Does nothing at all for this time: it neither reads nor writes. */
+    /** Stops reading and writing for this time. */
     public void blockEventLoop(long millis) {
         vertx.runOnContext(any -> {
             try {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Two replicas of one operator, and what happened while none ran. */
+/** Failover between two replicas, and changes that were made while none was running. */
 class StandbyTest {
 
     @Group("example.com")

@@ -30,7 +30,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 
-/** An API layer for the runtime's own tests, and applications that run operators against it. */
+/** An API server for the runtime's tests, and applications that run operators against it. */
 public final class TestServer implements AutoCloseable {
 
     private static final String ADMIN_TOKEN = "test-token";
@@ -82,7 +82,7 @@ public final class TestServer implements AutoCloseable {
         store.compareAndSet(storageKey, 0, json);
     }
 
-    /** Ends all connections, and serves the same objects at the same address. */
+    /** Closes all connections, and serves the same objects at the same address. */
     void restart() {
         DavitServerOptions same = server.options().withPort(server.port());
         server.close();

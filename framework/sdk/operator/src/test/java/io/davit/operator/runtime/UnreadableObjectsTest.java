@@ -41,7 +41,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** Objects that the API server accepts and their class rejects. */
 class UnreadableObjectsTest {
 
-    /** No schema shows what a constructor checks. */
+    /** A constructor's checks are not part of the schema. */
     public record Word(String text) {
         public Word {
             if (text.contains(" ")) {

@@ -31,7 +31,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 
-/** An application on its author's machine, from its beans to what users see. */
+/** Tests an application outside a cluster, from its beans to the responses that users get. */
 @Timeout(120)
 class ApplicationTest {
 
@@ -87,7 +87,7 @@ class ApplicationTest {
             assertThatThrownBy(() -> client.resource(newBoat("eve", 101)).create())
                     .hasMessageContaining("admission webhook \"boats.harbour.example.com\" denied the request: "
                             + "spec.length: no berth is longer than 100, not 101");
-            // What is broken here is no reason to stop everybody.
+            // A bug in a check must not block all writes.
             assertThat(client.resource(newBoat("bug", 99)).create()).isNotNull();
 
             assertThat(application

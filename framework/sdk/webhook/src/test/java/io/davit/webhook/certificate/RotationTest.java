@@ -33,9 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * An authority and a certificate near their end are replaced while up to 500 reviews a second come in.
- */
+/** An expiring CA and certificate are rotated under a load of up to 500 reviews per second. */
 @Tag("slow")
 @Timeout(600)
 class RotationTest {
@@ -52,7 +50,7 @@ class RotationTest {
     private final AtomicInteger responseCount = new AtomicInteger();
     private volatile boolean finished;
 
-    /** Both were made years ago: the authority has less than two years left, the certificate less than two months. */
+    /** The CA expires in less than two years, and the certificate in less than two months. */
     private static Certificates expiringCertificates() {
         Instant now = Instant.now();
         ServerIdentity old = ServerIdentity.create("webhooks", HOSTS, fixedClock(now.minus(Duration.ofDays(3000))))
@@ -81,7 +79,7 @@ class RotationTest {
             List<X509Certificate> first = certificates.caBundle();
             while (certificates.caBundle().size() > 1 || certificates.caBundle().equals(first)) {
                 servedCertificates.add(certificates.servingCertificate().certificate());
-                // As the webhooks do: the API server hears of the authorities first, and a little late.
+                // As in production, the API server receives the CA bundle first, with a short delay.
                 TimeUnit.MILLISECONDS.sleep(100);
                 trustedCas = certificates.caBundle();
                 certificates.refresh();

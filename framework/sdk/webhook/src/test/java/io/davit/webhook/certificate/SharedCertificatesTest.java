@@ -66,7 +66,7 @@ class SharedCertificatesTest {
         assertThat(secret.get().getData()).containsOnlyKeys("ca.crt", "ca.key", "tls.crt", "tls.key");
     }
 
-    /** A chart makes the Secret, so that the rights can be for it alone. */
+    /** The chart creates the Secret, so that the RBAC rule can be limited to its name. */
     @Test
     void populatesAPrecreatedSecret() {
         server.client()

@@ -47,7 +47,7 @@ class AdmissionReviewsTest {
                 {"reason":"FieldValueInvalid","message":"it is bad luck to rename a boat","field":"spec.name"}]}}""");
     }
 
-    /** Clients show the message of a refusal without details, and of one with details the causes. */
+    /** Clients show the causes of a denial that has details, and otherwise its message. */
     @Test
     void omitsStatusDetailsWhenDenialNamesNoField() throws Exception {
         byte[] rejection =

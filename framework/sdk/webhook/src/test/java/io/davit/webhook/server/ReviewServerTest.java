@@ -146,7 +146,7 @@ class ReviewServerTest {
                                 .statusCode())
                         .isEqualTo(200);
             }
-            // It could not connect again: it trusts the first authority alone.
+            // This client trusts only the first CA, so it must reuse its connection.
             assertThat(before.send(postRequest(server, "/", 1), BodyHandlers.ofString())
                             .statusCode())
                     .isEqualTo(200);

@@ -3,5 +3,5 @@ package io.davit.test.corpus;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
-/** What the server said: the code, the texts of its warnings in order, and the body. */
+/** A response's status code, its warnings in order, and its body. */
 record ApiResponse(int statusCode, List<String> warnings, JsonNode body) {}

@@ -5,12 +5,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A request about one object, and what Kubernetes answered.
+ * A request for one object, and the response recorded from Kubernetes.
  *
- * @param fileName its name, such as {@code rejected-no-key}; what follows the first hyphen is the object's name
- * @param content what the file says: {@code about}, {@code before} (the object that exists already), {@code under} (the schema it was
- *     made under), {@code do} (create, update, merge, apply or json), {@code subresource}, {@code query}, {@code version}, {@code object} or
- *     {@code patch}, {@code readAs} (another version it is read in), and the {@code answer}
+ * @param fileName such as {@code rejected-no-key}; the part after the first hyphen is the object's name
+ * @param content the file's fields: {@code about}, {@code before} (the existing object), {@code under} (the schema it
+ *     was created with), {@code do} (create, update, merge, apply or json), {@code subresource}, {@code query},
+ *     {@code version}, {@code object} or {@code patch}, {@code readAs} (another version to read), and {@code answer}
  */
 record CorpusCase(String fileName, ObjectNode content) {
 

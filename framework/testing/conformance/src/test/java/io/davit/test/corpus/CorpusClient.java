@@ -22,7 +22,7 @@ import javax.net.ssl.TrustManagerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
-/** The administrator's way to the server: plain requests, whole answers. A request that is not answered in time is a failure. */
+/** Sends plain HTTP requests as an administrator. A timeout fails the test. */
 final class CorpusClient {
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);

@@ -12,9 +12,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A folder of the corpus: {@code crd.yaml}, the cases, and {@code crd-before.yaml} where objects were made under a laxer schema.
+ * A directory of the corpus, with {@code crd.yaml}, the cases, and {@code crd-before.yaml} if objects were created
+ * with a less strict schema.
  *
- * @param unusedFiles files that are neither
+ * @param unusedFiles all other files
  */
 record CorpusCrd(
         String name,
@@ -62,7 +63,6 @@ record CorpusCrd(
                 + spec.path("names").path("plural").asString();
     }
 
-    /** The path of its definition. */
     String crdPath() {
         return "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/"
                 + crd.path("metadata").path("name").asString();

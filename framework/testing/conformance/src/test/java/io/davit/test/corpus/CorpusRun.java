@@ -11,7 +11,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Installs a definition and asks what its cases ask, one after another. */
+/** Installs a CRD, and sends the requests of its cases in order. */
 final class CorpusRun {
 
     private static final Map<String, String> PATCH_CONTENT_TYPES = Map.of(

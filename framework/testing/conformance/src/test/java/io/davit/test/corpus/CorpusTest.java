@@ -35,11 +35,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Definitions in the shapes people use, and objects of them, in {@code src/test/resources/corpus}: each answer is as a real Kubernetes API
- * server gave it.
+ * Compares the responses for the realistic CRDs and objects in {@code src/test/resources/corpus} with those recorded
+ * from kube-apiserver.
  *
- * <p>{@code known-differences.txt} lists cases that are not right yet. It only shrinks: a listed case that passes says so, that its line may be
- * deleted. {@code -Dcorpus=certificate,gateway} runs only definitions whose names contain one of these.
+ * <p>{@code known-differences.txt} lists the cases that still differ. A listed case that passes is reported, so that
+ * it can be removed. {@code -Dcorpus=certificate,gateway} runs only CRDs whose names contain one of these strings.
  */
 @Tag("slow")
 class CorpusTest {
@@ -83,7 +83,7 @@ class CorpusTest {
                         run.getKey().name(), run.getKey().cases().stream().map(each -> dynamicTestFor(run, each))));
     }
 
-    /** Each file has one definition that is refused, with the answer. */
+    /** Each file has an invalid CRD and the recorded response. */
     @TestFactory
     Stream<DynamicTest> rejectsInvalidCrdsLikeKubeApiserver(RunningDavit running) throws Exception {
         CorpusClient client = new CorpusClient(running);

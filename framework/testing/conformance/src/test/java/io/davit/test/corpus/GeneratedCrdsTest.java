@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Definitions of the corpus that are not written but generated from annotated classes, as users of fabric8 do it. */
+/** The CRDs of the corpus that are generated from classes with fabric8's annotations. */
 class GeneratedCrdsTest {
 
     @TempDir

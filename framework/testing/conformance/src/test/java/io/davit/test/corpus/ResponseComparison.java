@@ -10,13 +10,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Compares a reply with a recorded answer. Of an object all counts but what differs with every creation and who manages its fields; of a
- * Status the reason, the message and the causes. Kubernetes tells several causes in an order that changes from call to call, also within
- * the message: there the same letters in any order are the same message.
+ * Compares a response with a recorded one. An object is compared without its generated metadata and managed fields,
+ * and a Status by its reason, message and causes. Kubernetes lists causes in random order, so a message with several
+ * causes is compared regardless of the order of its characters.
  */
 final class ResponseComparison {
 
-    /** What Kubernetes answers to some mistakes of clients. Any code that says whose mistake it is does better. */
+    /** Kubernetes returns this for some client errors, for which any 4xx code is accepted too. */
     private static final int INTERNAL_SERVER_ERROR = 500;
 
     private static final List<String> VOLATILE_FIELDS =
@@ -24,7 +24,7 @@ final class ResponseComparison {
 
     private ResponseComparison() {}
 
-    /** What differs, in words; nothing where all is as recorded. */
+    /** Returns a description of each difference. */
     static List<String> findDifferences(JsonNode response, ApiResponse reply) {
         List<String> differences = new ArrayList<>();
         if (response.path("code").asInt() == INTERNAL_SERVER_ERROR) {
@@ -107,7 +107,7 @@ final class ResponseComparison {
         }
     }
 
-    /** Written out, a missing value is told from null. */
+    /** Distinguishes a missing value from null. */
     private static String format(JsonNode value) {
         return value.isMissingNode() ? "\"(missing)\"" : value.toString();
     }

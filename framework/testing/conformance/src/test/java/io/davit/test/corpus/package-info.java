@@ -1,4 +1,4 @@
-/** Custom resource definitions in the shapes people use, with objects that are accepted or rejected as was recorded from Kubernetes. */
+/** Realistic CRDs and objects, with the responses recorded from Kubernetes. */
 @NullMarked
 package io.davit.test.corpus;
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
-/** A watch that runs beside the steps of a case and keeps its events until they are collected. */
+/** A watch that runs concurrently with a case's steps, and buffers its events. */
 final class BufferedWatch implements AutoCloseable {
 
     private final RawHttpConnection connection;
@@ -40,7 +40,7 @@ final class BufferedWatch implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // A closed connection ends the stream, as its end does.
+            // A closed connection also ends the stream.
         } finally {
             markClosed();
         }
@@ -57,10 +57,10 @@ final class BufferedWatch implements AutoCloseable {
     }
 
     /**
-     * Takes the events until now.
+     * Removes and returns the buffered events.
      *
-     * @param count waits for so many; null waits for the whole time
-     * @param settle how long to wait for one too many
+     * @param count the number of events to wait for, or null to wait until the timeout
+     * @param settle how long to wait for an unexpected extra event
      */
     ArrayNode collectEvents(@Nullable Integer count, Duration timeout, Duration settle) throws InterruptedException {
         awaitEvents(count == null ? Integer.MAX_VALUE : count, timeout);
@@ -70,7 +70,7 @@ final class BufferedWatch implements AutoCloseable {
         return drainEvents();
     }
 
-    /** Returns when so many events are ready to be taken, the stream has ended, or the time is up. */
+    /** Waits until this many events are buffered, the stream ends, or the timeout expires. */
     synchronized void awaitEvents(int count, Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
         for (long left = timeout.toNanos();
@@ -87,7 +87,7 @@ final class BufferedWatch implements AutoCloseable {
         return taken;
     }
 
-    /** Waits for the server to end the stream; whether it did. */
+    /** Returns whether the server ended the stream within the timeout. */
     synchronized boolean awaitEnd(Duration timeout) throws InterruptedException {
         awaitEvents(Integer.MAX_VALUE, timeout);
         return closed;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Compares a recorded answer with the present one and tells where they differ, in lines for people. */
+/** Describes the differences between a recorded response and the actual one. */
 final class Differences {
 
     private final List<String> differences = new ArrayList<>();
@@ -18,7 +18,7 @@ final class Differences {
         this.looseFields = looseFields;
     }
 
-    /** What differs; empty when nothing does. Texts at a path ending in {@code .message} are not compared when that is loose. */
+    /** Returns the differences. A loose comparison ignores strings whose path ends in {@code .message}. */
     static List<String> between(JsonNode expected, @Nullable JsonNode actual, Set<String> loose) {
         Differences differences = new Differences(loose);
         differences.compare(expected, actual == null ? Json.object() : actual, "");

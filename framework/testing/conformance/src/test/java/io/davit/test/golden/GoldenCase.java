@@ -15,9 +15,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A recorded conversation: steps with the answers that kube-apiserver gave.
+ * A sequence of requests, with the responses recorded from kube-apiserver.
  *
- * @param name folder and file, such as {@code write/create.yaml}
+ * @param name the directory and file, such as {@code write/create.yaml}
  */
 record GoldenCase(String name, ObjectNode content) {
 
@@ -44,7 +44,7 @@ record GoldenCase(String name, ObjectNode content) {
         return content.path("about").asString("");
     }
 
-    /** Whether it expects an API layer alone, without controllers. */
+    /** Returns whether the case expects an API server without controllers. */
     boolean isApiOnly() {
         return content.path("profile").asString("bare").equals("bare");
     }
@@ -70,12 +70,11 @@ record GoldenCase(String name, ObjectNode content) {
         return step.path("id").asString("s" + (steps().indexOf(step) + 1));
     }
 
-    /** How many steps have a recorded answer. */
     long recordedResponseCount() {
         return steps().stream().filter(step -> step.has("answer")).count();
     }
 
-    /** The case without its answers, as compact JSON. */
+    /** Returns the case without its responses, as compact JSON. */
     String toJsonWithoutResponses() {
         ObjectNode withoutResponses = Json.object();
         withoutResponses.setAll(content);

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The server under test, as its users see it. */
+/** A client for the server under test. */
 final class GoldenClient {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -50,7 +50,7 @@ final class GoldenClient {
         return token;
     }
 
-    /** Sends a request and reads the whole answer. A body of null is no body. */
+    /** Sends a request with an optional body, and reads the entire response. */
     RawResponse send(String method, String path, Map<String, List<String>> headers, byte @Nullable [] body, String user)
             throws IOException {
         RawHttpConnection idleConnection = idleConnections.poll();
@@ -61,7 +61,7 @@ final class GoldenClient {
                 idleConnection.close();
                 throw e; // the request may have been executed
             } catch (IOException e) {
-                idleConnection.close(); // the server may have closed an idle connection: a fresh one tells
+                idleConnection.close(); // The server may have closed an idle connection, so retry with a new one.
             }
         }
         return exchange(new RawHttpConnection(url, sslContext, TIMEOUT), method, path, headers, body, user);
@@ -85,7 +85,7 @@ final class GoldenClient {
         return response;
     }
 
-    /** Begins a watch on a connection of its own. */
+    /** Opens a watch on its own connection. */
     BufferedWatch openWatch(String path, Map<String, List<String>> headers, String user) throws IOException {
         RawHttpConnection connection = new RawHttpConnection(url, sslContext, TIMEOUT);
         connection.send("GET", encodePath(path), requestHeaders(headers, user), EMPTY_BODY);
@@ -108,7 +108,7 @@ final class GoldenClient {
         return all;
     }
 
-    /** Escapes what has no place in a request line; what is escaped already stays. */
+    /** Escapes characters that are invalid in a request line, and keeps existing escapes. */
     private static String encodePath(String path) {
         StringBuilder text = new StringBuilder();
         for (byte b : path.getBytes(StandardCharsets.UTF_8)) {

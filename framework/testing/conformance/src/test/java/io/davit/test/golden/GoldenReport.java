@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Tells how every case went, for reading after a run: a line per folder, then what differs. */
+/** Reports a run's results, with a summary for each directory followed by the differences. */
 final class GoldenReport {
 
     private GoldenReport() {}

@@ -32,10 +32,10 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** One run of a case: its steps in order, the answers made comparable, then compared. */
+/** Runs the steps of a case in order, and normalizes and compares the responses. */
 final class GoldenRun {
 
-    /** Bodies as the tool that recorded the answers sent them: some answers quote the text. */
+    /** Formats bodies as the recording tool did, because some responses quote them. */
     private static final ObjectWriter SPACED_JSON_WRITER = Json.mapper()
             .writer()
             .with(new DefaultPrettyPrinter(Separators.createDefaultInstance()
@@ -48,10 +48,10 @@ final class GoldenRun {
                     .withArrayIndenter(new DefaultPrettyPrinter.NopIndenter()))
             .with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
-    /** Who waits longer waits for the clock, which is moved by as much. */
+    /** Longer waits advance the clock instead of sleeping. */
     private static final Duration CLOCK_ADVANCE_THRESHOLD = Duration.ofMinutes(1);
 
-    /** For what is known to fail. */
+    /** The timeout of steps that are known to fail. */
     private static final Duration KNOWN_FAILURE_TIMEOUT = Duration.ofSeconds(1);
 
     private static final Pattern VARIABLE_PATTERN = Pattern.compile("\\$\\{([^}]+)\\}");
@@ -70,7 +70,7 @@ final class GoldenRun {
     private final List<String> namespaceVariables = new ArrayList<>();
     private final Normalizer normalizer;
 
-    /** Something that differs from what was recorded. */
+    /** A difference from the recording. */
     record Problem(String step, String message) {
 
         @Override
@@ -100,12 +100,12 @@ final class GoldenRun {
     }
 
     /**
-     * Runs a case. A step that came to no end is a problem of its own; the next ones are taken all the same.
+     * Runs a case. A step that does not complete is reported, and the remaining steps still run.
      *
-     * @param maxWait how long a step waits for what was recorded, whatever the case says
-     * @param time moves it on
-     * @param isKnownFailure whether a step is known to fail: it is not waited for, and the others are compared as if it were not there
-     * @return what differs from the recorded answers
+     * @param maxWait how long a step waits for the recorded result, regardless of the case's own timeout
+     * @param time advances the clock
+     * @param isKnownFailure whether a step is known to fail, so that it is neither awaited nor affects the others
+     * @return the differences from the recorded responses
      */
     static List<Problem> replay(
             GoldenClient server,
@@ -190,7 +190,7 @@ final class GoldenRun {
                 .forEach(problem -> problems.add(new Problem(goldenCase.stepId(step), problem)));
     }
 
-    // ------------------------------------------------------------------ steps
+    // Steps
 
     private @Nullable JsonNode performStep(ObjectNode step)
             throws IOException, InterruptedException, CaseFailedException {
@@ -230,7 +230,7 @@ final class GoldenRun {
         }
         Duration within = durationField(step, "within", 5);
         Integer count = step.has("count") ? Integer.valueOf(step.path("count").asInt()) : null;
-        // The recorded times fit the recording machine. What arrived there may take longer here.
+        // The recorded timeouts suit the recording machine. This one may be slower.
         watch.awaitEvents(step.path("answer").path("events").size(), timeoutFor(step));
         ArrayNode events = watch.collectEvents(count, within, durationField(step, "settle", 0.3));
         ObjectNode response = Json.object();
@@ -255,7 +255,7 @@ final class GoldenRun {
                 .toJson();
     }
 
-    /** Asks, again and again where the step says until when. */
+    /** Sends the request, and repeats it until the step's condition holds, if it has one. */
     private ObjectNode executeUntilConditionHolds(ObjectNode step)
             throws IOException, InterruptedException, CaseFailedException {
         JsonNode until = step.has("until") ? substitute(step.path("until")) : Json.object();
@@ -357,7 +357,7 @@ final class GoldenRun {
         return isKnownFailure.test(goldenCase.stepId(step)) ? KNOWN_FAILURE_TIMEOUT : maxWait;
     }
 
-    // ------------------------------------------------------------------ variables
+    // Variables
 
     private String substituteToText(JsonNode value) throws CaseFailedException {
         return Path.toPythonString(substitute(value));
@@ -412,7 +412,7 @@ final class GoldenRun {
         return found;
     }
 
-    // ------------------------------------------------------------------ the comparable form
+    // Normalization
 
     private JsonNode normalize(ObjectNode step, JsonNode response) throws CaseFailedException {
         Set<String> keep = new HashSet<>(toStrings(goldenCase.content().path("keep")));
@@ -484,7 +484,7 @@ final class GoldenRun {
         return all;
     }
 
-    // ------------------------------------------------------------------ before and after
+    // Setup and cleanup
 
     private void createNamespaces() throws IOException, InterruptedException, CaseFailedException {
         String text = goldenCase.toJsonWithoutResponses();
@@ -518,13 +518,13 @@ final class GoldenRun {
                 String[] request = substituteToText(line).split(" ", 2);
                 server.send(request[0], request[1], Map.of(), null, "admin");
             } catch (CaseFailedException e) {
-                continue; // nothing was made that the line could name
+                continue; // The object that this line refers to was not created.
             }
         }
         for (String name : namespaceVariables) {
             String path = "/api/v1/namespaces/" + variables.get(name);
             server.send("DELETE", path, Map.of(), null, "admin");
-            // No controller ends a namespace on a bare API layer.
+            // Without controllers, nothing finalizes a namespace.
             ObjectNode namespace = namespaceManifest(name);
             namespace.putObject("spec").putArray("finalizers");
             send("PUT", path + "/finalize", namespace);
@@ -550,7 +550,7 @@ final class GoldenRun {
         return letters.toString().toLowerCase(Locale.ROOT);
     }
 
-    /** A case that came to no end. */
+    /** Thrown if a case cannot be completed. */
     private static final class CaseFailedException extends Exception {
         CaseFailedException(String message) {
             super(message);

@@ -26,7 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The API layer in this JVM with the users that cases come as. */
+/** An API server in this JVM, with the users of the golden cases. */
 final class GoldenServer implements AutoCloseable {
 
     private final Store store;
@@ -36,8 +36,8 @@ final class GoldenServer implements AutoCloseable {
     private final List<TestControllers.Running> controllers;
 
     /**
-     * @param store is closed with it
-     * @param controllers run beside it
+     * @param store closed with the server
+     * @param controllers the controllers to run with it
      */
     GoldenServer(Store store, Path users, List<TestControllers> controllers) throws IOException {
         this.store = store;
@@ -74,7 +74,7 @@ final class GoldenServer implements AutoCloseable {
         return client;
     }
 
-    /** Moves the time of server and controllers, for a case that waits for it. No other may run meanwhile. */
+    /** Advances the clock of the server and its controllers. No other case may run concurrently. */
     void advanceClock(Duration by) {
         clock.advance(by);
     }

@@ -44,22 +44,20 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Golden cases against the API layer in this JVM, over real HTTPS: those that expect controllers where {@link TestControllers} are on the
- * class path, and the others where none are.
+ * Replays the golden cases over HTTPS against an API server in this JVM. It runs those that need controllers if
+ * {@link TestControllers} is on the class path, and otherwise the rest.
  *
- * <p>{@code known-failures.txt} lists the steps that are not right yet. It only shrinks: a listed step that passes says so (and fails
- * with {@code -Dgolden.strict=true}: some pass or fail with the load of the machine), so that it goes; a step that fails and is
- * not listed fails the build.
+ * <p>{@code known-failures.txt} lists the steps that still differ; any other difference fails the build. A listed step
+ * that passes is reported. It fails only with {@code -Dgolden.strict=true}, because some depend on the machine's load.
  *
- * <p>{@code target/golden-report.txt} tells of every case how it went.
- *
- * <p>{@code -Dgolden=write/,crd/table-columns} runs only cases whose names contain one of these.
+ * <p>{@code target/golden-report.txt} has each case's result. {@code -Dgolden=write/,crd/table-columns} runs only
+ * cases whose names contain one of these strings.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 public class GoldenTest {
 
-    /** Cases wait for one another's sleeps more than for the processor. */
+    /** Cases spend more time waiting than computing. */
     private static final int CONCURRENCY = 12;
 
     private static final Semaphore CONCURRENCY_PERMITS = new Semaphore(CONCURRENCY, true);
@@ -89,7 +87,6 @@ public class GoldenTest {
         goldenServer = new GoldenServer(createStore(), goldenRoot.resolve("users.csv"), CONTROLLERS);
     }
 
-    /** Where the server keeps its objects. */
     protected Store createStore() throws IOException {
         return MemoryStore.create();
     }
@@ -145,7 +142,7 @@ public class GoldenTest {
         }
     }
 
-    /** A case that must be alone takes all seats, and so may move the time. */
+    /** An exclusive case acquires all permits, so it may advance the clock. */
     private List<Problem> run(GoldenCase golden) throws Exception {
         boolean isolated = isolatedCases.contains(golden.name());
         int required = isolated ? CONCURRENCY : 1;
@@ -179,7 +176,6 @@ public class GoldenTest {
         }
     }
 
-    /** What is not known yet. */
     private List<Problem> withoutKnownFailures(GoldenCase golden, List<Problem> problems) {
         return problems.stream()
                 .filter(each -> !knownFailures.contains(golden.name(), each.step()))

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Steps that are not right yet, each with its reason; all others count.
+ * The steps that are known to fail, each with a reason.
  *
- * <p>A line is {@code folder/case.yaml step,step reason}; {@code *} is every step of the case, for those that can't even begin.
+ * <p>A line has the form {@code folder/case.yaml step,step reason}. {@code *} stands for all steps of a case.
  */
 final class KnownFailures {
 
@@ -57,7 +57,7 @@ final class KnownFailures {
                 .toList();
     }
 
-    /** What is listed and does not exist. */
+    /** Returns the entries whose case or step does not exist. */
     List<String> findStaleEntries(List<GoldenCase> cases) {
         List<String> stale = new ArrayList<>();
         Map<String, GoldenCase> byName = new TreeMap<>();

@@ -91,7 +91,7 @@ final class Kubectl {
         return text.replaceAll("  +", "  ");
     }
 
-    /** A recorded or a present result, without what depends on the release of kubectl (1.32 to 1.34) or on the order of its maps. */
+    /** Removes what depends on kubectl's version (1.32 to 1.34) or on its map order from a result. */
     static JsonNode withoutVersionDifferences(JsonNode printed) {
         JsonNode copy = printed.deepCopy();
         for (String stream : List.of("out", "err")) {

@@ -22,8 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Replaces what differs from run to run by placeholders that keep what must be equal equal: names, uids, addresses, versions in their
- * order, times near now.
+ * Replaces names, UIDs, addresses, resource versions and recent timestamps with placeholders. Equal values stay equal,
+ * and resource versions keep their order.
  */
 final class Normalizer {
 
@@ -54,9 +54,9 @@ final class Normalizer {
     private final TreeSet<Long> resourceVersions = new TreeSet<>();
 
     /**
-     * @param caseText the case without its answers; what stands in it is left as it is
-     * @param placeholdersByName the names made for the case, with their placeholders
-     * @param serverHostAndPort host and port of the server
+     * @param caseText the case without its responses; values that occur in it are not replaced
+     * @param placeholdersByName the names generated for the case, with their placeholders
+     * @param serverHostAndPort the server's address
      */
     Normalizer(String caseText, Map<String, String> placeholdersByName, String serverHostAndPort) {
         this.caseText = caseText;
@@ -69,7 +69,7 @@ final class Normalizer {
                         "(" + Pattern.quote(m.group(1)) + ")[bcdfghjklmnpqrstvwxz2456789]{5}(?![\\w<])")));
     }
 
-    /** Takes note of generated names and versions in an answer; all answers are learnt before the first is replaced. */
+    /** Collects a response's generated names and versions. Register all responses before normalizing any. */
     void register(JsonNode value) {
         if (value instanceof ObjectNode object) {
             JsonNode meta = object.get("metadata");
@@ -164,7 +164,7 @@ final class Normalizer {
         return "<rv:" + (resourceVersions.headSet(version).size() + 1) + ">";
     }
 
-    /** A text for people: numbers in it that are versions of the case become placeholders too. */
+    /** Also replaces the case's resource versions within a message. */
     private String normalizeMessage(String text) {
         return normalizeString(replace(
                 NUMBER_PATTERN,

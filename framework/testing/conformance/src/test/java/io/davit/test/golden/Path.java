@@ -14,8 +14,8 @@ import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A place in an answer: {@code a.b[0].c}, {@code a['x/y'].b}, {@code items[name=pods].verbs}, {@code a[].b} for every element and,
- * when changing, {@code **} for any depth.
+ * A path in a response, such as {@code a.b[0].c}, {@code a['x/y'].b} or {@code items[name=pods].verbs}. {@code a[].b}
+ * matches every element, and in a transformation {@code **} matches any depth.
  */
 final class Path {
 
@@ -37,20 +37,18 @@ final class Path {
         return new Path(parts);
     }
 
-    /** What is there; null when nothing is. */
+    /** Returns the value at this path, or null. */
     @Nullable
     JsonNode get(@Nullable JsonNode from) {
         return get(from, parts);
     }
 
-    /** A copy with everything at the place changed. */
+    /** Returns a copy in which each value at this path is transformed. */
     JsonNode transform(JsonNode from, UnaryOperator<JsonNode> change) {
         return transform(from, parts, change);
     }
 
-    /**
-     * A value as the recording tool writes it into a text: {@code True}, {@code None}, {@code ['a', 'b']}, numbers and texts as they are.
-     */
+    /** Formats a value as the recording tool does, such as {@code True}, {@code None} or {@code ['a', 'b']}. */
     static String toPythonString(@Nullable JsonNode value) {
         if (value == null || value.isNull()) {
             return "None";

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Numbers placeholders such as {@code <uid:3>} anew, as if the given answers were the only ones of their case. */
+/** Renumbers placeholders such as {@code <uid:3>}, as if the given responses were the only ones of their case. */
 final class PlaceholderRenumberer {
 
     private static final Pattern NUMBERED_PLACEHOLDER = Pattern.compile("<(uid|ip|port|rand|rv):(\\d+)>");

@@ -25,8 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * YAML as the recording tool wrote it. Its words for true and its shapes of numbers are those of YAML 1.1 as PyYAML reads them: the
- * quantity {@code 1e3} is a text, for instance, which other readers take for a number.
+ * Parses booleans and numbers by the YAML 1.1 rules of PyYAML, which the recording tool used. For example, the
+ * quantity {@code 1e3} is a string.
  */
 public final class PlainYaml {
 

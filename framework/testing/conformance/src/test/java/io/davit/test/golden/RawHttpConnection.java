@@ -19,10 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 
-/**
- * One HTTP/1.1 connection that sends exactly what it is told to. The JDK's client refuses some paths and headers that cases are about, so
- * the protocol is spelled out here.
- */
+/** An HTTP/1.1 connection that sends requests verbatim. The JDK's client rejects some paths and headers under test. */
 final class RawHttpConnection implements AutoCloseable {
 
     private final Socket socket;
@@ -58,7 +55,6 @@ final class RawHttpConnection implements AutoCloseable {
         out.flush();
     }
 
-    /** Reads a whole answer. */
     RawResponse readResponse(String method) throws IOException {
         RawResponse head = readHead();
         boolean empty = method.equals("HEAD") || head.statusCode() == 204 || head.statusCode() == 304;
@@ -68,7 +64,7 @@ final class RawHttpConnection implements AutoCloseable {
                         head.statusCode(), head.headers(), openBody(head).readAllBytes());
     }
 
-    /** Reads an answer's head, skipping interim ones; the body is still to come. */
+    /** Reads the status line and headers, and skips 1xx responses. */
     RawResponse readHead() throws IOException {
         while (true) {
             int code = Integer.parseInt(readLine().split(" ", 3)[1]);
@@ -86,7 +82,6 @@ final class RawHttpConnection implements AutoCloseable {
         }
     }
 
-    /** The body that follows a head. */
     InputStream openBody(RawResponse head) {
         if (head.header("transfer-encoding").equalsIgnoreCase("chunked")) {
             return new ChunkedBody();
@@ -99,7 +94,6 @@ final class RawHttpConnection implements AutoCloseable {
         return new FixedLengthBody(Long.parseLong(length));
     }
 
-    /** From now on silence is no fault. */
     void disableReadTimeout() throws IOException {
         socket.setSoTimeout(0);
     }
@@ -130,7 +124,7 @@ final class RawHttpConnection implements AutoCloseable {
         return line.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /** So many bytes. */
+    /** A body with a {@code Content-Length}. */
     private final class FixedLengthBody extends InputStream {
 
         private long remaining;
@@ -159,7 +153,7 @@ final class RawHttpConnection implements AutoCloseable {
         }
     }
 
-    /** A body in chunks. */
+    /** A body with chunked transfer encoding. */
     private final class ChunkedBody extends InputStream {
 
         private long remaining;
@@ -195,7 +189,7 @@ final class RawHttpConnection implements AutoCloseable {
             if (remaining == 0) {
                 finished = true;
                 while (!readLine().isEmpty()) {
-                    reusable = true; // trailers are of no interest
+                    reusable = true; // Trailers are ignored.
                 }
             }
         }

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the server answered.
+ * An HTTP response.
  *
- * @param headers by name in small letters, in the order they came
+ * @param headers by lowercase name, in the order received
  */
 record RawResponse(int statusCode, Map<String, List<String>> headers, byte[] body) {
 

@@ -3,7 +3,7 @@ package io.davit.test.golden;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits a command line as a shell does: blanks separate, quotes and backslashes keep together. */
+/** Splits a command line at whitespace, and honors quotes and backslashes as a shell does. */
 final class ShellWords {
 
     private ShellWords() {}

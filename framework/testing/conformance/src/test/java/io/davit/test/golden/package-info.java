@@ -1,4 +1,4 @@
-/** Replays recorded requests against the server and compares the answers with those a real kube-apiserver gave. */
+/** Replays recorded requests, and compares the responses with those of kube-apiserver. */
 @NullMarked
 package io.davit.test.golden;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Everyday manifests through everyday commands, with the kubectl on the PATH. */
+/** Runs common commands on typical manifests, with the kubectl on the PATH. */
 @Tag("e2e")
 class ExampleManifestsTest {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each of kubectl's commands that needs no controller and no node, judged by what it prints. */
+/** Checks the output of each kubectl command that needs neither controllers nor nodes. */
 @Tag("e2e")
 class KubectlCommandsTest {
 
@@ -221,7 +221,7 @@ class KubectlCommandsTest {
                             .assertSuccess())
                     .contains("deployment.apps \"" + cascade + "\" deleted");
         }
-        // A collector has to finish the last two; without one they stay, and say what they wait for.
+        // Without a garbage collector, the last two remain with their finalizers.
         assertThat(kubectl.run(
                                 "get",
                                 "deployments",

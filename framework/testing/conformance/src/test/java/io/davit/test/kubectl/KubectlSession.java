@@ -42,7 +42,7 @@ public final class KubectlSession {
         return new KubectlSession(folder, "default");
     }
 
-    /** The same in another namespace. */
+    /** Returns a session for another namespace. */
     public KubectlSession inNamespace(String other) {
         return new KubectlSession(folder, other);
     }
@@ -56,7 +56,7 @@ public final class KubectlSession {
         return Files.writeString(folder.resolve(name), text);
     }
 
-    /** What kubectl left behind. */
+    /** The result of a kubectl command. */
     public record Output(List<String> command, int exitCode, String stdout, String stderr) {
 
         /** The standard output of a command that must have succeeded. */
@@ -68,7 +68,7 @@ public final class KubectlSession {
             return stdout;
         }
 
-        /** Without the blanks that align columns. */
+        /** Returns the lines without the padding between columns. */
         public List<String> lines() {
             return assertSuccess()
                     .lines()
@@ -106,7 +106,7 @@ public final class KubectlSession {
         }
     }
 
-    /** Starts kubectl beside the test; its output goes into the folder's file {@code out}. */
+    /** Starts kubectl in the background, with its output in the file {@code out}. */
     Process start(Map<String, String> environment, String stdin, Path run, String... arguments) throws IOException {
         Files.writeString(run.resolve("in"), stdin);
         List<String> command = new ArrayList<>(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A plain operator on java-operator-sdk that knows nothing of Davit. */
+/** A plain java-operator-sdk operator that does not depend on Davit. */
 class BackupOperatorTest {
 
     @RegisterExtension

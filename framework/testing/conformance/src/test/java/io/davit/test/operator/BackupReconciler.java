@@ -7,7 +7,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.Workflow;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.Dependent;
 
-/** Plans every backup and says so in its status. */
+/** Plans each backup, and reports that in its status. */
 @Workflow(dependents = @Dependent(type = PlanConfigMap.class))
 @ControllerConfiguration
 public class BackupReconciler implements Reconciler<Backup> {

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * JOSDK's own matching of dependents, by server-side apply and without it, finds what it wanted in what the server has defaulted: it comes
- * to rest, and stays there however often it looks.
+ * java-operator-sdk's dependents match the objects that the server has defaulted, with and without server-side apply,
+ * so repeated reconciliations write nothing.
  */
 @Tag("e2e")
 class DependentResourcesTest {
@@ -31,7 +31,7 @@ class DependentResourcesTest {
     static final DavitExtension davit =
             DavitExtension.builder().manifest("/backup-crd.yaml").build();
 
-    /** Without a change, and without an event, for so long means at rest. */
+    /** The operator counts as idle after this time without a change or an event. */
     private static final Duration IDLE_PERIOD = Duration.ofSeconds(2);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
@@ -56,7 +56,7 @@ class DependentResourcesTest {
             Map<String, String> versions = resourceVersions(backup);
             assertThat(versions).hasSize(4);
 
-            // looking again changes nothing
+            // Another reconciliation changes nothing.
             backupResource(backup).edit(existing -> {
                 existing.getMetadata().setAnnotations(Map.of("look", "again"));
                 return existing;
@@ -68,7 +68,7 @@ class DependentResourcesTest {
             awaitIdle();
             assertThat(resourceVersions(backup)).isEqualTo(versions);
 
-            // one change is one update of what it concerns
+            // One change causes one update of the affected dependent.
             backupResource(backup).edit(existing -> {
                 existing.getSpec().retention = 3;
                 return existing;
@@ -107,7 +107,7 @@ class DependentResourcesTest {
                         TimeUnit.SECONDS);
     }
 
-    /** How often there was a reconciliation until there was none any more. */
+    /** Waits until the operator is idle, and returns the number of reconciliations. */
     private int awaitIdle() {
         AtomicInteger last = new AtomicInteger(-1);
         return Await.atMost(TIMEOUT)
@@ -115,7 +115,7 @@ class DependentResourcesTest {
                 .until(reconciler::reconcileCount, count -> last.getAndSet(count) == count);
     }
 
-    /** The resource versions of the dependents by what they are. */
+    /** Returns the resource version of each dependent. */
     private Map<String, String> resourceVersions(Backup backup) {
         Map<String, String> versions = new TreeMap<>();
         String prefix = backup.getMetadata().getName() + "-";

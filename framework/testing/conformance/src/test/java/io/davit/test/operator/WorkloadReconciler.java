@@ -8,7 +8,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Workflow;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.Dependent;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Keeps the workloads of a backup, and counts how often it is asked to. */
+/** Manages a backup's workloads, and counts its reconciliations. */
 @Workflow(
         dependents = {
             @Dependent(type = PlanConfigMap.class),

@@ -18,7 +18,7 @@ import io.javaoperatorsdk.operator.processing.dependent.kubernetes.CRUDKubernete
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependent;
 import java.util.Map;
 
-/** Dependents that leave much to the server's defaults, as people write them. */
+/** Typical dependents, which rely on the server's defaults. */
 final class Workloads {
 
     private Workloads() {}
@@ -66,7 +66,7 @@ final class Workloads {
         }
     }
 
-    /** With a claim for each replica. */
+    /** Has a PVC for each replica. */
     @KubernetesDependent
     public static class StatefulSetDependent extends CRUDKubernetesDependentResource<StatefulSet, Backup> {
 

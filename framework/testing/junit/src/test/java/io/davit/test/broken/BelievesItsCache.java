@@ -15,7 +15,7 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Makes an invoice when its cache has none, and believes that its own has arrived there once a Secret has. */
+/** Creates an invoice if its cache has none, and assumes that the cache is current once a Secret has arrived. */
 @Component
 @ControllerConfiguration
 @RbacRule(

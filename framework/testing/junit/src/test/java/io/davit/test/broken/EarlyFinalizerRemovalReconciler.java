@@ -9,7 +9,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Lets an order go before what was reserved for it is free again. */
+/** Removes the finalizer before it has released the order's reservation. */
 @Component
 @ControllerConfiguration
 class EarlyFinalizerRemovalReconciler implements Reconciler<Order>, Cleaner<Order> {

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/** Remembers in memory alone which invoices it waits for to be paid. */
+/** Tracks unpaid invoices only in memory. */
 @Component
 @ControllerConfiguration
 class InMemoryWaitReconciler implements Reconciler<Order> {

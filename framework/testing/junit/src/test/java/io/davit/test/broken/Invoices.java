@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 
-/** What the operators make for an order. */
+/** The objects that the operators create for an order. */
 @RbacRule(
         resources = "configmaps",
         verbs = {"get", "list", "watch", "create", "patch"})
@@ -21,7 +21,7 @@ final class Invoices {
                 .build();
     }
 
-    /** The server completes the name. */
+    /** Uses {@code generateName}. */
     static ConfigMap withGeneratedName(Order order) {
         return new ConfigMapBuilder(forOrder(order))
                 .editMetadata()

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/** Survives every fault, but refuses the second order of a name that one process sees. */
+/** Survives every fault, but rejects an order whose name this process has seen before. */
 @Component
 @ControllerConfiguration
 class NameReuseRejectingReconciler implements Reconciler<Order> {

@@ -8,7 +8,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import org.springframework.stereotype.Component;
 
-/** Needs a Secret to let an order go, and may not read it. */
+/** Its cleanup reads a Secret without the permission to do so. */
 @Component
 @ControllerConfiguration
 class ReleasesWithoutRight implements Reconciler<Order>, Cleaner<Order> {

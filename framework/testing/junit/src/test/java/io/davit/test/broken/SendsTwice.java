@@ -4,7 +4,7 @@ import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Reported;
 
-/** Has work outside that must not be repeated, and repeats it. */
+/** Has an external call that is not idempotent. */
 @Operator
 class SendsTwice {
 

@@ -2,6 +2,6 @@ package io.davit.test.broken;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
-/** Its operators are broken in ways that are often seen. */
+/** An application whose operators have common bugs. */
 @SpringBootApplication
 class ShopApplication {}

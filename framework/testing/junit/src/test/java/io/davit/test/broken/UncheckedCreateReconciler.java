@@ -6,7 +6,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import org.springframework.stereotype.Component;
 
-/** Believes its status, and never looks whether there is an invoice. */
+/** Relies on its status, and never checks whether an invoice exists. */
 @Component
 @ControllerConfiguration
 class UncheckedCreateReconciler implements Reconciler<Order> {

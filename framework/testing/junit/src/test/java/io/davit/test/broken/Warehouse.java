@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.stereotype.Component;
 
-/** The world outside: remembers what was sent, and what is reserved. */
+/** A fake external system that records shipments and reservations. */
 @Component
 class Warehouse {
 

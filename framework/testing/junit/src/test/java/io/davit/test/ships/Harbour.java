@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.stereotype.Component;
 
-/** Remembers who left. */
+/** Records departures. */
 @Component
 public class Harbour {
 

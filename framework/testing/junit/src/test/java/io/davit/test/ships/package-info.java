@@ -1,4 +1,4 @@
-/** An application with two operators, as users have one. */
+/** A typical application with two operators. */
 @NullMarked
 package io.davit.test.ships;
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 
-/** Signs with the key in an issuer's Secret. The author's own: with BouncyCastle, or a service somewhere. */
+/** Signs certificates with the key in an issuer's Secret. Stands in for application code. */
 interface Authority {
 
     /** {@code tls.crt} and {@code tls.key} in base 64. */
@@ -37,7 +37,7 @@ interface Authority {
         return read(pair).getNotAfter().toInstant();
     }
 
-    /** When a third of its life is left. */
+    /** Returns the time at which a third of the certificate's lifetime remains. */
     static Instant renewal(Secret pair) {
         return end(pair)
                 .minus(Duration.between(read(pair).getNotBefore().toInstant(), end(pair))

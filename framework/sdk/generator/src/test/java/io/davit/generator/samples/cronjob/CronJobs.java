@@ -35,7 +35,7 @@ class CronJobs {
                             .formatted(cron.getSpec().schedule()));
     }
 
-    /** What is left out goes: old runs beyond the limits, and active ones that are replaced. */
+    /** Omitted Jobs are deleted: those beyond the history limits, and active ones that are replaced. */
     @Desired(awaited = false)
     List<Job> runs(CronJob cron, List<Job> runs, Now now) {
         var spec = cron.getSpec();
@@ -61,7 +61,7 @@ class CronJobs {
                 last(cron, runs));
     }
 
-    /** The latest missed moment that may still be made up for. Asking for the first one to come sets the alarm. */
+    /** Returns the latest missed time within the starting deadline, and schedules a requeue for the next one. */
     private static Optional<Instant> due(CronJob cron, List<Job> runs, Now now) {
         var schedule = CronExpression.parse("0 " + cron.getSpec().schedule());
         var deadline = now.instant().minusSeconds(cron.getSpec().startingDeadlineSeconds());

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.List;
 
-/** A Secret labelled {@code example.com/share=yes} stands in every namespace labelled {@code example.com/wants=<its name>}. */
+/** Copies a Secret labeled {@code example.com/share=yes} to each namespace labeled {@code example.com/wants=NAME}. */
 @Operator(name = "shared-secrets", selector = "example.com/share=yes")
 class SharedSecrets {
 

@@ -61,7 +61,7 @@ class Tenants {
                 .toList();
     }
 
-    /** Pods hear those of their own namespace only. */
+    /** Allows ingress only from the same namespace. */
     @Desired
     List<NetworkPolicy> walls(Tenant tenant, List<Namespace> rooms) {
         return rooms.stream()

@@ -113,7 +113,7 @@ class StartupTest {
                 """.formatted(port));
     }
 
-    /** What Spring Boot would print, from the analyzers that need nothing of the application. */
+    /** Returns the results of the failure analyzers that need no application context. */
     private static List<FailureAnalysis> analyzeFailure(Throwable failure) {
         return SpringFactoriesLoader.forDefaultResourceLocation()
                 .load(FailureAnalyzer.class, (type, name, problem) -> {})

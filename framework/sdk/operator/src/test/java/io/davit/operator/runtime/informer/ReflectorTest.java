@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Watches of a server that does what makes them difficult. */
+/** Watches against a server that misbehaves. */
 class ReflectorTest {
 
     private final List<String> changes = new CopyOnWriteArrayList<>();
@@ -110,7 +110,7 @@ class ReflectorTest {
         });
     }
 
-    /** As when a definition changes again and again. Pauses that doubled each time would add up to minutes. */
+    /** Repeated CRD changes close watches like this. Exponential backoff would add up to minutes. */
     @Test
     void backoffDoesNotGrowWhileWatchesSucceed() throws Exception {
         ScriptedServer server = startServer(100);

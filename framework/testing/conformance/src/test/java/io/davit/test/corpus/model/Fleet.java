@@ -44,7 +44,7 @@ public class Fleet extends CustomResource<Fleet.Spec, Fleet.Status> implements N
 
     private static final long serialVersionUID = 1;
 
-    /** What is wanted. */
+    /** The desired state. */
     @ValidationRule(
             value = "self.minShips <= self.maxShips",
             message = "minShips must not exceed maxShips",
@@ -110,7 +110,7 @@ public class Fleet extends CustomResource<Fleet.Spec, Fleet.Status> implements N
         public Double load;
     }
 
-    /** What drives a ship; some words are written in small letters. */
+    /** An enum with some lowercase values. */
     public enum Engine {
         DIESEL,
         STEAM,
@@ -145,7 +145,7 @@ public class Fleet extends CustomResource<Fleet.Spec, Fleet.Status> implements N
         public List<String> doors;
     }
 
-    /** Who sails. */
+    /** A ship's crew. */
     public static class Crew {
         @Required
         public String name;
@@ -160,7 +160,7 @@ public class Fleet extends CustomResource<Fleet.Spec, Fleet.Status> implements N
         MASTER
     }
 
-    /** What is. */
+    /** The observed state. */
     public static class Status {
         @StatusReplicas
         @PrinterColumn(name = "At sea", priority = 1)

@@ -21,7 +21,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import java.util.Map;
 
-/** Built of Kubernetes' own types, a whole pod template among them; a tree that is cut where it would not end. */
+/** Embeds built-in types, including a pod template, and a recursive type with a depth limit. */
 @Group("generated.corpus.example")
 @Version("v1alpha1")
 @SchemaSwap(originalType = Shipyard.Crane.class, fieldName = "below", depth = 2)
@@ -29,7 +29,7 @@ public class Shipyard extends CustomResource<Shipyard.Spec, Shipyard.Status> {
 
     private static final long serialVersionUID = 1;
 
-    /** What a yard is made of. */
+    /** The desired state. */
     @ValidationRule(value = "has(self.template) || has(self.image)", message = "a template or an image")
     public static class Spec {
         public PodTemplateSpec template;
@@ -55,7 +55,7 @@ public class Shipyard extends CustomResource<Shipyard.Spec, Shipyard.Status> {
         public String ignored;
     }
 
-    /** Lifts, and may hold another. */
+    /** A recursive type. */
     public static class Crane {
         @Required
         public Integer tons;
@@ -63,7 +63,7 @@ public class Shipyard extends CustomResource<Shipyard.Spec, Shipyard.Status> {
         public Crane below;
     }
 
-    /** What was seen. */
+    /** The observed state. */
     public static class Status {
         public Map<String, String> docks;
     }

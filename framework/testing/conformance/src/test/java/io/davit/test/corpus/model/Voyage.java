@@ -9,14 +9,14 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 
-/** The stored version of a kind with two. */
+/** The storage version of a kind with two versions. */
 @Group("generated.corpus.example")
 @Version("v1")
 public class Voyage extends CustomResource<Voyage.Spec, Voyage.Status> implements Namespaced {
 
     private static final long serialVersionUID = 1;
 
-    /** From where to where. */
+    /** The route. */
     public static class Spec {
         @Required
         public String from;
@@ -27,7 +27,7 @@ public class Voyage extends CustomResource<Voyage.Spec, Voyage.Status> implement
         public List<Leg> legs;
     }
 
-    /** One part of the way. */
+    /** One part of the route. */
     public static class Leg {
         @Required
         public String port;
@@ -36,7 +36,7 @@ public class Voyage extends CustomResource<Voyage.Spec, Voyage.Status> implement
         public int hours;
     }
 
-    /** How it goes. */
+    /** The observed state. */
     public static class Status {
         public List<Condition> conditions;
         public Long observedGeneration;

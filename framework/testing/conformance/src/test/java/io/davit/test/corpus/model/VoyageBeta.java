@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/** The earlier version of {@link Voyage}, which knew only a text. */
+/** The earlier version of {@link Voyage}, whose route is a string. */
 @Group("generated.corpus.example")
 @Version(value = "v1beta1", storage = false, deprecated = true, deprecationWarning = "Voyage v1beta1 is going: use v1")
 @Kind("Voyage")
@@ -19,7 +19,7 @@ public class VoyageBeta extends CustomResource<VoyageBeta.Spec, Void> implements
 
     private static final long serialVersionUID = 1;
 
-    /** From where to where, in words. */
+    /** The route, as a string. */
     public static class Spec {
         public String from;
         public String to;

@@ -1,2 +1,2 @@
-/** Custom resources as users of fabric8 write them: their definitions are generated from these classes. */
+/** Custom resource classes with fabric8's annotations, from which CRDs are generated. */
 package io.davit.test.corpus.model;
