@@ -19,8 +19,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("node", type=Path, help="the node's directory")
     parser.add_argument("target", type=Path, help="the operator's build directory")
-    parser.add_argument("--seed", type=int, default=1, help="the first seed")
-    parser.add_argument("--drills", type=int, default=1)
+    parser.add_argument("--seeds", type=int, nargs="+", default=[1])
     parser.add_argument("--concurrency", type=int, default=5)
     options = parser.parse_args()
 
@@ -35,10 +34,10 @@ def main() -> None:
     node.import_images(options.node)
     with kubernetes.proxy():
         node.provision_volumes(options.node)
-        with OperatorProcess(options.node, options.target, options.seed, options.concurrency) as operator, ThreadPoolExecutor(options.concurrency) as pool:
-            passed = sum(pool.map(passes, range(options.seed, options.seed + options.drills)))
-    print(f"Drills passed: {passed} of {options.drills}, with {operator.kills} operator kills")
-    sys.exit(passed != options.drills)
+        with OperatorProcess(options.node, options.target, options.seeds[0], options.concurrency) as operator, ThreadPoolExecutor(options.concurrency) as pool:
+            passed = sum(pool.map(passes, options.seeds))
+    print(f"Drills passed: {passed} of {len(options.seeds)}, with {operator.kills} operator kills")
+    sys.exit(passed != len(options.seeds))
 
 
 if __name__ == "__main__":

@@ -160,7 +160,7 @@ class Drill:
 
     def evict(self) -> None:
         """Competes with the operator for the budget, as a node drain does, but gives up after ten seconds."""
-        pods = self.monitor.serving()
+        pods = self.wait("a member serves", self.monitor.serving)
         pod = pods[int(self.random.random() * len(pods))]
         eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod.name}, "deleteOptions": {"preconditions": {"uid": pod.uid}}}
         deadline = time.monotonic() + 10
