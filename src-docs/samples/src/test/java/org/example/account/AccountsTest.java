@@ -102,7 +102,7 @@ class AccountsTest {
         var secret = client.resource(client.secrets().inAnyNamespace().withField("metadata.name", "accounts.example.org-state-key").list().getItems().getFirst());
 
         operators.stop();
-        try (var _ = new SpringApplicationBuilder(RenamedRelease.class, AccountClient.class).web(WebApplicationType.NONE)
+        try (var ignored = new SpringApplicationBuilder(RenamedRelease.class, AccountClient.class).web(WebApplicationType.NONE)
                 .initializers(context -> context.getBeanFactory().registerSingleton("config", client.getConfiguration()))
                 .run("--accounts.url=" + SERVICE.url(), "--davit.operator.namespaces=" + cluster.namespace(), "--davit.operator.state.key-secret=" + Key.of(secret.item()))) {
             for (Account account : cluster.list(Account.class)) {
