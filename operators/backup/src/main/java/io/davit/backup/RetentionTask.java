@@ -131,7 +131,7 @@ final class RetentionTask {
 
     private RunOwnership.ForeignRunsNotice deleteExpired(
             Backup backup, String series, List<BackupRun> runs, Repository repository, Instant now) {
-        repository.invalidateDamagedRuns(series);
+        repository.assessDamage(series);
         List<Run> stored = repository.runs(series);
         runs.forEach(run -> stored.stream()
                 .filter(storedRun -> RunMetadata.belongsTo(storedRun, run))

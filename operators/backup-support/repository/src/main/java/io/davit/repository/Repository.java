@@ -14,6 +14,7 @@ import io.davit.repository.index.IndexReader;
 import io.davit.repository.pack.BlockReader;
 import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.run.ClusterSelection;
+import io.davit.repository.run.DamageAssessor;
 import io.davit.repository.run.DefaultRunReader;
 import io.davit.repository.run.IntegrityChecker;
 import io.davit.repository.run.Manifest;
@@ -283,9 +284,29 @@ public final class Repository implements AutoCloseable {
     /** Deletes a run if it exists, even a corrupt one. Its data is reclaimed by {@link #collectGarbage}. */
     public void delete(RunId id) {
         for (RunStorageId storageId : catalog.listStorageIds(storageIdFactory.runPrefix(id))) {
+            DeletionCounter deletions = new DeletionCounter(blobStore, storageId.seriesPrefix());
+            boolean counted = deletions.increment();
             blobStore.delete(storageId.manifestFile());
             blobStore.list(storageId.verificationPrefix()).forEach(file -> blobStore.delete(file.name()));
+            if (!counted) {
+                deletions.increment();
+            }
         }
+    }
+
+    /** Returns how many runs of the series have been {@linkplain #delete deleted}. */
+    public long deletionCount(String series) {
+        return new DeletionCounter(blobStore, storageIdFactory.seriesPrefix(series)).count();
+    }
+
+    /** Returns the directory or the URL of the repository. */
+    public String address() {
+        return blobStore.toString();
+    }
+
+    /** Returns whether a repository has been initialized in the blob store. */
+    public static boolean existsIn(BlobStore blobStore) {
+        return new KeyFiles(blobStore).hasKeyFiles();
     }
 
     /**
@@ -318,7 +339,7 @@ public final class Repository implements AutoCloseable {
     /**
      * Reads the share of this cluster's volume data that is due, so that all of it is read once in a number of days.
      *
-     * @return an error for each corrupt file, whose runs {@link #invalidateDamagedRuns} then finds
+     * @return an error for each corrupt file, whose runs {@link #assessDamage} then finds
      */
     public List<RepositoryException> scrub(String series, int days) {
         List<Run> runs = ownClusterRuns(series);
@@ -343,26 +364,18 @@ public final class Repository implements AutoCloseable {
         return new VolumeRepositories(blobStore, derivedKeys);
     }
 
-    /** Records a failed verification for each verified run that needs a lost or truncated pack. */
-    public void invalidateDamagedRuns() {
-        invalidateRunsWithLostPacks("");
+    /** Repairs damaged volumes. Runs that remain damaged lose their verification, and those that are whole regain it. */
+    public void assessDamage() {
+        damageAssessor().assess("");
     }
 
-    /** Like {@link #invalidateDamagedRuns()}, for one series. */
-    public void invalidateDamagedRuns(String series) {
-        invalidateRunsWithLostPacks(storageIdFactory.seriesPrefix(series));
+    /** Like {@link #assessDamage()}, for one series. */
+    public void assessDamage(String series) {
+        damageAssessor().assess(storageIdFactory.seriesPrefix(series));
     }
 
-    private void invalidateRunsWithLostPacks(String prefix) {
-        new IntegrityChecker(blobStore, catalog, volumeRepositories())
-                .findLostPacks(prefix)
-                .forEach((storageId, damage) -> {
-                    if (catalog.list(storageId.name()).runs().stream().anyMatch(Run::isVerified)) {
-                        catalog.recordVerification(
-                                storageId,
-                                new Verification(clock.instant(), false, 0, String.valueOf(damage.getMessage())));
-                    }
-                });
+    private DamageAssessor damageAssessor() {
+        return new DamageAssessor(blobStore, catalog, volumeRepositories(), this::openRun, clock);
     }
 
     /**

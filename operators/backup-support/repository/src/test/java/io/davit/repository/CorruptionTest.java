@@ -267,7 +267,7 @@ class CorruptionTest {
                 .forEach(id -> repository.recordVerification(id, new Verification(now, true, 2, "intact")));
         blobStore.delete(firstPack);
 
-        repository.invalidateDamagedRuns("shop/nightly");
+        repository.assessDamage("shop/nightly");
 
         assertThat(repository.runs())
                 .filteredOn(Run::isVerified)

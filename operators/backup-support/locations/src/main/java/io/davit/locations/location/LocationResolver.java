@@ -74,7 +74,7 @@ public final class LocationResolver {
             List<RepositoryException> problems = repository.findCorruption();
             if (!problems.isEmpty()) {
                 if (writable) {
-                    repository.invalidateDamagedRuns();
+                    repository.assessDamage();
                 }
                 throw problems.getFirst();
             }

@@ -161,7 +161,37 @@ class ResticTest {
 
         assertThatThrownBy(() -> verify(run)).isInstanceOf(RepositoryException.class);
         restore(backUp("third", "from", ExcludedPaths.NONE), "restic", true);
+        restore(run, "earlier", true);
+        assertThat(sh("earlier", DESCRIBE_FILES_SCRIPT)).isEqualTo(sh("from", DESCRIBE_FILES_SCRIPT));
+        repository.assessDamage();
+        verify(run);
         assertThat(sh("restic", DESCRIBE_FILES_SCRIPT)).isEqualTo(sh("from", DESCRIBE_FILES_SCRIPT));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"repair index", "prune --max-unused 0 --repack-small"})
+    void runsSurviveWhatResticCheckAdvises(String advice) throws Exception {
+        sh("from", "for i in $(seq 20); do head -c 100K /dev/urandom >$i; done");
+        Run first = backUp("first", "from", ExcludedPaths.NONE);
+        String original = sh("from", DESCRIBE_FILES_SCRIPT);
+        sh("from", "echo more >added");
+        backUp("second", "from", ExcludedPaths.NONE);
+        sh("from", "rm $(seq 18)");
+        backUp("third", "from", ExcludedPaths.NONE);
+        String restic = "RESTIC_PASSWORD=%s restic --no-cache -r ../../location/%s "
+                .formatted(
+                        repository.resticPassword(), first.volumes().getFirst().repository());
+
+        sh("plain", restic + advice);
+        assertThat(repository.findCorruption()).isNotEmpty();
+        repository.assessDamage();
+        repository.collectGarbage(Duration.ZERO);
+        repository.collectGarbage(Duration.ZERO);
+
+        assertThat(repository.runs()).hasSize(3).allSatisfy(this::verify);
+        assertThat(sh("plain", restic + "check --read-data")).contains("no errors were found");
+        restore(first, "to", true);
+        assertThat(sh("to", DESCRIBE_FILES_SCRIPT)).isEqualTo(original);
     }
 
     @Test

@@ -19,6 +19,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -336,6 +337,17 @@ public final class S3BlobStore implements BlobStore {
         bucket.endpoint().ifPresent(builder::endpointOverride);
         builder.forcePathStyle(bucket.pathStyle().orElse(bucket.endpoint().isPresent()));
         return builder.build();
+    }
+
+    /** Returns the credentials with which this process accesses the bucket. */
+    public static S3Bucket.Credentials resolveCredentials(S3Bucket bucket) {
+        AwsCredentials found = credentialsProvider(bucket).resolveCredentials();
+        return new S3Bucket.Credentials(
+                found.accessKeyId(),
+                found.secretAccessKey(),
+                found instanceof AwsSessionCredentials session
+                        ? Optional.of(session.sessionToken())
+                        : Optional.empty());
     }
 
     private static AwsCredentialsProvider credentialsProvider(S3Bucket bucket) {

@@ -49,7 +49,8 @@ final class IndexLoader {
         return listed;
     }
 
-    private static <T> Optional<T> tryRead(Supplier<T> read) {
+    /** Returns empty if the data is corrupt. */
+    static <T> Optional<T> tryRead(Supplier<T> read) {
         try {
             return Optional.of(read.get());
         } catch (FormatException e) {

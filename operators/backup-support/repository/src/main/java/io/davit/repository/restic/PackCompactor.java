@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  */
 final class PackCompactor {
 
-    private static final int PACK_SIZE = 6 << 20;
+    static final int PACK_SIZE = 6 << 20;
 
     private final ResticKey key;
     private final BlobIndex index;

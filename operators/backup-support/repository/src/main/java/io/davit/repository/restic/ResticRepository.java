@@ -172,6 +172,10 @@ final class ResticRepository {
         blobStore.deleteIfAllowed(toBlobName(marker));
     }
 
+    boolean deleteIfAllowed(String file) {
+        return blobStore.deleteIfAllowed(toBlobName(file));
+    }
+
     void deleteInProgressMarkers() {
         list(IN_PROGRESS_MARKER_PREFIX).keySet().forEach(this::deleteMarker);
     }

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,18 @@ final class VolumeIntegrityChecker {
                 .findFirst()
                 .map(file -> repository.corruptFileException(
                         file, (fileSizes.containsKey(file) ? "is damaged" : "is missing") + required));
+    }
+
+    /** Returns those of the listed files, and of all other packs, that are not known to be lost, truncated or corrupt. */
+    Map<String, Long> intactFiles(Map<String, Long> listed) {
+        Map<String, Long> intact = new HashMap<>(fileSizes);
+        intact.entrySet()
+                .removeIf(file -> !ResticRepository.isContentAddressed(file.getKey())
+                        || fileSizes.containsKey(corruptionMarkerFile(file.getKey()))
+                        || (listed.containsKey(file.getKey())
+                                ? !file.getValue().equals(listed.get(file.getKey()))
+                                : !file.getKey().startsWith(ResticRepository.PACKS_FOLDER)));
+        return intact;
     }
 
     static String corruptionMarkerFile(String file) {

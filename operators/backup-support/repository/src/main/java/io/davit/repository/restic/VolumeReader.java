@@ -7,21 +7,27 @@ import io.davit.repository.restic.format.FileNode;
 import io.davit.repository.restic.format.FormatException;
 import io.davit.repository.restic.format.TarStream;
 import io.davit.repository.restic.format.TreeWalker;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the backup of one volume without the restic program. It needs only the packs: lost metadata files make it slower. */
+/** Reads the backup of one volume without the restic program. It needs only the packs: lost metadata files make it slower,
+ * and a lost or corrupt chunk is read from any other pack that has it. */
 public final class VolumeReader implements AutoCloseable {
 
     private final ResticRepository repository;
     private final StoredVolume volume;
     private final ContentHash rootTreeId;
     private @Nullable BlobIndex index;
+    private @Nullable BlobIndex otherPacks;
 
     VolumeReader(ResticRepository repository, StoredVolume volume) {
         this.repository = repository;
@@ -50,6 +56,15 @@ public final class VolumeReader implements AutoCloseable {
             throw problem;
         });
         repository.createMarker(volume.verifiedMarker());
+    }
+
+    /** Reads every file, and returns whether each of its chunks has an intact copy. */
+    public boolean isReadable() throws IOException {
+        AtomicBoolean readable = new AtomicBoolean(true);
+        try (InputStream content = openTar(List.of(), true, (_, _) -> readable.set(false))) {
+            content.transferTo(OutputStream.nullOutputStream());
+        }
+        return readable.get();
     }
 
     /**
@@ -102,28 +117,45 @@ public final class VolumeReader implements AutoCloseable {
     }
 
     private BlobReader newBlobReader() {
-        return repository.newBlobReader(getOrLoadIndex(), _ -> {});
+        return repository
+                .newBlobReader(getOrLoadIndex(), _ -> {})
+                .withFallback(() -> repository.newBlobReader(getOrLoadOtherPacks(), _ -> {}));
+    }
+
+    private synchronized BlobIndex getOrLoadOtherPacks() {
+        if (otherPacks == null) {
+            Map<String, Long> packs = listPackSizes();
+            packs.keySet().removeIf(file -> getOrLoadIndex().hasPack(ResticRepository.parseId(file)));
+            otherPacks = load(List.of(packs));
+        }
+        return otherPacks;
     }
 
     private BlobIndex getOrLoadIndex() {
-        BlobIndex loaded = index;
-        if (loaded == null) {
-            loaded = new BlobIndex();
-            try {
-                IndexLoader.load(
-                        repository,
-                        repository
-                                .readInventory(volume.inventory())
-                                .map(VolumeInventory::fileSizes)
-                                .orElseGet(this::listPackSizes),
-                        loaded);
-            } catch (RuntimeException e) {
-                loaded.close();
-                throw e;
-            }
-            index = loaded;
+        if (index == null) {
+            Map<String, Long> own = repository
+                    .readInventory(volume.inventory())
+                    .map(VolumeInventory::fileSizes)
+                    .orElseGet(this::listPackSizes);
+            Map<String, Long> intact = new VolumeIntegrityChecker(repository).intactFiles(own);
+            boolean whole = own.keySet().stream()
+                    .filter(file -> file.startsWith(ResticRepository.PACKS_FOLDER))
+                    .allMatch(intact::containsKey);
+            index = load(whole ? List.of(own) : List.of(intact, own));
         }
-        return loaded;
+        return index;
+    }
+
+    /** @param groups the sizes of packs and index files, in the order of preference */
+    private BlobIndex load(List<Map<String, Long>> groups) {
+        BlobIndex loaded = new BlobIndex();
+        try {
+            groups.forEach(files -> IndexLoader.load(repository, files, loaded));
+            return loaded;
+        } catch (RuntimeException e) {
+            loaded.close();
+            throw e;
+        }
     }
 
     private Map<String, Long> listPackSizes() {
@@ -136,6 +168,9 @@ public final class VolumeReader implements AutoCloseable {
     public void close() {
         if (index != null) {
             index.close();
+        }
+        if (otherPacks != null) {
+            otherPacks.close();
         }
     }
 }

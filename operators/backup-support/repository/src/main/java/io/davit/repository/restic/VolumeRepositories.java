@@ -3,12 +3,15 @@ package io.davit.repository.restic;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.crypto.DerivedKeys;
 import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -17,6 +20,9 @@ public final class VolumeRepositories {
 
     /** Earlier releases neither read nor delete anything in this folder. */
     static final String FOLDER = "restic/";
+
+    /** Repairs take turns, because two could replace the same inventory. */
+    private static final Lock REPAIR_LOCK = new ReentrantLock();
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
@@ -81,6 +87,32 @@ public final class VolumeRepositories {
         return groupByRepository(volumes).entrySet().stream()
                 .flatMap(each -> VolumeScrubber.scrub(open(each.getKey()), each.getValue(), days, since, now).stream())
                 .toList();
+    }
+
+    /**
+     * Repairs the repositories of damaged volumes as far as possible.
+     *
+     * @param backups at least all backups in those repositories
+     * @return false if nothing was attempted
+     */
+    public boolean repair(Collection<StoredVolume> damaged, List<VolumeBackup> backups) {
+        boolean attempted = false;
+        for (String folder : groupByRepository(damaged).keySet()) {
+            REPAIR_LOCK.lock();
+            try (VolumeRepairer repairer = new VolumeRepairer(open(folder))) {
+                attempted |= repairer.repair(backups.stream()
+                        .filter(each -> each.volume().repository().equals(folder))
+                        .toList());
+            } catch (RepositoryException e) {
+                // A full location must still get to its retention, which frees space.
+                if (e.reason() != Reason.NoSpace) {
+                    throw e;
+                }
+            } finally {
+                REPAIR_LOCK.unlock();
+            }
+        }
+        return attempted;
     }
 
     /** Lists the files for a garbage collection. */

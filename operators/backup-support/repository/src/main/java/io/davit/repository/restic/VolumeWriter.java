@@ -1,5 +1,7 @@
 package io.davit.repository.restic;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.davit.repository.blobstore.BlobContent;
 import io.davit.repository.chunk.ContentHash;
 import io.davit.repository.error.RepositoryException;
@@ -12,6 +14,7 @@ import io.davit.repository.restic.format.PackFile;
 import io.davit.repository.restic.format.SnapshotFile;
 import io.davit.repository.transfer.HeapBudget;
 import io.davit.repository.transfer.Parallel;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -76,6 +79,7 @@ public final class VolumeWriter implements AutoCloseable {
     private final Set<ContentHash> uploadedPacks = ConcurrentHashMap.newKeySet();
     private final Map<String, List<ContentHash>> packsByIndexFile;
     private final Optional<ContentHash> parentTree;
+    private final long parentStartSecond;
     private volatile @Nullable ContentHash snapshotTree;
 
     VolumeWriter(
@@ -95,6 +99,7 @@ public final class VolumeWriter implements AutoCloseable {
                         each -> repository.readInventory(each.volume().inventory()))
                 .orElse(VolumeInventory.EMPTY);
         long previousStart = parent.map(each -> each.started().getEpochSecond()).orElse(0L);
+        this.parentStartSecond = previousStart;
         boolean resuming = previous.fileSizes().isEmpty()
                 || ResticRepository.parseMarkerSuffixes(existing.keySet(), ResticRepository.IN_PROGRESS_MARKER_PREFIX)
                         .anyMatch(second -> second > previousStart);
@@ -139,6 +144,18 @@ public final class VolumeWriter implements AutoCloseable {
     public ResticRepositoryView openView() {
         snapshotTree = null;
         return new ResticRepositoryView(repository, index, usableFileSizes, parentTree, this);
+    }
+
+    /**
+     * Like {@link #openView()}, but the first backup of each period gets no parent, so that restic reads every file. The
+     * periods of different volumes begin at different times.
+     */
+    public ResticRepositoryView openRereadingView(Duration period) {
+        long offset = ContentHash.of(runContext.volume().getBytes(UTF_8)).word0() % period.toSeconds();
+        boolean due = (parentStartSecond + offset) / period.toSeconds()
+                != (runContext.time().getEpochSecond() + offset) / period.toSeconds();
+        snapshotTree = null;
+        return new ResticRepositoryView(repository, index, usableFileSizes, parentTree.filter(_ -> !due), this);
     }
 
     /** Stores a pack whose hash has been checked. */

@@ -10,8 +10,10 @@ import io.davit.repository.restic.StoredVolume;
 import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.transfer.Parallel;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,24 +36,33 @@ public final class IntegrityChecker {
         List<RunStorageId> storageIds = catalog.listStorageIds("");
         Map<String, Long> packs = listPackSizes(blobStore);
         Map<StoredVolume, RepositoryException> damaged = findCorruptVolumes("");
-        Parallel.map(blobStore.concurrency(), storageIds, storageId -> findCorruption(storageId, packs, damaged))
-                .forEach(problems::addAll);
+        Parallel.map(blobStore.concurrency(), storageIds, storageId -> check(storageId, packs, damaged)).stream()
+                .flatMap(Optional::stream)
+                .flatMap(Finding::problems)
+                .forEach(problems::add);
         return problems;
     }
 
-    /** Returns the first lost or truncated pack of each run whose storage ID has this prefix. */
-    public Map<RunStorageId, RepositoryException> findLostPacks(String prefix) {
+    /** The lost or corrupt files that one run needs. */
+    record Finding(
+            RunStorageId storageId,
+            RunId run,
+            List<RepositoryException> entries,
+            Map<StoredVolume, RepositoryException> volumes) {
+
+        Stream<RepositoryException> problems() {
+            return Stream.concat(entries.stream(), volumes.values().stream());
+        }
+    }
+
+    /** Checks each readable run whose storage ID has this prefix. */
+    List<Finding> checkRuns(String prefix) {
         List<RunStorageId> storageIds = catalog.listStorageIds(prefix);
         Map<String, Long> packs = storageIds.isEmpty() ? Map.of() : listPackSizes(blobStore);
         Map<StoredVolume, RepositoryException> damaged = findCorruptVolumes(prefix);
-        return Parallel.map(
-                        blobStore.concurrency(),
-                        storageIds,
-                        storageId -> Map.entry(storageId, findCorruption(storageId, packs, damaged)))
-                .stream()
-                .filter(each -> !each.getValue().isEmpty())
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, each -> each.getValue().getFirst()));
+        return Parallel.map(blobStore.concurrency(), storageIds, storageId -> check(storageId, packs, damaged)).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private Map<StoredVolume, RepositoryException> findCorruptVolumes(String prefix) {
@@ -60,21 +71,21 @@ public final class IntegrityChecker {
                 .toList());
     }
 
-    private List<RepositoryException> findCorruption(
+    private Optional<Finding> check(
             RunStorageId storageId, Map<String, Long> packs, Map<StoredVolume, RepositoryException> damaged) {
         List<RepositoryException> problems = new ArrayList<>();
         try {
             Manifest manifest = catalog.readManifest(storageId);
             manifest.packs().forEach((id, pack) -> checkPack(manifest.run().id(), id, pack, packs, problems));
-            manifest.run().volumes().stream()
-                    .flatMap(volume -> Stream.ofNullable(damaged.get(volume)))
-                    .forEach(problems::add);
+            Map<StoredVolume, RepositoryException> volumes = new LinkedHashMap<>();
+            manifest.run().volumes().forEach(volume -> volumes.computeIfAbsent(volume, damaged::get));
+            return Optional.of(new Finding(storageId, manifest.run().id(), problems, volumes));
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Missing && e.reason() != Reason.Damaged) {
                 throw e;
             }
+            return Optional.empty();
         }
-        return problems;
     }
 
     public static Map<String, Long> listPackSizes(BlobStore blobStore) {

@@ -56,4 +56,17 @@ public record Run(
     public boolean isVerified() {
         return verification.filter(Verification::passed).isPresent();
     }
+
+    public boolean hasFailedVerification() {
+        return verification.isPresent() && !isVerified();
+    }
+
+    /** Returns whether the run is verified, or is damaged only in volumes other than this {@code NAMESPACE/PVC}. */
+    public boolean isIntactFor(String volume) {
+        return isVerified()
+                || verification
+                        .flatMap(Verification::damage)
+                        .filter(damage -> !damage.entries() && !damage.volumes().contains(volume))
+                        .isPresent();
+    }
 }

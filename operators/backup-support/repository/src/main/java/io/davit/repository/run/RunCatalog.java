@@ -21,6 +21,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Lists the committed runs. Each file is read once; a manifest is cached without its pack list. */
@@ -236,6 +237,11 @@ public final class RunCatalog {
                 .put("unrestorable", verification.unrestorableCount());
         ObjectNode causes = json.putObject("unrestorableObjects");
         verification.unrestorableObjects().forEach(each -> causes.put(each.object(), each.cause()));
+        verification.damage().ifPresent(damage -> {
+            ObjectNode node = json.putObject("damage").put("entries", damage.entries());
+            damage.passedMessage().ifPresent(message -> node.put("passedMessage", message));
+            damage.volumes().forEach(node.putArray("volumes")::add);
+        });
         // Store two copies: if its only result were lost, the run would appear unverified and a restore would use an
         // older one.
         for (int copy = 0; copy < 2; copy++) {
@@ -258,7 +264,15 @@ public final class RunCatalog {
                 json.path("unrestorableObjects").properties().stream()
                         .map(each -> new Verification.Unrestorable(
                                 each.getKey(), each.getValue().asString()))
-                        .toList());
+                        .toList(),
+                json.optional("damage")
+                        .map(damage -> new Verification.Damage(
+                                damage.path("entries").asBoolean(),
+                                damage.path("volumes")
+                                        .valueStream()
+                                        .map(JsonNode::asString)
+                                        .collect(Collectors.toSet()),
+                                damage.path("passedMessage").stringValueOpt())));
     }
 
     private static <T> T getOrLoad(Map<String, T> cache, String file, Function<String, T> read) {

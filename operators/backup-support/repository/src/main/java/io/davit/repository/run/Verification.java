@@ -2,6 +2,8 @@ package io.davit.repository.run;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The result of a test restore of a run.
@@ -11,6 +13,7 @@ import java.util.List;
  * @param message the differences, or a summary of what was compared
  * @param unrestorableCount the number of objects that could not be recreated
  * @param unrestorableObjects the first few of them
+ * @param damage set if the run has failed because stored files are lost or corrupt
  */
 public record Verification(
         Instant time,
@@ -18,7 +21,19 @@ public record Verification(
         long comparedCount,
         String message,
         long unrestorableCount,
-        List<Unrestorable> unrestorableObjects) {
+        List<Unrestorable> unrestorableObjects,
+        Optional<Damage> damage) {
+
+    /** Creates the result of a test restore. */
+    public Verification(
+            Instant time,
+            boolean passed,
+            long compared,
+            String message,
+            long unrestorableCount,
+            List<Unrestorable> unrestorableObjects) {
+        this(time, passed, compared, message, unrestorableCount, unrestorableObjects, Optional.empty());
+    }
 
     /** Creates a result without unrestorable objects. */
     public Verification(Instant time, boolean passed, long compared, String message) {
@@ -31,4 +46,18 @@ public record Verification(
      * @param object such as {@code deployments.apps/shop/web}
      */
     public record Unrestorable(String object, String cause) {}
+
+    /**
+     * The parts of a run that need a lost or corrupt file.
+     *
+     * @param entries whether its objects, dumps or archives do, without which no volume can be found
+     * @param volumes as {@code NAMESPACE/PVC}
+     * @param passedMessage the message of the verification that the run had passed before, if any
+     */
+    public record Damage(boolean entries, Set<String> volumes, Optional<String> passedMessage) {
+
+        boolean includes(Damage other) {
+            return (entries || !other.entries) && volumes.containsAll(other.volumes);
+        }
+    }
 }

@@ -22,30 +22,31 @@ import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A location in memory, into which a test uploads what restic would. Each file has one chunk, in a pack of its own. */
-final class SampleLocation {
+public final class SampleLocation {
 
-    static final String SERIES = "shop/nightly";
+    public static final String SERIES = "shop/nightly";
     static final String VOLUME_NAME = "shop/data";
 
     private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(new byte[32]);
 
-    final List<String> readFileNames = new CopyOnWriteArrayList<>();
-    volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    public final List<String> readFileNames = Collections.synchronizedList(new ArrayList<>());
+    public volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
     volatile @Nullable RepositoryException readFailure;
 
     /** Whether the store flips a bit in the next pack. */
     volatile boolean corruptNextPack;
 
-    final InMemoryBlobStore store = new InMemoryBlobStore() {
+    public final InMemoryBlobStore store = new InMemoryBlobStore() {
         @Override
         public boolean create(String name, byte[] content) {
             byte[] stored = content.clone();
@@ -66,16 +67,27 @@ final class SampleLocation {
         }
     };
 
-    final Repository repository = Repository.open(store, KEY, () -> now);
-    private final DerivedKeys derivedKeys = new DerivedKeys(new KeyFiles(store).unwrapRepositoryKey(KEY));
-    final ResticRepository resticRepository = new ResticRepository(
-            store,
-            derivedKeys,
-            new VolumeRepositories(store, derivedKeys)
-                    .folderFor(new RunStorageIdFactory(derivedKeys).seriesPrefix(SERIES), "", VOLUME_NAME));
+    public final Repository repository = open();
+    final ResticRepository resticRepository = resticRepositoryOf(VOLUME_NAME);
+
+    /** The repository of the volume that was uploaded last. */
+    private ResticRepository target = resticRepository;
 
     /** The name in the store of the pack that was last uploaded for each content. */
     private final Map<String, String> packFilesByContent = new HashMap<>();
+
+    public Repository open() {
+        return Repository.open(store, KEY, () -> now);
+    }
+
+    private ResticRepository resticRepositoryOf(String volume) {
+        DerivedKeys keys = new DerivedKeys(new KeyFiles(store).unwrapRepositoryKey(KEY));
+        return new ResticRepository(
+                store,
+                keys,
+                new VolumeRepositories(store, keys)
+                        .folderFor(new RunStorageIdFactory(keys).seriesPrefix(SERIES), "", volume));
+    }
 
     RunWriter beginRun(String name) {
         now = now.plusSeconds(60);
@@ -108,7 +120,12 @@ final class SampleLocation {
     }
 
     VolumeWriter upload(RunWriter run, String... files) {
-        VolumeWriter writer = run.beginVolume(VOLUME_NAME).orElseThrow();
+        return upload(VOLUME_NAME, run, files);
+    }
+
+    public VolumeWriter upload(String volume, RunWriter run, String... files) {
+        target = resticRepositoryOf(volume);
+        VolumeWriter writer = run.beginVolume(volume).orElseThrow();
         ObjectNode tree = Json.object();
         try (ResticRepositoryView view = writer.openView()) {
             for (String file : files) {
@@ -132,26 +149,25 @@ final class SampleLocation {
     void addSnapshot(VolumeWriter writer, String tree) {
         String root = "{\"nodes\":[{\"name\":\"data\",\"type\":\"dir\",\"subtree\":\"%s\"}]}"
                 .formatted(addBlob(writer, tree, true));
-        writer.addSnapshot(
-                SnapshotFile.encode(resticRepository.key(), addBlob(writer, root, true), now, "", List.of()));
+        writer.addSnapshot(SnapshotFile.encode(target.key(), addBlob(writer, root, true), now, "", List.of()));
     }
 
     ContentHash addBlob(VolumeWriter writer, String content, boolean tree) {
         byte[] plain = content.getBytes(UTF_8);
-        byte[] stored = resticRepository.key().encrypt(Zstd.compress(plain));
+        byte[] stored = target.key().encrypt(Zstd.compress(plain));
         PackFile pack = new PackFile();
         pack.add(new Blob(ContentHash.of(plain), tree, 0, stored.length, plain.length), stored);
-        byte[] file = pack.finish(resticRepository.key());
+        byte[] file = pack.finish(target.key());
         writer.addPack(ContentHash.of(file), BlobContent.of(file));
-        packFilesByContent.put(content, resticRepository.toBlobName(ResticRepository.packFile(ContentHash.of(file))));
+        packFilesByContent.put(content, target.toBlobName(ResticRepository.packFile(ContentHash.of(file))));
         return ContentHash.of(plain);
     }
 
-    String packFileOf(String file) {
+    public String packFileOf(String file) {
         return Objects.requireNonNull(packFilesByContent.get(file));
     }
 
-    void flipBit(String file) {
+    public void flipBit(String file) {
         Objects.requireNonNull(store.files.get(packFileOf(file)))[20] ^= 1;
     }
 

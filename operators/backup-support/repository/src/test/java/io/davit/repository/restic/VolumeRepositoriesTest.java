@@ -36,7 +36,7 @@ class VolumeRepositoriesTest {
         location.store.delete(location.packFileOf("old"));
         assertThatThrownBy(() -> location.verify(second, false))
                 .hasMessageContaining(location.packFileOf("old") + " is missing");
-        repository.invalidateDamagedRuns();
+        repository.assessDamage();
         assertThat(repository.runs()).hasSize(2).noneMatch(Run::isVerified);
     }
 
@@ -90,7 +90,7 @@ class VolumeRepositoriesTest {
             exceptions.addAll(repository.scrub(SampleLocation.SERIES, 7));
         }
         assertThat(exceptions).singleElement().asString().contains(location.packFileOf("b"));
-        repository.invalidateDamagedRuns();
+        repository.assessDamage();
         assertThat(repository.runs()).noneMatch(Run::isVerified);
 
         location.flipBit("b");

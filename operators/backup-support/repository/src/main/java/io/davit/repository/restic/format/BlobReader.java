@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads blobs from their packs. Small blobs are read in cached blocks, because their neighbors usually follow. Thread-safe. */
 public final class BlobReader {
@@ -20,6 +22,7 @@ public final class BlobReader {
     private final BlobIndex index;
     private final Function<ContentHash, PackFile.RangeReader> packReaderFactory;
     private final Consumer<ContentHash> onCorruption;
+    private @Nullable Supplier<BlobReader> fallback;
     private final LinkedHashMap<Block, byte[]> cache = new LinkedHashMap<>(MAX_CACHED_BLOCKS, 1, true);
 
     /** @param onCorruption receives the ID of a pack before a {@link FormatException} reports its corruption */
@@ -32,6 +35,13 @@ public final class BlobReader {
         this.index = index;
         this.packReaderFactory = packReaderFactory;
         this.onCorruption = onCorruption;
+    }
+
+    /** Returns a reader that looks for a corrupt blob in the packs of another reader. */
+    public BlobReader withFallback(Supplier<BlobReader> other) {
+        BlobReader reader = new BlobReader(key, index, packReaderFactory, onCorruption);
+        reader.fallback = other;
+        return reader;
     }
 
     BlobIndex index() {
@@ -65,6 +75,13 @@ public final class BlobReader {
                             : readFromBlocks(pack, blob));
         } catch (FormatException e) {
             onCorruption.accept(pack);
+            if (fallback != null) {
+                BlobReader other = fallback.get();
+                int copy = other.index.find(blob.id(), blob.isTree());
+                if (copy != BlobIndex.ABSENT) {
+                    return other.read(copy, decoder);
+                }
+            }
             throw new FormatException("pack " + pack + " is damaged: " + e.getMessage(), e);
         }
     }
