@@ -185,6 +185,55 @@ spec:
                 description: The latest etcd revision known to be restorable.
                 format: int64
                 type: integer
+              specChangeTime:
+                description: The time the spec last changed. Earlier failures do not count against the current spec.
+                format: date-time
+                type: string
+              storage:
+                description: What the location held when it was last read.
+                properties:
+                  damagedRuns:
+                    description: 'The number of this cluster''s runs that are damaged.'
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                  deletions:
+                    description: The number of runs that have been deleted deliberately.
+                    format: int64
+                    type: integer
+                  lastDamageTime:
+                    description: The time damage was last found.
+                    format: date-time
+                    type: string
+                  lastStoredTime:
+                    description: The time the newest run was stored.
+                    format: date-time
+                    type: string
+                  locationId:
+                    description: Identifies the directory or bucket. Moving to another one is not a loss.
+                    type: string
+                  loss:
+                    description: A loss or damage that nobody has acknowledged.
+                    properties:
+                      lostRuns:
+                        description: The number of runs that have disappeared. Zero if runs are only damaged.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
+                        type: integer
+                      time:
+                        description: The time it was detected. To acknowledge it, set the annotation davit.io/acknowledge-loss to this value.
+                        format: date-time
+                        type: string
+                    type: object
+                  runs:
+                    description: The number of stored runs, including those of other clusters.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                type: object
             type: object
         required:
         - spec

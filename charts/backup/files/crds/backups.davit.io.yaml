@@ -32,7 +32,7 @@ spec:
       jsonPath: .spec.source
       name: SOURCE
       type: string
-    - description: The start time of the latest verified run. For a Git location, where runs are not verified, that of the latest run.
+    - description: The start time of the latest verified run in the location. For a Git location, where runs are not verified, that of the latest run.
       jsonPath: .status.lastVerifiedTime
       name: Last Verified
       type: string
@@ -61,6 +61,110 @@ spec:
                 - Forbid
                 - Replace
                 type: string
+              drill:
+                description: Regularly restores the newest run into a scratch namespace and checks its data.
+                properties:
+                  activeDeadlineSeconds:
+                    description: How long a drill may take before it fails. Defaults to 14400, four hours.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  checks:
+                    description: The checks, which run in order, each as a Job without a token or network access.
+                    items:
+                      properties:
+                        claimNames:
+                          description: 'The PersistentVolumeClaims to mount, each at /volumes/NAME. Defaults to all.'
+                          items:
+                            pattern: '\S'
+                            type: string
+                          type: array
+                        command:
+                          description: The command and its arguments. It does not run in a shell.
+                          items:
+                            type: string
+                          minItems: 1
+                          type: array
+                        image:
+                          description: The container image.
+                          pattern: '\S'
+                          type: string
+                        name:
+                          allOf:
+                          - pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
+                          description: The name of the check.
+                          maxLength: 40
+                          pattern: '\S'
+                          type: string
+                        runAsUser:
+                          description: 'The user ID to run as, under the restricted Pod Security Standard. Defaults to the image''s user.'
+                          format: int64
+                          minimum: 1
+                          type: integer
+                        tolerations:
+                          description: The tolerations of the pod, for volumes that only tainted nodes can reach.
+                          items:
+                            properties:
+                              effect:
+                                type: string
+                              key:
+                                type: string
+                              operator:
+                                type: string
+                              tolerationSeconds:
+                                format: int64
+                                type: integer
+                              value:
+                                type: string
+                            type: object
+                          type: array
+                      required:
+                      - command
+                      - image
+                      - name
+                      type: object
+                    maxItems: 16
+                    type: array
+                  excludedResources:
+                    description: The resources and volumes to leave out, as in a Restore.
+                    items:
+                      pattern: '\S'
+                      type: string
+                    type: array
+                  schedule:
+                    description: 'The schedule in cron format, in the Backup''s time zone.'
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must not be blank
+                      rule: 'self.matches(''\\S'')'
+                  scratchNamespace:
+                    description: 'The namespace to restore into. It must have the label davit.io/drills=allowed.'
+                    maxLength: 63
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must not be blank
+                      rule: 'self.matches(''\\S'')'
+                  sourceNamespace:
+                    description: The namespace in the backup whose volumes are restored and whose objects are validated.
+                    maxLength: 63
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must not be blank
+                      rule: 'self.matches(''\\S'')'
+                  storageClassMapping:
+                    additionalProperties:
+                      type: string
+                    description: Maps StorageClass names in the backup to those to use instead. A drill needs the reclaim policy Delete.
+                    type: object
+                required:
+                - schedule
+                - scratchNamespace
+                - sourceNamespace
+                type: object
+                x-kubernetes-validations:
+                - message: scratchNamespace must differ from sourceNamespace
+                  rule: 'self.sourceNamespace != self.scratchNamespace'
               gfs:
                 description: 'Grandfather-father-son retention: keeps one verified run per period, in addition to the runs that retention keeps.'
                 properties:
@@ -123,8 +227,7 @@ spec:
                           pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
                           type: string
                         onError:
-                          default: Fail
-                          description: 'What happens if the command fails or times out, or if no pod is running: Fail fails the backup or restore, and Continue reports a warning.'
+                          description: 'What happens if the command fails or times out, or if no pod is running: Fail fails the backup or restore, and Continue reports a warning. Defaults to Fail.'
                           enum:
                           - Continue
                           - Fail
@@ -151,17 +254,19 @@ spec:
                               type: object
                           type: object
                         timeoutSeconds:
-                          default: 30
-                          description: How long to wait for the command in each pod. After that, the hook has failed. Kubernetes does not stop the command.
+                          description: How long to wait for the command in each pod. After that, the hook has failed. Kubernetes does not stop the command. Defaults to 30.
                           format: int32
                           maximum: 86400
-                          minimum: 1
+                          minimum: 0
                           type: integer
                       required:
                       - command
                       - name
                       - podSelector
                       type: object
+                      x-kubernetes-validations:
+                      - message: timeoutSeconds must be positive
+                        rule: '!has(self.timeoutSeconds) || self.timeoutSeconds > 0'
                     maxItems: 20
                     type: array
                   pre:
@@ -188,8 +293,7 @@ spec:
                           pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
                           type: string
                         onError:
-                          default: Fail
-                          description: 'What happens if the command fails or times out, or if no pod is running: Fail fails the backup or restore, and Continue reports a warning.'
+                          description: 'What happens if the command fails or times out, or if no pod is running: Fail fails the backup or restore, and Continue reports a warning. Defaults to Fail.'
                           enum:
                           - Continue
                           - Fail
@@ -216,17 +320,19 @@ spec:
                               type: object
                           type: object
                         timeoutSeconds:
-                          default: 30
-                          description: How long to wait for the command in each pod. After that, the hook has failed. Kubernetes does not stop the command.
+                          description: How long to wait for the command in each pod. After that, the hook has failed. Kubernetes does not stop the command. Defaults to 30.
                           format: int32
                           maximum: 86400
-                          minimum: 1
+                          minimum: 0
                           type: integer
                       required:
                       - command
                       - name
                       - podSelector
                       type: object
+                      x-kubernetes-validations:
+                      - message: timeoutSeconds must be positive
+                        rule: '!has(self.timeoutSeconds) || self.timeoutSeconds > 0'
                     maxItems: 20
                     type: array
                 type: object
@@ -297,12 +403,18 @@ spec:
                 items:
                   properties:
                     cluster:
-                      default: false
                       description: If true, backs up all namespaces and all cluster-scoped objects.
                       type: boolean
                     command:
                       description: Backs up the output of a command that runs in a container, such as a database dump.
                       properties:
+                        claimNames:
+                          description: The PersistentVolumeClaims in its namespace whose data the dump covers. Their files are not backed up, unless a volume source names them.
+                          items:
+                            pattern: '\S'
+                            type: string
+                          maxItems: 64
+                          type: array
                         container:
                           description: The container in the selected pod. Defaults to the one that kubectl exec uses.
                           type: string
@@ -419,6 +531,8 @@ spec:
                       x-kubernetes-validations:
                       - message: specify exactly one of podSelector and image
                         rule: 'has(self.podSelector) != has(self.image)'
+                      - message: claimNames requires restore
+                        rule: '!has(self.claimNames) || size(self.claimNames) == 0 || has(self.restore)'
                     excludedNamespaces:
                       description: The namespaces to exclude, in the same format as namespaces.
                       items:
@@ -505,8 +619,7 @@ spec:
                           maxItems: 64
                           type: array
                         image:
-                          default: 'docker.io/library/busybox:1.37'
-                          description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar, and restic 0.18 or later for incremental backups. The default value selects the operator''s data mover image, if one is configured.'
+                          description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar, and restic 0.18 or later for incremental backups. Defaults to the operator''s data mover image, or to BusyBox if none is configured.'
                           type: string
                         method:
                           description: How to back up the data. SnapshotCopy copies the files of a temporary snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files of the volume itself. A volume without a VolumeSnapshotClass always uses Files. Defaults to Snapshot.
@@ -518,6 +631,9 @@ spec:
                         namespace:
                           description: 'The namespace of the PersistentVolumeClaim. Defaults to the Backup''s namespace.'
                           type: string
+                        runAsWorkloadUser:
+                          description: If true, the data mover reads and restores the files as the user of the pod that mounts the volume instead of as root, as NFS with root_squash requires.
+                          type: boolean
                       required:
                       - claimName
                       type: object
@@ -536,17 +652,18 @@ spec:
                           maxItems: 64
                           type: array
                         image:
-                          default: 'docker.io/library/busybox:1.37'
-                          description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar, and restic 0.18 or later for incremental backups. The default value selects the operator''s data mover image, if one is configured.'
+                          description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar, and restic 0.18 or later for incremental backups. Defaults to the operator''s data mover image, or to BusyBox if none is configured.'
                           type: string
                         method:
-                          default: SnapshotCopy
-                          description: How to back up the data. SnapshotCopy copies the files of a temporary snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files of the volume itself. A volume without a VolumeSnapshotClass always uses Files.
+                          description: How to back up the data. SnapshotCopy copies the files of a temporary snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files of the volume itself. A volume without a VolumeSnapshotClass always uses Files. Defaults to SnapshotCopy, or to Files if the volume cannot be cloned.
                           enum:
                           - Files
                           - Snapshot
                           - SnapshotCopy
                           type: string
+                        runAsWorkloadUser:
+                          description: If true, the data mover reads and restores the files as the user of the pod that mounts the volume instead of as root, as NFS with root_squash requires.
+                          type: boolean
                         selector:
                           description: 'A label selector that restricts the PersistentVolumeClaims whose data is backed up, in addition to the source''s selector.'
                           properties:
@@ -572,11 +689,11 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - message: 'must select either objects, a volume or a command: use a separate list item for each'
-                    rule: '!(has(self.volume) && has(self.command)) && (!has(self.volume) && !has(self.command) || !has(self.namespaces) && !self.cluster)'
+                    rule: '!(has(self.volume) && has(self.command)) && (!has(self.volume) && !has(self.command) || !has(self.namespaces) && !(has(self.cluster) && self.cluster))'
                   - message: 'volumes, namespaceSelector and excludedNamespaces cannot be combined with volume or command: use a separate list item'
                     rule: '!has(self.volume) && !has(self.command) || !has(self.volumes) && !has(self.namespaceSelector) && !has(self.excludedNamespaces)'
                   - message: cluster and namespaceSelector are mutually exclusive
-                    rule: '!self.cluster || !has(self.namespaceSelector)'
+                    rule: '!has(self.cluster) || !self.cluster || !has(self.namespaceSelector)'
                 maxItems: 100
                 minItems: 1
                 type: array
@@ -667,12 +784,35 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              drill:
+                description: The results of the drills.
+                properties:
+                  enabledTime:
+                    description: The time drills were enabled and the Backup had a run to restore.
+                    format: date-time
+                    type: string
+                  lastScheduleTime:
+                    description: The last time a drill was due.
+                    format: date-time
+                    type: string
+                  lastSuccessRun:
+                    description: The run that it restored.
+                    type: string
+                  lastSuccessSeconds:
+                    description: How long that drill took, including its checks.
+                    format: int64
+                    type: integer
+                  lastSuccessTime:
+                    description: The time the last successful drill finished.
+                    format: date-time
+                    type: string
+                type: object
               lastScheduleTime:
                 description: The last time a run was due.
                 format: date-time
                 type: string
               lastVerifiedTime:
-                description: The start time of the latest verified run. For a Git location, where runs are not verified, that of the latest run.
+                description: The start time of the latest verified run in the location. For a Git location, where runs are not verified, that of the latest run.
                 format: date-time
                 type: string
               missedRuns:
@@ -693,6 +833,71 @@ spec:
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
+              specChangeTime:
+                description: The time the spec last changed. Earlier failures do not count against the current spec.
+                format: date-time
+                type: string
+              storage:
+                description: What the location held when it was last read.
+                properties:
+                  damagedRuns:
+                    description: 'The number of this cluster''s runs that are damaged.'
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                  deletions:
+                    description: The number of runs that have been deleted deliberately.
+                    format: int64
+                    type: integer
+                  lastDamageTime:
+                    description: The time damage was last found.
+                    format: date-time
+                    type: string
+                  lastStoredTime:
+                    description: The time the newest run was stored.
+                    format: date-time
+                    type: string
+                  locationId:
+                    description: Identifies the directory or bucket. Moving to another one is not a loss.
+                    type: string
+                  loss:
+                    description: A loss or damage that nobody has acknowledged.
+                    properties:
+                      lostRuns:
+                        description: The number of runs that have disappeared. Zero if runs are only damaged.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
+                        type: integer
+                      time:
+                        description: The time it was detected. To acknowledge it, set the annotation davit.io/acknowledge-loss to this value.
+                        format: date-time
+                        type: string
+                    type: object
+                  runs:
+                    description: The number of stored runs, including those of other clusters.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    type: integer
+                type: object
+              volumes:
+                description: The newest intact backup of each PersistentVolumeClaim, for the 100 that most need attention.
+                items:
+                  properties:
+                    lastVerifiedTime:
+                      description: The start time of the newest run that has its data intact. Unset if there is none.
+                      format: date-time
+                      type: string
+                    name:
+                      description: The namespace and name of the PersistentVolumeClaim.
+                      type: string
+                    warning:
+                      description: Set for a week after it was replaced or has collapsed in size.
+                      type: string
+                  type: object
+                type: array
             type: object
         required:
         - spec

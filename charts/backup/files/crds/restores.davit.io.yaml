@@ -61,7 +61,7 @@ spec:
                   - Skip
                   - Update
                   type: string
-                description: 'Overrides conflictPolicy per resource, such as deployments.apps. {volumes: Recreate} replaces the files of existing PVCs. {commands: Update} runs restore commands in pods that existed before the restore.'
+                description: 'Overrides conflictPolicy per resource, such as deployments.apps. {volumes: Recreate} replaces the files of existing PVCs. {commands: Update} runs restore commands in pods that existed before the restore. A key such as volumes/shop/data selects one of them.'
                 type: object
               conflictPolicy:
                 default: Skip
@@ -72,12 +72,72 @@ spec:
                 - Skip
                 - Update
                 type: string
+              drill:
+                description: 'Adds a drill to a dry run: the volumes are restored into new PVCs in the mapped namespace, checked, and deleted.'
+                properties:
+                  checks:
+                    description: The checks, which run in order, each as a Job without a token or network access.
+                    items:
+                      properties:
+                        claimNames:
+                          description: 'The PersistentVolumeClaims to mount, each at /volumes/NAME. Defaults to all.'
+                          items:
+                            pattern: '\S'
+                            type: string
+                          type: array
+                        command:
+                          description: The command and its arguments. It does not run in a shell.
+                          items:
+                            type: string
+                          minItems: 1
+                          type: array
+                        image:
+                          description: The container image.
+                          pattern: '\S'
+                          type: string
+                        name:
+                          allOf:
+                          - pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
+                          description: The name of the check.
+                          maxLength: 40
+                          pattern: '\S'
+                          type: string
+                        runAsUser:
+                          description: 'The user ID to run as, under the restricted Pod Security Standard. Defaults to the image''s user.'
+                          format: int64
+                          minimum: 1
+                          type: integer
+                        tolerations:
+                          description: The tolerations of the pod, for volumes that only tainted nodes can reach.
+                          items:
+                            properties:
+                              effect:
+                                type: string
+                              key:
+                                type: string
+                              operator:
+                                type: string
+                              tolerationSeconds:
+                                format: int64
+                                type: integer
+                              value:
+                                type: string
+                            type: object
+                          type: array
+                      required:
+                      - command
+                      - image
+                      - name
+                      type: object
+                    maxItems: 16
+                    type: array
+                type: object
               dryRun:
                 default: false
                 description: If true, nothing is changed, and the status reports what would be changed.
                 type: boolean
               excludedResources:
-                description: The resources to exclude, in the same format as resources.
+                description: The resources to exclude, in the same format as resources, or single objects and data in the format of objects, such as volumes/shop/cache.
                 items:
                   pattern: '\S'
                   type: string
@@ -109,8 +169,7 @@ spec:
                           pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
                           type: string
                         onError:
-                          default: Fail
-                          description: 'What happens if the command fails or times out, or if no pod is running: Fail fails the backup or restore, and Continue reports a warning.'
+                          description: 'What happens if the command fails or times out, or if no pod is running: Fail fails the backup or restore, and Continue reports a warning. Defaults to Fail.'
                           enum:
                           - Continue
                           - Fail
@@ -137,17 +196,19 @@ spec:
                               type: object
                           type: object
                         timeoutSeconds:
-                          default: 30
-                          description: How long to wait for the command in each pod. After that, the hook has failed. Kubernetes does not stop the command.
+                          description: How long to wait for the command in each pod. After that, the hook has failed. Kubernetes does not stop the command. Defaults to 30.
                           format: int32
                           maximum: 86400
-                          minimum: 1
+                          minimum: 0
                           type: integer
                       required:
                       - command
                       - name
                       - podSelector
                       type: object
+                      x-kubernetes-validations:
+                      - message: timeoutSeconds must be positive
+                        rule: '!has(self.timeoutSeconds) || self.timeoutSeconds > 0'
                     maxItems: 16
                     minItems: 1
                     type: array
@@ -246,7 +307,7 @@ spec:
                   type: string
                 type: array
               run:
-                description: The name of the BackupRun to restore. Defaults to the latest verified run. Required if several clusters have runs of the Backup and this cluster has none.
+                description: 'The name of the BackupRun to restore. Defaults to the latest verified run that has the requested volumes. Required if it is unclear which cluster''s runs are meant.'
                 type: string
               selector:
                 description: A label selector that restricts the objects to restore.
@@ -283,6 +344,9 @@ spec:
             required:
             - backup
             type: object
+            x-kubernetes-validations:
+            - message: a drill requires dryRun, one entry in namespaces and a namespaceMapping for it, and allows no hooks, selector, resources, objects or patches
+              rule: '!has(self.drill) || self.dryRun && !has(self.hooks) && has(self.namespaces) && size(self.namespaces) == 1 && has(self.namespaceMapping) && !has(self.selector) && !has(self.resources) && !has(self.objects) && !has(self.patches)'
           status:
             default:
               observedGeneration: -1

@@ -34,10 +34,10 @@
 - apiGroups: [davit.io]
   resources: [backups/status]
   verbs: [patch]
-# RestoreController
+# BackupController, @RbacRule; BackupController.drill; BackupController.restores; RestoreController
 - apiGroups: [davit.io]
   resources: [restores]
-  verbs: [list, watch]
+  verbs: [get, list, watch, create, patch, delete]
 # RestoreController
 - apiGroups: [davit.io]
   resources: [restores/status]

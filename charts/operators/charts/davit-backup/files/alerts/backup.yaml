@@ -1,14 +1,45 @@
 - name: davit-backup
   rules:
   - alert: BackupTooOld
-    expr: >-
-      min by (namespace, backup) (davit_backup_verified_age_seconds)
-      > 2 * min by (namespace, backup) (davit_backup_interval_seconds) + 3600
+    expr: max by (namespace, backup) (davit_backup_overdue_seconds) > 3600
     for: 10m
     labels: {severity: critical}
     annotations:
-      summary: The latest verified backup of {{ $labels.namespace }}/{{ $labels.backup }} is {{ $value | humanizeDuration }} old.
+      summary: A verified backup of {{ $labels.namespace }}/{{ $labels.backup }} is overdue by {{ $value | humanizeDuration }}.
       description: kubectl get backupruns -n {{ $labels.namespace }} shows the status of recent runs.
+  - alert: BackupDataLost
+    expr: max by (namespace, backup) (davit_backup_unacknowledged_loss) > 0
+    labels: {severity: critical}
+    annotations:
+      summary: Runs of the backup {{ $labels.namespace }}/{{ $labels.backup }} have disappeared or are damaged.
+      description: kubectl describe backups.davit.io -n {{ $labels.namespace }} {{ $labels.backup }} shows how to acknowledge this.
+  - alert: BackupBlocked
+    expr: max by (namespace, backup) (davit_backup_blocked) > 0
+    for: 10m
+    labels: {severity: critical}
+    annotations:
+      summary: The backup {{ $labels.namespace }}/{{ $labels.backup }} has an invalid schedule or an unusable location.
+      description: kubectl describe backups.davit.io -n {{ $labels.namespace }} {{ $labels.backup }} shows the cause.
+  - alert: BackupVolumeTooOld
+    expr: max by (namespace, backup, volume) (davit_backup_volume_overdue_seconds) > 3600
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: An intact backup of PVC {{ $labels.volume }} is overdue by {{ $value | humanizeDuration }}.
+      description: kubectl describe backups.davit.io -n {{ $labels.namespace }} {{ $labels.backup }} shows the last one.
+  - alert: BackupVolumeChanged
+    expr: max by (namespace, backup, volume) (davit_backup_volume_changed) > 0
+    labels: {severity: warning}
+    annotations:
+      summary: PVC {{ $labels.volume }} was replaced or has collapsed in size.
+      description: kubectl describe backups.davit.io -n {{ $labels.namespace }} {{ $labels.backup }} names the run with its earlier data, which may expire in a week.
+  - alert: BackupDrillOverdue
+    expr: max by (namespace, backup) (davit_backup_drill_overdue_seconds) > 3600
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: A successful drill of {{ $labels.namespace }}/{{ $labels.backup }} is overdue by {{ $value | humanizeDuration }}.
+      description: kubectl describe backups.davit.io -n {{ $labels.namespace }} {{ $labels.backup }} shows the result of the last one.
   - alert: BackupFailed
     expr: increase(davit_backup_runs_total{result=~"failed|different"}[1h]) > 0
     labels: {severity: warning}
@@ -31,8 +62,8 @@
       description: The operator was not running, or an earlier run took too long.
   - alert: BackupShrinks
     expr: >-
-      sum by (namespace, backup) (rate(davit_backup_run_size_bytes_sum[1d]) / rate(davit_backup_run_size_bytes_count[1d]))
-      < 0.5 * sum by (namespace, backup) (rate(davit_backup_run_size_bytes_sum[14d]) / rate(davit_backup_run_size_bytes_count[14d]))
+      max by (namespace, backup) (davit_backup_size_bytes)
+      < 0.5 * avg by (namespace, backup) (avg_over_time(davit_backup_size_bytes[14d]))
     for: 1h
     labels: {severity: warning}
     annotations:

@@ -344,3 +344,46 @@ metadata:
 spec:
   policyName: backuprundeletions.davit.io
   validationActions: [Deny]
+---
+# The operator creates a drill's Restores, so the Backup's author needs what their author would.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: drills.backups.davit.io
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [davit.io]
+      apiVersions: ['*']
+      operations: [CREATE, UPDATE]
+      resources: [backups]
+  matchConditions:
+  - name: spec-with-drill-changes
+    expression: has(object.spec.drill) && (oldObject == null || object.spec != oldObject.spec)
+  validations:
+  - expression: authorizer.group('davit.io').resource('restores').namespace(object.metadata.namespace).check('create').allowed()
+    message: 'spec.drill: a drill requires permission to create restores in this namespace'
+    reason: Forbidden
+  - expression: authorizer.group('').resource('secrets').namespace(object.spec.drill.sourceNamespace).check('list').allowed()
+    message: 'spec.drill.sourceNamespace: restoring from a namespace requires permission to list its secrets'
+    reason: Forbidden
+  - expression: authorizer.group('*').resource('*').namespace(object.spec.drill.scratchNamespace).check('*').allowed()
+    message: 'spec.drill.scratchNamespace: restoring into a namespace requires all permissions there'
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: drills.backups.davit.io
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
+spec:
+  policyName: drills.backups.davit.io
+  validationActions: [Deny]

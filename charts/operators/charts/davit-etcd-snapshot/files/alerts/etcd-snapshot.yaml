@@ -1,14 +1,25 @@
 - name: davit-etcd-snapshot
   rules:
   - alert: EtcdSnapshotTooOld
-    expr: >-
-      min by (namespace, schedule) (davit_etcd_verified_age_seconds)
-      > min by (namespace, schedule) (davit_etcd_due_age_seconds) + 3600
+    expr: max by (namespace, schedule) (davit_etcd_overdue_seconds) > 3600
     for: 10m
     labels: {severity: critical}
     annotations:
-      summary: The latest verified snapshot of {{ $labels.namespace }}/{{ $labels.schedule }} is {{ $value | humanizeDuration }} old.
+      summary: A verified snapshot of {{ $labels.namespace }}/{{ $labels.schedule }} is overdue by {{ $value | humanizeDuration }}.
       description: kubectl get etcdsnapshots -n {{ $labels.namespace }} shows the status of recent snapshots.
+  - alert: EtcdSnapshotDataLost
+    expr: max by (namespace, schedule) (davit_etcd_unacknowledged_loss) > 0
+    labels: {severity: critical}
+    annotations:
+      summary: Snapshots of {{ $labels.namespace }}/{{ $labels.schedule }} have disappeared or are damaged.
+      description: kubectl describe etcdsnapshotschedules -n {{ $labels.namespace }} {{ $labels.schedule }} shows how to acknowledge this.
+  - alert: EtcdSnapshotBlocked
+    expr: max by (namespace, schedule) (davit_etcd_blocked) > 0
+    for: 10m
+    labels: {severity: critical}
+    annotations:
+      summary: The schedule {{ $labels.namespace }}/{{ $labels.schedule }} is invalid or has an unusable location.
+      description: kubectl describe etcdsnapshotschedules -n {{ $labels.namespace }} {{ $labels.schedule }} shows the cause.
   - alert: EtcdChangesNotKept
     expr: min by (namespace, schedule) (davit_etcd_changes_age_seconds) > 60
     for: 1m

@@ -2,6 +2,7 @@ package io.davit.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
@@ -21,6 +22,7 @@ import jakarta.validation.constraints.PositiveOrZero;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 @JsonClassDescription("Defines what to back up, the schedule, and the retention policy.")
@@ -122,7 +124,49 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @JsonPropertyDescription("The number of days within which all stored volume data is read again to detect"
                     + " corruption, an equal share each day. Defaults to 30. Zero disables this.")
             @Nullable
-            Integer scrubPeriodDays) {
+            Integer scrubPeriodDays,
+
+            @JsonPropertyDescription("Regularly restores the newest run into a scratch namespace and checks its data.")
+            @Nullable
+            DrillSchedule drill) {
+
+        /** Creates a spec without drills. */
+        public Spec(
+                @Nullable String source,
+                @Nullable List<Source> sources,
+                @Nullable String schedule,
+                @Nullable String timeZone,
+                boolean suspend,
+                ConcurrencyPolicy concurrencyPolicy,
+                @Nullable Long startingDeadlineSeconds,
+                @Nullable Integer retention,
+                @Nullable Gfs gfs,
+                @Nullable LocalObjectReference locationRef,
+                @Nullable Takeover takeover,
+                @Nullable Hooks hooks,
+                @Nullable Integer retentionDays,
+                @Nullable Integer activeDeadlineSeconds,
+                @Nullable Snapshots snapshots,
+                @Nullable Integer scrubPeriodDays) {
+            this(
+                    source,
+                    sources,
+                    schedule,
+                    timeZone,
+                    suspend,
+                    concurrencyPolicy,
+                    startingDeadlineSeconds,
+                    retention,
+                    gfs,
+                    locationRef,
+                    takeover,
+                    hooks,
+                    retentionDays,
+                    activeDeadlineSeconds,
+                    snapshots,
+                    scrubPeriodDays,
+                    null);
+        }
 
         /** Creates a spec with the default scrub period. */
         public Spec(
@@ -310,8 +354,9 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
      * @param namespaces defaults to the Backup's namespace, unless {@code cluster} is set
      */
     @ValidationRule(
-            value = "!(has(self.volume) && has(self.command))"
-                    + " && (!has(self.volume) && !has(self.command) || !has(self.namespaces) && !self.cluster)",
+            value =
+                    "!(has(self.volume) && has(self.command))"
+                            + " && (!has(self.volume) && !has(self.command) || !has(self.namespaces) && !(has(self.cluster) && self.cluster))",
             message = "must select either objects, a volume or a command: use a separate list item for each")
     @ValidationRule(
             value = "!has(self.volume) && !has(self.command)"
@@ -319,7 +364,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             message = "volumes, namespaceSelector and excludedNamespaces cannot be combined with volume or command:"
                     + " use a separate list item")
     @ValidationRule(
-            value = "!self.cluster || !has(self.namespaceSelector)",
+            value = "!has(self.cluster) || !self.cluster || !has(self.namespaceSelector)",
             message = "cluster and namespaceSelector are mutually exclusive")
     public record Source(
             @JsonPropertyDescription("The namespaces to back up, including the Namespace objects: names, or patterns"
@@ -328,7 +373,6 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @Nullable
             List<@NotBlank String> namespaces,
 
-            @Default("false")
             @JsonPropertyDescription("If true, backs up all namespaces and all cluster-scoped objects.")
             boolean cluster,
 
@@ -396,8 +440,15 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             + " SnapshotCopy reads. Its reclaim policy must be Delete. Defaults to the class of the original.";
 
     private static final String MOVER_IMAGE = "The image of the data mover pod, which reads and writes the files. It"
-            + " must provide sh, sleep and tar, and restic 0.18 or later for incremental backups. The default value"
-            + " selects the operator's data mover image, if one is configured.";
+            + " must provide sh, sleep and tar, and restic 0.18 or later for incremental backups. Defaults to the"
+            + " operator's data mover image, or to BusyBox if none is configured.";
+
+    // The items of an atomic list are defaulted in code: a GitOps tool would report a stored default as drift.
+    private static final String DEFAULT_IMAGE = "docker.io/library/busybox:1.37";
+
+    private static final String WORKLOAD_USER =
+            "If true, the data mover reads and restores the files as the user of the"
+                    + " pod that mounts the volume instead of as root, as NFS with root_squash requires.";
 
     private static final String EXCLUDED_PATHS = "Files and directories to omit when files are copied, relative to the"
             + " root of the volume, such as cache or logs/*.gz. The wildcards * and ? do not match a slash.";
@@ -414,16 +465,34 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
                     + " up, in addition to the source's selector.")
             io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
 
-            @Default("SnapshotCopy") @JsonPropertyDescription(METHODS_DESCRIPTION)
+            @JsonPropertyDescription(
+                    METHODS_DESCRIPTION + " Defaults to SnapshotCopy, or to Files if the volume cannot be cloned.")
+            @Nullable
             VolumeMethod method,
 
             @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName,
 
-            @Default("docker.io/library/busybox:1.37") @JsonPropertyDescription(MOVER_IMAGE)
-            String image,
+            @JsonPropertyDescription(MOVER_IMAGE) String image,
 
             @Size(max = 64) @JsonPropertyDescription(EXCLUDED_PATHS) @Nullable
-            List<@Size(max = 256) @Pattern(regexp = RELATIVE_PATH) String> excludedPaths) {
+            List<@Size(max = 256) @Pattern(regexp = RELATIVE_PATH) String> excludedPaths,
+
+            @JsonPropertyDescription(WORKLOAD_USER) @Nullable
+            Boolean runAsWorkloadUser) {
+
+        public Volumes {
+            image = Objects.requireNonNullElse(image, DEFAULT_IMAGE);
+        }
+
+        /** Creates settings for a data mover that runs as root where it may. */
+        public Volumes(
+                io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
+                @Nullable VolumeMethod method,
+                @Nullable String cloneStorageClassName,
+                String image,
+                @Nullable List<String> excludedPaths) {
+            this(selector, method, cloneStorageClassName, image, excludedPaths, null);
+        }
 
         /** Selects volumes with all their files. */
         public Volumes(
@@ -443,8 +512,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @NotBlank @JsonPropertyDescription("The name of the PersistentVolumeClaim.")
             String claimName,
 
-            @Default("docker.io/library/busybox:1.37") @JsonPropertyDescription(MOVER_IMAGE)
-            String image,
+            @JsonPropertyDescription(MOVER_IMAGE) String image,
 
             @JsonPropertyDescription(METHODS_DESCRIPTION + " Defaults to Snapshot.") @Nullable
             VolumeMethod method,
@@ -452,7 +520,25 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName,
 
             @Size(max = 64) @JsonPropertyDescription(EXCLUDED_PATHS) @Nullable
-            List<@Size(max = 256) @Pattern(regexp = RELATIVE_PATH) String> excludedPaths) {
+            List<@Size(max = 256) @Pattern(regexp = RELATIVE_PATH) String> excludedPaths,
+
+            @JsonPropertyDescription(WORKLOAD_USER) @Nullable
+            Boolean runAsWorkloadUser) {
+
+        public Volume {
+            image = Objects.requireNonNullElse(image, DEFAULT_IMAGE);
+        }
+
+        /** Creates settings for a data mover that runs as root where it may. */
+        public Volume(
+                @Nullable String namespace,
+                String claimName,
+                String image,
+                @Nullable VolumeMethod method,
+                @Nullable String cloneStorageClassName,
+                @Nullable List<String> excludedPaths) {
+            this(namespace, claimName, image, method, cloneStorageClassName, excludedPaths, null);
+        }
 
         /** Creates a volume with all its files. */
         public Volume(
@@ -474,6 +560,9 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
     @ValidationRule(
             value = "has(self.podSelector) != has(self.image)",
             message = "specify exactly one of podSelector and image")
+    @ValidationRule(
+            value = "!has(self.claimNames) || size(self.claimNames) == 0 || has(self.restore)",
+            message = "claimNames requires restore")
     public record Command(
             @NotBlank
             @Pattern(regexp = "[^/]+")
@@ -508,13 +597,35 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @JsonPropertyDescription("The command that reads the data from standard input during a restore, such as"
                     + " [pg_restore, -d, shop].")
             @Nullable
-            List<String> restore) {}
+            List<String> restore,
+
+            @Size(max = 64)
+            @JsonPropertyDescription(
+                    "The PersistentVolumeClaims in its namespace whose data the dump covers. Their files are"
+                            + " not backed up, unless a volume source names them.")
+            @Nullable
+            List<@NotBlank String> claimNames) {
+
+        /** Creates a command that covers no PVC. */
+        public Command(
+                String name,
+                @Nullable String namespace,
+                io.fabric8.kubernetes.api.model.@Nullable LabelSelector podSelector,
+                @Nullable String container,
+                @Nullable String image,
+                @Nullable List<io.fabric8.kubernetes.api.model.EnvVar> env,
+                List<String> dump,
+                @Nullable List<String> restore) {
+            this(name, namespace, podSelector, container, image, env, dump, restore, null);
+        }
+    }
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
             @PrinterColumn(name = "Last Verified")
-            @JsonPropertyDescription("The start time of the latest verified run. For a Git location, where runs are"
-                    + " not verified, that of the latest run.")
+            @JsonPropertyDescription(
+                    "The start time of the latest verified run in the location. For a Git location, where runs are"
+                            + " not verified, that of the latest run.")
             @Nullable
             Instant lastVerifiedTime,
 
@@ -528,5 +639,47 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             int runs,
 
             @JsonPropertyDescription("The number of scheduled runs that did not start in time.")
-            long missedRuns) {}
+            long missedRuns,
+
+            @JsonPropertyDescription("What the location held when it was last read.") @Nullable
+            StorageStatus storage,
+
+            @JsonPropertyDescription(
+                    "The newest intact backup of each PersistentVolumeClaim, for the 100 that most need"
+                            + " attention.")
+            @JsonInclude(JsonInclude.Include.NON_EMPTY)
+            @Nullable
+            List<VolumeStatus> volumes,
+
+            @JsonPropertyDescription("The results of the drills.")
+            DrillSchedule.@Nullable Status drill,
+
+            @JsonPropertyDescription(
+                    "The time the spec last changed. Earlier failures do not count against the current spec.")
+            @Nullable
+            Instant specChangeTime) {
+
+        /** Creates a status that does not describe the location. */
+        public Status(
+                @Nullable Instant lastVerifiedTime,
+                @Nullable Instant lastScheduleTime,
+                @Nullable Instant nextScheduleTime,
+                int runs,
+                long missedRuns) {
+            this(lastVerifiedTime, lastScheduleTime, nextScheduleTime, runs, missedRuns, null, null, null, null);
+        }
+    }
+
+    /** The state of the backups of one PVC. */
+    public record VolumeStatus(
+            @JsonPropertyDescription("The namespace and name of the PersistentVolumeClaim.")
+            String name,
+
+            @JsonPropertyDescription(
+                    "The start time of the newest run that has its data intact. Unset if there is none.")
+            @Nullable
+            Instant lastVerifiedTime,
+
+            @JsonPropertyDescription("Set for a week after it was replaced or has collapsed in size.") @Nullable
+            String warning) {}
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -35,6 +36,12 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
         Fail
     }
 
+    @ValidationRule(
+            value = "!has(self.drill) || self.dryRun && !has(self.hooks) && has(self.namespaces)"
+                    + " && size(self.namespaces) == 1 && has(self.namespaceMapping) && !has(self.selector)"
+                    + " && !has(self.resources) && !has(self.objects) && !has(self.patches)",
+            message = "a drill requires dryRun, one entry in namespaces and a namespaceMapping for it, and allows no"
+                    + " hooks, selector, resources, objects or patches")
     public record Spec(
             @PrinterColumn
             @NotBlank
@@ -42,8 +49,8 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     + " another namespace. The Backup object does not have to exist.")
             String backup,
 
-            @JsonPropertyDescription("The name of the BackupRun to restore. Defaults to the latest verified run."
-                    + " Required if several clusters have runs of the Backup and this cluster has none.")
+            @JsonPropertyDescription("The name of the BackupRun to restore. Defaults to the latest verified run"
+                    + " that has the requested volumes. Required if it is unclear which cluster's runs are meant.")
             @Nullable
             String run,
 
@@ -68,7 +75,9 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @Nullable
             List<@NotBlank String> resources,
 
-            @JsonPropertyDescription("The resources to exclude, in the same format as resources.") @Nullable
+            @JsonPropertyDescription("The resources to exclude, in the same format as resources, or single"
+                    + " objects and data in the format of objects, such as volumes/shop/cache.")
+            @Nullable
             List<@NotBlank String> excludedResources,
 
             @Default("Skip")
@@ -80,7 +89,8 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
 
             @JsonPropertyDescription("Overrides conflictPolicy per resource, such as deployments.apps. {volumes:"
                     + " Recreate} replaces the files of existing PVCs. {commands: Update} runs restore"
-                    + " commands in pods that existed before the restore.")
+                    + " commands in pods that existed before the restore. A key such as volumes/shop/data"
+                    + " selects one of them.")
             @Nullable
             Map<String, ConflictPolicy> conflictPolicies,
 
@@ -120,7 +130,54 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @JsonPropertyDescription(
                     "How long the restore may take, including retries, before it fails. Defaults to no" + " deadline.")
             @Nullable
-            Integer activeDeadlineSeconds) {
+            Integer activeDeadlineSeconds,
+
+            @JsonPropertyDescription("Adds a drill to a dry run: the volumes are restored into new PVCs in the mapped"
+                    + " namespace, checked, and deleted.")
+            @Nullable
+            Drill drill) {
+
+        /** Creates a spec that is not a drill. */
+        public Spec(
+                String backup,
+                @Nullable String run,
+                @Nullable LocalObjectReference locationRef,
+                @Nullable List<String> namespaces,
+                @Nullable Map<String, String> namespaceMapping,
+                @Nullable LabelSelector selector,
+                @Nullable List<String> resources,
+                @Nullable List<String> excludedResources,
+                ConflictPolicy conflictPolicy,
+                @Nullable Map<String, ConflictPolicy> conflictPolicies,
+                @Nullable List<String> statusOf,
+                boolean dryRun,
+                @Nullable List<String> objects,
+                @Nullable Map<String, String> storageClassMapping,
+                @Nullable Map<String, String> imageRegistryMapping,
+                @Nullable List<RestorePatch> patches,
+                @Nullable RestoreHooks hooks,
+                @Nullable Integer activeDeadlineSeconds) {
+            this(
+                    backup,
+                    run,
+                    locationRef,
+                    namespaces,
+                    namespaceMapping,
+                    selector,
+                    resources,
+                    excludedResources,
+                    conflictPolicy,
+                    conflictPolicies,
+                    statusOf,
+                    dryRun,
+                    objects,
+                    storageClassMapping,
+                    imageRegistryMapping,
+                    patches,
+                    hooks,
+                    activeDeadlineSeconds,
+                    null);
+        }
 
         /** Creates a spec without a deadline. */
         public Spec(

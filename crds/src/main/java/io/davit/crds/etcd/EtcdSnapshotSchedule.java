@@ -3,6 +3,7 @@ package io.davit.crds.etcd;
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.davit.crds.backup.StorageStatus;
 import io.davit.crds.backup.Takeover;
 import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
@@ -90,5 +91,24 @@ public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Sp
             Long restorableRevision,
 
             @JsonPropertyDescription("The number of scheduled snapshots that did not start in time.")
-            long missedSnapshots) {}
+            long missedSnapshots,
+
+            @JsonPropertyDescription("What the location held when it was last read.") @Nullable
+            StorageStatus storage,
+
+            @JsonPropertyDescription(
+                    "The time the spec last changed. Earlier failures do not count against the current spec.")
+            @Nullable
+            Instant specChangeTime) {
+
+        /** Creates a status that does not describe the location. */
+        public Status(
+                @Nullable Instant lastVerifiedTime,
+                @Nullable Instant lastScheduleTime,
+                @Nullable Instant nextScheduleTime,
+                @Nullable Long restorableRevision,
+                long missedSnapshots) {
+            this(lastVerifiedTime, lastScheduleTime, nextScheduleTime, restorableRevision, missedSnapshots, null, null);
+        }
+    }
 }

@@ -4,11 +4,15 @@ import static io.davit.operator.Resources.name;
 
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.StorageStatus;
 import io.davit.locations.FailureCause;
+import io.davit.locations.health.LossDetector;
+import io.davit.locations.health.PersistentFailures;
+import io.davit.locations.health.SpecChanges;
 import io.davit.locations.retention.RunOwnership;
 import io.davit.locations.schedule.ScheduleDecision;
 import io.davit.locations.schedule.TimestampSuffix;
-import io.davit.operator.Check;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.Now;
@@ -18,33 +22,38 @@ import io.davit.operator.RbacRule;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
 import io.davit.operator.Selection;
+import io.davit.operator.Stalled;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Reconciles Backups: creates BackupRuns on schedule and deletes expired backups. */
+/**
+ * Reconciles Backups: creates BackupRuns and drills on schedule, deletes expired backups, and reports what the location
+ * holds.
+ */
 @Operator
-@RbacRule(apiGroups = "davit.io", resources = "backupruns", verbs = "delete")
+@RbacRule(
+        apiGroups = "davit.io",
+        resources = {"backupruns", "restores"},
+        verbs = "delete")
 public final class BackupController {
 
     private final RetentionTask retentionTask;
     private final BackupMetrics metrics;
+    private final PersistentFailures locationFailures;
 
-    BackupController(RetentionTask retentionTask, BackupMetrics metrics) {
+    BackupController(RetentionTask retentionTask, BackupMetrics metrics, PersistentFailures locationFailures) {
+        this.locationFailures = locationFailures;
         this.retentionTask = retentionTask;
         this.metrics = metrics;
     }
 
-    @Check
-    void schedule(Backup backup) {
-        BackupSchedules.parseSchedule(backup);
-        BackupSchedules.parseTimeZone(backup);
+    @Related
+    Selection<Restore> restores(Backup backup) {
+        return Selection.all();
     }
 
     /** Selects all runs in the namespace, because manually created ones have no labels. */
@@ -53,9 +62,13 @@ public final class BackupController {
         return Selection.all();
     }
 
-    /** Returns the run that is due. Like the stored backups, runs outlive their Backup. */
+    /**
+     * Returns the run that is due. Like the stored backups, runs outlive their Backup. An invalid schedule stalls only
+     * this method, so that the location is still watched.
+     */
     @Desired(keep = true, awaited = false)
     Optional<BackupRun> next(Backup backup, List<BackupRun> runs, Now now) {
+        BackupSchedules.parseTimeZone(backup);
         return BackupSchedules.evaluate(backup, runsOf(backup, runs), now)
                 .flatMap(ScheduleDecision::start)
                 .map(time -> {
@@ -64,6 +77,26 @@ public final class BackupController {
                     run.setSpec(new BackupRun.Spec(new LocalObjectReference(name(backup)), time));
                     return run;
                 });
+    }
+
+    @Desired(keep = true, awaited = false)
+    Optional<Restore> drill(Backup backup, List<Restore> restores, Now now) {
+        return Drills.next(backup, restores, now);
+    }
+
+    /** Changes with the result of any run, but not with its progress. */
+    @External(keep = true, every = "1d", awaited = false)
+    Integer results(Backup backup, List<BackupRun> runs) {
+        return runsOf(backup, runs).stream()
+                .filter(RunStatus::isFinished)
+                .map(run -> run.getMetadata().getUid() + RunStatus.isVerified(run))
+                .toList()
+                .hashCode();
+    }
+
+    @External(keep = true, every = "1h", awaited = false)
+    LocationContents contents(Backup backup, Integer results, Progress<LocationContents> background) {
+        return locationFailures.attempt(backup, () -> retentionTask.readContents(backup));
     }
 
     /** Applies retention. It is also applied after each run; this covers policy changes and days without runs. */
@@ -91,59 +124,69 @@ public final class BackupController {
     }
 
     @Reported
-    Backup.Status status(Backup backup, List<BackupRun> runs, Now now) {
-        List<BackupRun> ownedRuns = runsOf(backup, runs);
-        Backup.Status before = backup.getStatus();
-        // A run that could not be created is still due: its time is recorded only once the BackupRun exists.
-        Optional<ScheduleDecision> due = BackupSchedules.evaluate(backup, ownedRuns, now)
-                .filter(each -> each.start().isEmpty());
-        Backup.Status status = new Backup.Status(
-                lastVerifiedTime(before, ownedRuns, now),
-                due.flatMap(each -> BackupSchedules.lastHandledScheduleTime(backup, each))
-                        .orElse(before == null ? null : before.lastScheduleTime()),
-                backup.getSpec().suspend()
-                        ? null
-                        : nextScheduleTime(
-                                backup,
-                                due.map(ScheduleDecision::lastScheduleTime).orElse(now.instant()),
-                                now),
-                Math.toIntExact(ownedRuns.stream().filter(RunStatus::isVerified).count()),
-                (before == null ? 0 : before.missedRuns())
-                        + due.map(ScheduleDecision::missedCount).orElse(0L));
-        metrics.updateGauges(backup, status, now.instant());
-        return status;
+    Backup.Status status(
+            Backup backup, List<BackupRun> runs, List<Restore> restores, Optional<LocationContents> contents, Now now) {
+        BackupHealth health = BackupHealth.of(
+                backup,
+                runsOf(backup, runs),
+                restores,
+                contents,
+                locationFailures.find(backup).isPresent(),
+                now);
+        metrics.updateGauges(backup, health, now);
+        return health.status();
     }
 
-    private static @Nullable Instant nextScheduleTime(Backup backup, Instant since, Now now) {
-        return BackupSchedules.parseSchedule(backup)
-                .flatMap(schedule -> schedule.next(since, now.instant()))
-                .orElse(null);
+    /** Stalls a Backup that does not protect its data. Its runs continue. */
+    @Reported
+    Optional<Condition> health(Backup backup, List<BackupRun> runs, Optional<LocationContents> contents, Now now) {
+        locationFailures.requireNone(backup);
+        storage(backup, contents).ifPresent(storage -> LossDetector.requireNoLostRuns(backup, storage));
+        Instant changed = SpecChanges.lastChangeTime(
+                backup, backup.getStatus() == null ? null : backup.getStatus().specChangeTime(), now.instant());
+        lastFinished(backup, runs)
+                .filter(run -> changed == null || RunStatus.endTime(run).isAfter(changed))
+                .map(BackupController::verifiedCondition)
+                .filter(verified -> verified.getStatus().equals("False"))
+                .ifPresent(verified -> {
+                    throw new Stalled("RunFailed", verified.getMessage());
+                });
+        return Optional.empty();
     }
 
-    /** Returns the last verified time, even if its BackupRun was deleted. Future times are ignored as clock errors. */
-    private static @Nullable Instant lastVerifiedTime(Backup.@Nullable Status before, List<BackupRun> runs, Now now) {
-        return Stream.concat(
-                        Stream.ofNullable(before).map(Backup.Status::lastVerifiedTime),
-                        runs.stream()
-                                .filter(RunStatus::isSuccessful)
-                                .map(run -> run.getStatus().startTime()))
-                .filter(Objects::nonNull)
-                .filter(now::reached)
-                .max(Comparator.naturalOrder())
-                .orElse(null);
+    @Reported
+    Optional<Condition> dataLost(Backup backup, Optional<LocationContents> contents) {
+        return storage(backup, contents).flatMap(storage -> LossDetector.condition(backup, storage));
+    }
+
+    @Reported
+    Optional<Condition> drilled(Backup backup, List<Restore> restores) {
+        return Drills.condition(backup, restores);
     }
 
     /** Reports the result of the latest finished run. */
     @Reported
     Optional<Condition> verified(Backup backup, List<BackupRun> runs) {
+        return lastFinished(backup, runs).map(BackupController::verifiedCondition);
+    }
+
+    private static Optional<StorageStatus> storage(Backup backup, Optional<LocationContents> contents) {
+        return contents.or(() -> Optional.ofNullable(backup.getStatus()).map(LocationContents::recordedIn))
+                .map(LocationContents::storage);
+    }
+
+    private static Optional<BackupRun> lastFinished(Backup backup, List<BackupRun> runs) {
         return runsOf(backup, runs).stream()
                 .filter(RunStatus::isFinished)
-                .max(Comparator.comparing(run -> Instant.parse(run.getMetadata().getCreationTimestamp())))
-                .map(run -> {
-                    Condition condition = RunStatus.verifiedCondition(run.getStatus());
-                    condition.setMessage("%s: %s".formatted(name(run), condition.getMessage()));
-                    return condition;
-                });
+                .max(Comparator.comparing((BackupRun run) ->
+                                Instant.parse(run.getMetadata().getCreationTimestamp()))
+                        .thenComparing(RunStatus::isSuccessful));
+    }
+
+    private static Condition verifiedCondition(BackupRun run) {
+        Condition condition = RunStatus.verifiedCondition(run.getStatus());
+        condition.setMessage("%s: %s".formatted(name(run), condition.getMessage()));
+        return condition;
     }
 
     private static List<BackupRun> runsOf(Backup backup, List<BackupRun> runs) {

@@ -4,6 +4,7 @@ import io.davit.backup.catalog.StoredRunSynchronizer;
 import io.davit.backup.git.GitLocations;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.locations.FailureCause;
+import io.davit.locations.health.PersistentFailures;
 import io.davit.locations.location.LocationResolver;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
@@ -29,12 +30,15 @@ public final class BackupLocationController {
     private final GitLocations gitLocations;
     private final StoredRunSynchronizer storedRunSynchronizer;
     private final LocationGarbageCollector garbageCollector;
+    private final PersistentFailures failures;
 
     BackupLocationController(
             LocationResolver locationResolver,
             GitLocations gitLocations,
             StoredRunSynchronizer storedRunSynchronizer,
-            LocationGarbageCollector garbageCollector) {
+            LocationGarbageCollector garbageCollector,
+            PersistentFailures failures) {
+        this.failures = failures;
         this.locationResolver = locationResolver;
         this.gitLocations = gitLocations;
         this.storedRunSynchronizer = storedRunSynchronizer;
@@ -46,7 +50,7 @@ public final class BackupLocationController {
 
     @External(keep = true)
     CheckResult check(BackupLocation location, Progress<CheckResult> progress) {
-        try {
+        return failures.attempt(location, () -> {
             // First, because the check fails if any run is corrupt.
             Optional<Condition> unlisted = storedRunSynchronizer.synchronize(location);
             if (location.getSpec().git() != null) {
@@ -55,10 +59,7 @@ public final class BackupLocationController {
             }
             collectGarbage(location);
             return new CheckResult(locationResolver.check(location), unlisted);
-        } catch (RuntimeException e) {
-            // Retry, because no event signals that a Secret or a bucket was fixed.
-            throw FailureCause.of(e).toRequeueException(location);
-        }
+        });
     }
 
     /** Continues what retention or a deletion began, so that space is freed even if no Backup uses the location. */
@@ -84,5 +85,11 @@ public final class BackupLocationController {
     @Reported
     Optional<Condition> unlistedRuns(BackupLocation location, Optional<CheckResult> check) {
         return check.flatMap(CheckResult::unlisted);
+    }
+
+    @Reported
+    Optional<Condition> health(BackupLocation location, Optional<CheckResult> check) {
+        failures.requireNone(location);
+        return Optional.empty();
     }
 }

@@ -2,24 +2,19 @@ package io.davit.backup;
 
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
-import io.davit.model.cron.CronSchedule;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.davit.operator.Now;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The metrics of the backup operator. */
@@ -29,12 +24,6 @@ final class BackupMetrics {
     private static final String METRIC_PREFIX = "davit.backup.";
     private static final List<String> RESULT_TAG_VALUES =
             List.of("verified", "partial", "different", "failed", "written");
-
-    /**
-     * Every Backup is reconciled hourly. One that was not seen for this long has been deleted, and its meters are
-     * removed.
-     */
-    private static final Duration STALE_AFTER = Duration.ofHours(3);
 
     private final MeterRegistry registry;
     private final InstantSource clock;
@@ -48,87 +37,17 @@ final class BackupMetrics {
         this.clock = clock;
     }
 
-    /**
-     * The state of a Backup at one point in time.
-     *
-     * @param lastVerified the start time of the latest verified run, or the Backup's creation time if there is none
-     * @param interval the time between two scheduled runs; null without a schedule
-     */
-    private record GaugeValues(
-            Instant observedAt,
-            Instant lastVerified,
-            @Nullable Duration interval,
-            long missedRunCount) {}
-
-    private static final class BackupGauges {
-        private volatile GaugeValues observation;
-
-        BackupGauges(GaugeValues observation) {
-            this.observation = observation;
-        }
-    }
-
-    void updateGauges(Backup backup, Backup.Status status, Instant now) {
-        Instant created = Instant.parse(backup.getMetadata().getCreationTimestamp());
-        GaugeValues observation = new GaugeValues(
-                now,
-                status.lastVerifiedTime() == null ? created : status.lastVerifiedTime(),
-                scheduleInterval(backup, now).orElse(null),
-                status.missedRuns());
-        String key = Cache.metaNamespaceKeyFunc(backup);
-        gaugesByBackup.computeIfAbsent(
-                        key, ignored -> registerGauges(backup.getMetadata(), new BackupGauges(observation)))
-                .observation = observation;
-    }
-
-    private static Optional<Duration> scheduleInterval(Backup backup, Instant now) {
-        Optional<CronSchedule> schedule =
-                backup.getSpec().suspend() ? Optional.empty() : BackupSchedules.parseSchedule(backup);
-        return schedule.flatMap(times ->
-                times.after(now).flatMap(next -> times.after(next).map(after -> Duration.between(next, after))));
-    }
-
-    private BackupGauges registerGauges(ObjectMeta backup, BackupGauges gauges) {
-        Tags tags = tags(backup.getNamespace(), backup.getName());
-        // Register the counters at zero: Prometheus detects no increase in a counter that starts at 1.
-        RESULT_TAG_VALUES.forEach(result -> runCounter(tags, result));
-        registerGauge(
-                "verified.age",
-                "Time since the newest verified run started",
-                tags,
-                gauges,
-                observation -> Duration.between(observation.lastVerified(), clock.instant())
-                        .toSeconds());
-        registerGauge(
-                "interval",
-                "Interval between scheduled runs",
-                tags,
-                gauges,
-                observation -> observation.interval() == null
-                        ? Double.NaN
-                        : observation.interval().toSeconds());
-        Gauge.builder(METRIC_PREFIX + "missed.runs", gauges, each -> gaugeValue(each, GaugeValues::missedRunCount))
-                .description("Scheduled runs that missed their start deadline")
-                .tags(tags)
-                .register(registry);
-        return gauges;
-    }
-
-    private void registerGauge(
-            String name, String description, Tags tags, BackupGauges gauges, ToDoubleFunction<GaugeValues> value) {
-        Gauge.builder(METRIC_PREFIX + name, gauges, each -> gaugeValue(each, value))
-                .description(description)
-                .baseUnit("seconds")
-                .tags(tags)
-                .strongReference(true)
-                .register(registry);
-    }
-
-    private double gaugeValue(BackupGauges gauges, ToDoubleFunction<GaugeValues> value) {
-        GaugeValues observation = gauges.observation;
-        return observation.observedAt().plus(STALE_AFTER).isBefore(clock.instant())
-                ? Double.NaN
-                : value.applyAsDouble(observation);
+    void updateGauges(Backup backup, BackupHealth health, Now now) {
+        gaugesByBackup
+                .computeIfAbsent(Cache.metaNamespaceKeyFunc(backup), _ -> {
+                    Tags tags = tags(
+                            backup.getMetadata().getNamespace(),
+                            backup.getMetadata().getName());
+                    // Register the counters at zero: Prometheus detects no increase in a counter that starts at 1.
+                    RESULT_TAG_VALUES.forEach(result -> runCounter(tags, result));
+                    return new BackupGauges(registry, tags, clock);
+                })
+                .update(health, now);
     }
 
     synchronized void recordFinished(BackupRun run, BackupRun.Status status) {

@@ -1,9 +1,10 @@
 package io.davit.backup;
 
-import io.davit.backup.catalog.KeyedLock;
 import io.davit.backup.catalog.StoredRunSynchronizer;
 import io.davit.backup.git.GitLocations;
+import io.davit.locations.KeyedLock;
 import io.davit.locations.command.DataMover;
+import io.davit.locations.health.PersistentFailures;
 import io.davit.locations.location.DefaultLocation;
 import io.davit.locations.location.LocationResolver;
 import io.davit.operator.Events;
@@ -95,12 +96,13 @@ public record BackupOperators(
                 .description("Always 1 while the backup operator is running")
                 .register(registry);
         return new BackupOperators(
-                new BackupController(retentionTask, metrics),
+                new BackupController(retentionTask, metrics, new PersistentFailures(clock)),
                 new BackupRunController(
                         new BackupTask(api, locations, git, backupEngine, retentionTask, clock, maxConcurrentRuns),
                         metrics),
-                new RestoreController(new RestoreTask(locations, backupEngine, history, clock), history),
-                new BackupLocationController(locations, git, storedRuns, garbageCollector),
+                new RestoreController(new RestoreTask(api, locations, backupEngine, history, clock), history),
+                new BackupLocationController(
+                        locations, git, storedRuns, garbageCollector, new PersistentFailures(clock)),
                 new BackupRunDeletionController(
                         new RunDeletionTask(api, locations, seriesLock, storedRuns, garbageCollector, clock), clock));
     }

@@ -41,8 +41,9 @@ public final class BackupRunController {
 
     /** Reloads the status, because the backup may have been verified again. Retention also triggers this. */
     @External(keep = true, every = "1d", awaited = false)
-    BackupRun.Status recheck(BackupRun run, BackupRun.Status copy, Progress<BackupRun.Status> background) {
-        return backupTask.findStatusInRepository(run).orElse(copy);
+    BackupRun.Status recheck(BackupRun run, BackupRun.Status copy, Progress<BackupRun.Status> background)
+            throws InterruptedException {
+        return backupTask.findStatusInRepository(run, copy).orElse(copy);
     }
 
     @Reported

@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Parses and evaluates the schedule of a Backup. */
 final class BackupSchedules {
@@ -25,7 +26,11 @@ final class BackupSchedules {
      * @throws Stalled if the schedule is invalid
      */
     static Optional<CronSchedule> parseSchedule(Backup backup) {
-        String expression = backup.getSpec().schedule();
+        return parse(backup, "spec.schedule", backup.getSpec().schedule());
+    }
+
+    /** Parses a cron expression in the Backup's time zone. */
+    static Optional<CronSchedule> parse(Backup backup, String field, @Nullable String expression) {
         if (expression == null) {
             return Optional.empty();
         }
@@ -35,8 +40,8 @@ final class BackupSchedules {
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new Stalled(
                     "InvalidSchedule",
-                    "spec.schedule: '%s' is not a cron expression such as '0 3 * * *': %s"
-                            .formatted(expression, e.getMessage()));
+                    "%s: '%s' is not a cron expression such as '0 3 * * *': %s"
+                            .formatted(field, expression, e.getMessage()));
         }
     }
 
@@ -48,6 +53,21 @@ final class BackupSchedules {
             throw new Stalled(
                     "InvalidTimeZone", "spec.timeZone: '%s' is not a time zone such as Europe/Berlin".formatted(name));
         }
+    }
+
+    static boolean isValid(Backup backup) {
+        try {
+            parseTimeZone(backup);
+            parseSchedule(backup);
+            return true;
+        } catch (Stalled e) {
+            return false;
+        }
+    }
+
+    /** Returns the schedule, unless it is suspended or invalid. */
+    static Optional<CronSchedule> activeSchedule(Backup backup) {
+        return backup.getSpec().suspend() || !isValid(backup) ? Optional.empty() : parseSchedule(backup);
     }
 
     /** Returns what is due now; empty without a schedule. */
@@ -79,7 +99,7 @@ final class BackupSchedules {
                 : creationTime(backup);
     }
 
-    private static Instant creationTime(Backup backup) {
+    static Instant creationTime(Backup backup) {
         return Instant.parse(backup.getMetadata().getCreationTimestamp());
     }
 

@@ -6,6 +6,8 @@ import io.davit.backup.capture.CaptureResult;
 import io.davit.backup.capture.UncommittedSnapshots;
 import io.davit.backup.content.DataSummary;
 import io.davit.backup.content.MissingResources;
+import io.davit.backup.content.VolumeChanges;
+import io.davit.backup.content.VolumeCoverage;
 import io.davit.backup.git.GitLocations;
 import io.davit.backup.progress.TransferMeter;
 import io.davit.crds.backup.Backup;
@@ -26,8 +28,10 @@ import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -45,6 +49,7 @@ final class BackupTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
     private static final int DEFAULT_DEADLINE_SECONDS = 86_400;
+    private static final Duration REVERIFY_DELAY = Duration.ofHours(1);
 
     private final ClusterClient api;
     private final LocationResolver locationResolver;
@@ -107,14 +112,22 @@ final class BackupTask {
     }
 
     /** Returns the status of a completed run according to its location; empty if that cannot tell. */
-    Optional<BackupRun.Status> findStatusInRepository(BackupRun run) {
+    Optional<BackupRun.Status> findStatusInRepository(BackupRun run, BackupRun.Status completed)
+            throws InterruptedException {
         try {
             Backup backup = getBackup(run);
             if (!gitLocations.usesGit(backup)) {
                 try (Repository repository = locationResolver.open(backup)) {
-                    return repository
-                            .findRun(runId(run), storedRun -> RunMetadata.belongsTo(storedRun, run))
-                            .filter(storedRun -> storedRun.verification().isPresent())
+                    if (completed.verification() != null
+                            && repository.findRun(runId(run), _ -> true).isEmpty()) {
+                        return Optional.of(RunStatus.lostStatus(completed));
+                    }
+                    Optional<Run> stored = repository.findRun(runId(run), each -> RunMetadata.belongsTo(each, run));
+                    if (stored.isPresent() && needsTestRestore(stored.get()) && !repository.isReadOnly()) {
+                        verifyAgain(repository, stored.get(), run.getMetadata().getNamespace());
+                        stored = repository.findRun(stored.get().id());
+                    }
+                    return stored.filter(each -> each.verification().isPresent())
                             .map(RunStatus::of);
                 }
             }
@@ -125,6 +138,26 @@ final class BackupTask {
                     e);
         }
         return Optional.empty();
+    }
+
+    /** Returns whether the run has lost its result, or has failed a while ago for a cause that no listing shows. */
+    private boolean needsTestRestore(Run run) {
+        return run.verification()
+                .map(result -> !result.passed()
+                        && result.damage().isEmpty()
+                        && result.time().plus(REVERIFY_DELAY).isBefore(clock.instant()))
+                .orElse(true);
+    }
+
+    /** A repeated failure is not recorded, because it would count as new damage. */
+    private void verifyAgain(Repository repository, Run run, String namespace) throws InterruptedException {
+        try (RunQueue.Ticket ticket = runQueue.enqueue(namespace, false)) {
+            ticket.awaitStart().awaitVerificationSlot();
+            Verification result = runTestRestore(repository, run);
+            if (result.passed() || run.verification().isEmpty()) {
+                repository.recordVerification(run.id(), result);
+            }
+        }
     }
 
     private static RunId runId(BackupRun run) {
@@ -170,7 +203,7 @@ final class BackupTask {
         RunId id = runId(run);
         Optional<RunWriter> files = gitLocations.beginExport(backup, id);
         if (files.isPresent()) {
-            return RunStatus.of(writeRun(run, backup, files.get(), 0, progress));
+            return RunStatus.of(writeRun(run, backup, files.get(), List.of(), progress));
         }
         try (Repository repository = locationResolver.open(backup)) {
             Run storedRun = repository
@@ -190,11 +223,8 @@ final class BackupTask {
     private Run capture(
             Repository repository, BackupRun run, Backup backup, RunId id, Consumer<BackupRun.Status> progress) {
         try {
-            long expected = repository.runs(id.series()).stream()
-                    .findFirst()
-                    .map(previous -> DataSummary.of(previous).bytes())
-                    .orElse(0L);
-            return writeRun(run, backup, repository.beginRun(id), expected, progress);
+            List<Run> earlier = repository.ownClusterRuns(id.series());
+            return writeRun(run, backup, repository.beginRun(id), earlier, progress);
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Exists) {
                 throw e;
@@ -211,16 +241,23 @@ final class BackupTask {
     }
 
     /**
-     * @param expectedBytes the size of the previous run's application data; zero if unknown
+     * @param earlierRuns newest first
      */
     private Run writeRun(
-            BackupRun run, Backup backup, RunWriter writer, long expectedBytes, Consumer<BackupRun.Status> progress) {
+            BackupRun run,
+            Backup backup,
+            RunWriter writer,
+            List<Run> earlierRuns,
+            Consumer<BackupRun.Status> progress) {
         Instant started = clock.instant();
         AtomicReference<String> step = new AtomicReference<>("backing up");
         Consumer<Transfer> report =
                 transfer -> progress.accept(RunStatus.of(String.valueOf(step.get()), started, writer, transfer));
         TransferMeter meter = new TransferMeter(clock, report);
-        meter.setExpectedBytes(expectedBytes);
+        meter.setExpectedBytes(
+                earlierRuns.isEmpty()
+                        ? 0
+                        : DataSummary.of(earlierRuns.getFirst()).bytes());
         try (writer) {
             report.accept(meter.currentProgress());
             cleanUpSnapshots(backup, runId(run), Optional.empty()); // earlier attempts can no longer commit the run
@@ -229,6 +266,8 @@ final class BackupTask {
                         step.set(action);
                         report.accept(meter.currentProgress());
                     }));
+            VolumeCoverage.detectLostVolumes(captureResult.metadata(), earlierRuns);
+            VolumeChanges.detect(captureResult.metadata(), earlierRuns, clock.instant());
             MissingResources.read(captureResult.metadata())
                     .forEach(missing -> LOG.warn(
                             "BackupRun {} is partial, without {}: {}",
@@ -287,6 +326,7 @@ final class BackupTask {
      * Verifies the other backups again: they may share the corrupt data, in which case retention must not count them.
      */
     private void reverifyOtherRuns(Repository repository, Run failed) {
+        repository.assessDamage(failed.id().series());
         for (Run run : repository.runs(failed.id().series())) {
             if (run.isVerified() && !run.id().equals(failed.id())) {
                 try {

@@ -3,6 +3,7 @@ package io.davit.backup;
 import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.capture.CaptureContext;
 import io.davit.backup.capture.CaptureResult;
+import io.davit.backup.drill.DrillRunner;
 import io.davit.backup.hook.BackupHooks;
 import io.davit.backup.restore.ClusterRestorer;
 import io.davit.backup.verification.BackupVerifier;
@@ -64,7 +65,10 @@ record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clo
 
     @Override
     public Restore.Status restore(Restore restore, RunReader run, Consumer<Restore.Status> progress) {
-        return new ClusterRestorer(client, api, dataMover).restore(restore, run, progress);
+        ClusterRestorer restorer = new ClusterRestorer(client, api, dataMover);
+        return restore.getSpec().drill() == null
+                ? restorer.restore(restore, run, progress)
+                : new DrillRunner(client, api, restorer, restore).run(run, progress);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.davit.backup;
 
 import io.davit.backup.capture.UncommittedSnapshots;
+import io.davit.backup.drill.ScratchNamespace;
 import io.davit.backup.hook.BackupHooks;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
@@ -51,6 +52,8 @@ public final class OrphanedPodCleaner implements AutoCloseable {
                 () -> new BackupHooks(client, api).runAbandonedPostHooks(run -> !RunStatus.isFinished(run)));
         runAndLogFailure(
                 "leftover pods", () -> new ExecPods(client).listHelperPods().forEach(this::deleteIfOrphaned));
+        runAndLogFailure(
+                "leftover drills", () -> ScratchNamespace.cleanUpAbandoned(client, api, RestoreTask::isFinished));
         runAndLogFailure(
                 "leftover snapshots",
                 () -> UncommittedSnapshots.deleteSnapshotsOfFinishedRuns(

@@ -8,7 +8,6 @@ import io.davit.operator.Operator;
 import io.davit.operator.Ready;
 import io.davit.operator.Reported;
 import io.davit.operator.Resources;
-import io.davit.operator.Stalled;
 import io.davit.operator.Task;
 import io.davit.operator.TaskContext;
 import io.davit.operator.TaskState;
@@ -41,12 +40,9 @@ public final class RestoreController {
 
     @Ready
     boolean completed(Restore resource, Restore.Status restore) {
-        if (restore.failure() != null) {
-            throw new Stalled(restore.failure().reason(), restore.failure().message());
-        }
-        if (restore.completionTime() != null && restore.failed() != null && restore.failed() > 0) {
-            throw new Stalled("Incomplete", RestoreTask.failureSummary(restore));
-        }
+        RestoreTask.findFailure(restore).ifPresent(failure -> {
+            throw failure;
+        });
         return restore.completionTime() != null;
     }
 

@@ -1,16 +1,21 @@
 package io.davit.backup;
 
 import io.davit.backup.restore.ClusterRestorer;
+import io.davit.backup.restore.RunSelector;
+import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
 import io.davit.crds.backup.RestoreHooks;
 import io.davit.locations.TaskRetries;
 import io.davit.locations.location.LocationResolver;
+import io.davit.operator.Stalled;
 import io.davit.operator.TaskContext;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
 import java.time.InstantSource;
@@ -29,16 +34,19 @@ final class RestoreTask {
 
     private static final int MAX_WARNINGS = 100;
 
+    private final ClusterClient api;
     private final LocationResolver locationResolver;
     private final BackupEngine backupEngine;
     private final InstantSource clock;
     private final RestoreHistory restoreHistory;
 
     RestoreTask(
+            ClusterClient api,
             LocationResolver locationResolver,
             BackupEngine backupEngine,
             RestoreHistory restoreHistory,
             InstantSource clock) {
+        this.api = api;
         this.locationResolver = locationResolver;
         this.backupEngine = backupEngine;
         this.clock = clock;
@@ -59,6 +67,17 @@ final class RestoreTask {
         TaskRetries<Restore.Status> retries = new TaskRetries<>(task, clock);
         Restore.Status done = retries.run(restore, () -> attemptRestore(restore, retries));
         return done.failure() == null ? done.completed(clock.instant()) : done;
+    }
+
+    /** Returns why a Restore has failed, entirely or in part. */
+    static Optional<Stalled> findFailure(Restore.Status status) {
+        if (status.failure() != null) {
+            return Optional.of(
+                    new Stalled(status.failure().reason(), status.failure().message()));
+        }
+        return status.completionTime() != null && status.failed() != null && status.failed() > 0
+                ? Optional.of(new Stalled("Incomplete", failureSummary(status)))
+                : Optional.empty();
     }
 
     /** Summarizes what could not be restored, with the first cause. */
@@ -128,7 +147,7 @@ final class RestoreTask {
             List<String> warnings = new ArrayList<>();
             RunId id = selectedRun(restore)
                     .map(run -> before != null && before.run() != null ? run : repository.resolveRunId(run))
-                    .orElseGet(() -> newestVerifiedRun(repository, qualifiedBackupName(restore), warnings::add));
+                    .orElseGet(() -> chooseRun(repository, restore, warnings::add));
             Restore.Status started = before != null && ClusterRestorer.isInHookPhase(before)
                     ? before
                     : mergePreviousAttempts(
@@ -177,13 +196,25 @@ final class RestoreTask {
         return backup.contains("/") ? backup : restore.getMetadata().getNamespace() + "/" + backup;
     }
 
-    private static RunId newestVerifiedRun(Repository repository, String series, Consumer<String> warnings) {
-        return repository
+    /** A drill always takes the newest verified run, because that is the one that it has to prove. */
+    private RunId chooseRun(Repository repository, Restore restore, Consumer<String> warnings) {
+        String series = qualifiedBackupName(restore);
+        Run newest = repository
                 .findNewestVerifiedRun(series, warnings)
                 .orElseThrow(() -> new RepositoryException(
                         Reason.Missing,
                         "the location has no verified run of Backup %s; set spec.run to restore an unverified one"
-                                .formatted(series)))
-                .id();
+                                .formatted(series)));
+        if (restore.getSpec().drill() != null) {
+            return newest.id();
+        }
+        String[] name = series.split("/", 2);
+        RunSelector selector = new RunSelector(repository, warnings);
+        selector.requireUnambiguous(
+                newest,
+                api.get(Backup.class, name[0], name[1])
+                        .map(backup -> backup.getSpec().takeover())
+                        .orElse(null));
+        return selector.preferRunWithVolumes(newest, restore.getSpec()).id();
     }
 }

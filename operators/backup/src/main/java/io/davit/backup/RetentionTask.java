@@ -2,12 +2,13 @@ package io.davit.backup;
 
 import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.capture.UncommittedSnapshots;
-import io.davit.backup.catalog.KeyedLock;
 import io.davit.backup.catalog.StoredRunSynchronizer;
 import io.davit.backup.content.VolumeCoverage;
 import io.davit.backup.git.GitLocations;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Restore;
+import io.davit.locations.KeyedLock;
 import io.davit.locations.location.LocationResolver;
 import io.davit.locations.retention.RetentionPolicy;
 import io.davit.locations.retention.RunOwnership;
@@ -15,6 +16,8 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;
+import io.davit.repository.run.Verification;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -65,6 +69,13 @@ final class RetentionTask {
 
     /** Opens the Backup's location and applies retention. */
     RunOwnership.ForeignRunsNotice applyRetention(Backup backup) {
+        if (backup.getSpec().drill() != null) {
+            Drills.expired(
+                            backup,
+                            api.list(Restore.class, backup.getMetadata().getNamespace())
+                                    .toList())
+                    .forEach(api::delete);
+        }
         if (gitLocations.usesGit(backup)) {
             UnstoredRunCleaner.selectForDeletion(listBackupRuns(backup), clock.instant())
                     .forEach(api::delete);
@@ -72,6 +83,17 @@ final class RetentionTask {
         }
         try (Repository repository = locationResolver.open(backup)) {
             return applyRetention(backup, repository);
+        }
+    }
+
+    /** Reads what the Backup's location holds now. */
+    LocationContents readContents(Backup backup) {
+        if (gitLocations.usesGit(backup)) {
+            return LocationContents.UNKNOWN;
+        }
+        try (Repository repository = locationResolver.open(backup)) {
+            return seriesLock.callWithLock(
+                    Cache.metaNamespaceKeyFunc(backup), () -> LocationContents.read(backup, repository, clock));
         }
     }
 
@@ -133,19 +155,15 @@ final class RetentionTask {
             Backup backup, String series, List<BackupRun> runs, Repository repository, Instant now) {
         repository.assessDamage(series);
         List<Run> stored = repository.runs(series);
-        runs.forEach(run -> stored.stream()
-                .filter(storedRun -> RunMetadata.belongsTo(storedRun, run))
-                .forEach(storedRun -> requestStatusRefresh(run, storedRun)));
+        runs.stream().filter(RunStatus::isFinished).forEach(run -> requestStatusRefresh(run, stored));
         RunOwnership ownership = RunOwnership.of(
                 stored,
                 repository.clusterId(stored).orElseThrow(),
                 backup.getSpec().takeover(),
                 storedRun -> runs.stream().anyMatch(run -> RunMetadata.belongsTo(storedRun, run)));
-        List<Run> expired = RetentionPolicy.of(backup.getSpec(), BackupSchedules.parseTimeZone(backup))
-                .expiredRuns(ownership.ownedRuns(), now);
+        RetentionPolicy policy = RetentionPolicy.of(backup.getSpec(), BackupSchedules.parseTimeZone(backup));
         for (Run storedRun : new RunDeleter(api)
-                .withoutRunsInUse(
-                        VolumeCoverage.excludeLastBackupsOfVolumes(expired, ownership.ownedRuns(), repository))) {
+                .withoutRunsInUse(VolumeCoverage.expiredRuns(policy, ownership.ownedRuns(), repository, now))) {
             if (repository.isRetentionLocked(storedRun.id())) {
                 LOG.debug("Keeping expired run {}, because its location denies deleting it", storedRun.id());
                 continue;
@@ -158,25 +176,36 @@ final class RetentionTask {
         return ownership.foreignRunsNotice();
     }
 
-    /** Has a BackupRun reload its status if a later verification has had another result. */
-    private void requestStatusRefresh(BackupRun run, Run storedRun) {
-        storedRun
-                .verification()
-                .filter(result -> RunStatus.isFinished(run) && result.passed() != RunStatus.isVerified(run))
-                .ifPresent(result -> api.send(
-                        "PATCH",
-                        "/apis/davit.io/v1/namespaces/%s/backupruns/%s"
-                                .formatted(
-                                        run.getMetadata().getNamespace(),
-                                        run.getMetadata().getName()),
-                        "application/merge-patch+json",
-                        Map.of(
-                                "metadata",
-                                Map.of(
-                                        "annotations",
-                                        Map.of(
-                                                "davit.io/verification-time",
-                                                result.time().toString())))));
+    /** Has a BackupRun reload its status if its run is gone, or a later verification has had another result. */
+    private void requestStatusRefresh(BackupRun run, List<Run> stored) {
+        Optional<Verification> result = stored.stream()
+                .filter(each -> RunMetadata.belongsTo(each, run))
+                .findFirst()
+                .flatMap(Run::verification);
+        if (result.filter(Verification::passed).isPresent() == RunStatus.isVerified(run)) {
+            return;
+        }
+        try {
+            api.send(
+                    "PATCH",
+                    "/apis/davit.io/v1/namespaces/%s/backupruns/%s"
+                            .formatted(
+                                    run.getMetadata().getNamespace(),
+                                    run.getMetadata().getName()),
+                    "application/merge-patch+json",
+                    Map.of(
+                            "metadata",
+                            Map.of(
+                                    "annotations",
+                                    Map.of(
+                                            "davit.io/verification-time",
+                                            result.map(each -> each.time().toString())
+                                                    .orElse("none")))));
+        } catch (KubernetesClientException e) {
+            if (!api.isGone(run, e)) {
+                throw e;
+            }
+        }
     }
 
     /** Cleans up the volume snapshots of incomplete runs whose BackupRuns were deleted. */

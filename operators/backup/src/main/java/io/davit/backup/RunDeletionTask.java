@@ -2,12 +2,12 @@ package io.davit.backup;
 
 import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.catalog.DeletionCandidate;
-import io.davit.backup.catalog.KeyedLock;
 import io.davit.backup.catalog.StoredRunSynchronizer;
 import io.davit.crds.backup.BackupRunDeletion;
 import io.davit.crds.backup.BackupRunDeletion.Status;
 import io.davit.locations.BackupException;
 import io.davit.locations.FailureCause;
+import io.davit.locations.KeyedLock;
 import io.davit.locations.location.LocationResolver;
 import io.davit.locations.retention.RunOwnership;
 import io.davit.operator.Resources;

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -134,6 +135,31 @@ final class RunStatus {
                 null,
                 null,
                 failure);
+    }
+
+    /** Returns the status of a completed run that its location no longer has. */
+    static Status lostStatus(Status before) {
+        String message = "the run is not in the Backup's location";
+        return new Status(
+                "verification failed: " + message,
+                before.startTime(),
+                before.completionTime(),
+                before.objects(),
+                before.bytes(),
+                before.storedBytes(),
+                before.revision(),
+                before.skew(),
+                new BackupRun.Verification(
+                        Objects.requireNonNull(before.verification()).time(), false, 0, message),
+                null);
+    }
+
+    /** Returns when a finished run completed or failed. */
+    static Instant endTime(BackupRun run) {
+        Failure failure = run.getStatus().failure();
+        return failure != null
+                ? failure.time()
+                : Objects.requireNonNull(run.getStatus().completionTime());
     }
 
     private static String summary(Run run) {

@@ -1,12 +1,10 @@
 package io.davit.backup;
 
 import io.davit.crds.backup.BackupRun;
-import io.davit.crds.backup.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -26,11 +24,11 @@ final class UnstoredRunCleaner {
     static List<BackupRun> selectForDeletion(List<BackupRun> runs, Instant now) {
         List<BackupRun> finished = runs.stream()
                 .filter(UnstoredRunCleaner::hasNoStoredBackup)
-                .sorted(Comparator.comparing(UnstoredRunCleaner::endTime).reversed())
+                .sorted(Comparator.comparing(RunStatus::endTime).reversed())
                 .toList();
         return IntStream.range(0, finished.size())
                 .filter(i -> i >= HISTORY_LIMIT
-                        || endTime(finished.get(i)).plus(MAX_AGE).isBefore(now))
+                        || RunStatus.endTime(finished.get(i)).plus(MAX_AGE).isBefore(now))
                 .mapToObj(finished::get)
                 .toList();
     }
@@ -39,12 +37,5 @@ final class UnstoredRunCleaner {
         BackupRun.Status status = run.getStatus();
         return status != null
                 && (status.failure() != null || (status.completionTime() != null && status.verification() == null));
-    }
-
-    private static Instant endTime(BackupRun run) {
-        Failure failure = run.getStatus().failure();
-        return failure != null
-                ? failure.time()
-                : Objects.requireNonNull(run.getStatus().completionTime());
     }
 }

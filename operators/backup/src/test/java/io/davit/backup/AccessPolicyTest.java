@@ -277,4 +277,20 @@ class AccessPolicyTest {
     void deniesUsersWhoCannotReadSecrets(String kind, String spec) {
         assertThat(createAndGetDenial(carlClient, kind, spec)).contains("secrets");
     }
+
+    @ParameterizedTest
+    @CsvSource({"b, a, sourceNamespace", "a, b, scratchNamespace"})
+    void drillRequiresThePermissionsOfARestore(String source, String scratch, String field) {
+        String spec = "{source: a, drill: {schedule: '@weekly', sourceNamespace: %s, scratchNamespace: %s}}";
+
+        Await.atMost(Duration.ofSeconds(20))
+                .untilAsserted(
+                        () -> assertThat(createAndGetDenial(aliceClient, "Backup", spec.formatted(source, scratch)))
+                                .contains("spec.drill." + field));
+        assertThat(createAndGetDenial(
+                        aliceClient,
+                        "Backup",
+                        spec.formatted("a", teamNamespaces(1).iterator().next())))
+                .isEmpty();
+    }
 }

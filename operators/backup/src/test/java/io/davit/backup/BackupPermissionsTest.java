@@ -173,7 +173,7 @@ class BackupPermissionsTest {
             assertThatThrownBy(() -> accessChecker.requireExecPermission("typo"))
                     .hasMessage("namespace typo does not exist");
             assertThat(accessChecker.forbiddenException("create pods", AccessChecker.CLUSTER_ADMIN_ROLE, "copy"))
-                    .hasMessageContaining("To allow it: kubectl create namespace copy && kubectl create rolebinding");
+                    .hasMessageContaining("To allow it: kubectl create clusterrolebinding");
             assertThatThrownBy(() -> accessChecker.requireExecPermission("default"))
                     .hasMessageContaining("To allow it: kubectl create rolebinding");
         }

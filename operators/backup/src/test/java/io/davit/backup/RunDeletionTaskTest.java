@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
-import io.davit.backup.catalog.KeyedLock;
 import io.davit.backup.catalog.StoredRunSynchronizer;
 import io.davit.crds.Manifests;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.BackupRunDeletion;
 import io.davit.crds.backup.Restore;
 import io.davit.locations.BackupException;
+import io.davit.locations.KeyedLock;
 import io.davit.locations.location.ClusterIdentity;
 import io.davit.locations.location.DefaultLocation;
 import io.davit.locations.location.LocationResolver;

@@ -5,10 +5,12 @@ import io.davit.etcd.maintenance.MaintenanceTask;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.MemberClient;
 import io.davit.locations.FailureCause;
+import io.davit.locations.health.PersistentFailures;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;
 import io.davit.operator.Reported;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +30,7 @@ public final class EtcdMaintenanceController {
 
     private final EtcdClientFactory clientFactory;
     private final InstantSource clock;
+    private final PersistentFailures failures;
 
     /** The UIDs of the resources whose etcd was full at the last maintenance. */
     private final Set<String> outOfSpaceUids = ConcurrentHashMap.newKeySet();
@@ -35,10 +38,21 @@ public final class EtcdMaintenanceController {
     EtcdMaintenanceController(EtcdClientFactory clientFactory, InstantSource clock) {
         this.clientFactory = clientFactory;
         this.clock = clock;
+        this.failures = new PersistentFailures(clock);
     }
 
     @External(keep = true, every = "5m")
     EtcdMaintenance.Status upkeep(EtcdMaintenance maintenance, Progress<EtcdMaintenance.Status> progress) {
+        return failures.attempt(maintenance, () -> maintain(maintenance, progress));
+    }
+
+    @Reported
+    Optional<Condition> health(EtcdMaintenance maintenance, Optional<EtcdMaintenance.Status> upkeep) {
+        failures.requireNone(maintenance);
+        return Optional.empty();
+    }
+
+    private EtcdMaintenance.Status maintain(EtcdMaintenance maintenance, Progress<EtcdMaintenance.Status> progress) {
         EtcdMaintenance.Spec spec = maintenance.getSpec();
         EtcdMaintenance.Status before = maintenance.getStatus();
         Instant last = before == null ? null : before.lastDefragmentTime();
@@ -64,7 +78,7 @@ public final class EtcdMaintenanceController {
                             .toList(),
                     result.defragmentedCount() == 0 ? last : clock.instant().truncatedTo(ChronoUnit.SECONDS));
         } catch (EtcdException e) {
-            throw SnapshotTask.logAndTranslate(e, maintenance);
+            throw SnapshotTask.translateException(e);
         } finally {
             members.forEach(MemberClient::close);
         }

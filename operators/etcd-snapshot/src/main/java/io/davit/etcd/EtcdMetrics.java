@@ -1,5 +1,6 @@
 package io.davit.etcd;
 
+import io.davit.crds.backup.StorageStatus;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -15,8 +16,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The metrics of the etcd snapshot operator. */
@@ -48,10 +51,17 @@ final class EtcdMetrics {
         private volatile @Nullable Instant lastVerifiedTime;
         private volatile @Nullable Instant dueTime;
         private volatile @Nullable Instant lastRecordedTime;
+        private volatile Duration overdue = Duration.ZERO;
+        private volatile boolean blocked;
+        private volatile Optional<StorageStatus> storage = Optional.empty();
     }
 
-    void updateGauges(EtcdSnapshotSchedule schedule, EtcdSnapshotSchedule.Status status) {
+    void updateGauges(
+            EtcdSnapshotSchedule schedule, EtcdSnapshotSchedule.Status status, Duration overdue, boolean blocked) {
         ScheduleGauges gauges = gaugesFor(schedule);
+        gauges.overdue = overdue;
+        gauges.blocked = blocked;
+        gauges.storage = Optional.ofNullable(status.storage());
         gauges.lastReconcileTime = clock.instant();
         gauges.lastVerifiedTime = status.lastVerifiedTime() == null
                 ? Instant.parse(schedule.getMetadata().getCreationTimestamp())
@@ -92,7 +102,43 @@ final class EtcdMetrics {
                 tags,
                 gauges,
                 each -> each.lastRecordedTime);
+        registerGauge(
+                "overdue.seconds",
+                "Time since a snapshot newer than the newest verified one was due",
+                tags,
+                gauges,
+                each -> each.overdue.toSeconds());
+        registerGauge(
+                "blocked",
+                "1 if the schedule is invalid or the location is unusable",
+                tags,
+                gauges,
+                each -> each.blocked ? 1 : 0);
+        registerGauge(
+                "damaged.snapshots",
+                "Snapshots in the location that are damaged",
+                tags,
+                gauges,
+                each -> each.storage.map(StorageStatus::damagedRuns).orElse(0));
+        registerGauge(
+                "unacknowledged.loss",
+                "1 if snapshots have disappeared or been damaged, until that is acknowledged",
+                tags,
+                gauges,
+                each -> each.storage.map(StorageStatus::loss).isPresent() ? 1 : 0);
         return gauges;
+    }
+
+    private void registerGauge(
+            String name, String description, Tags tags, ScheduleGauges gauges, ToDoubleFunction<ScheduleGauges> value) {
+        Gauge.builder(METRIC_PREFIX + name, () -> isStale(gauges) ? Double.NaN : value.applyAsDouble(gauges))
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+
+    private boolean isStale(ScheduleGauges gauges) {
+        return gauges.lastReconcileTime.plus(GAUGE_TTL).isBefore(clock.instant());
     }
 
     private void registerAgeGauge(
@@ -103,8 +149,7 @@ final class EtcdMetrics {
             Function<ScheduleGauges, @Nullable Instant> since) {
         Gauge.builder(METRIC_PREFIX + name, gauges, each -> {
                     Instant time = since.apply(each);
-                    return time == null
-                                    || each.lastReconcileTime.plus(GAUGE_TTL).isBefore(clock.instant())
+                    return time == null || isStale(each)
                             ? Double.NaN
                             : Duration.between(time, clock.instant()).toMillis() / 1000.0;
                 })

@@ -2,6 +2,7 @@ package io.davit.etcd;
 
 import io.davit.etcd.repository.EmbeddedStoreSource;
 import io.davit.locations.command.DataMover;
+import io.davit.locations.health.PersistentFailures;
 import io.davit.locations.location.DefaultLocation;
 import io.davit.locations.location.LocationResolver;
 import io.davit.operator.Events;
@@ -70,7 +71,8 @@ public record EtcdOperators(
                 new EtcdSnapshotScheduleController(
                         new DeltaRecorder(factory, locations, metrics, clock),
                         new SnapshotRetention(api, locations, permit, clock),
-                        metrics),
+                        metrics,
+                        new PersistentFailures(clock)),
                 new EtcdMaintenanceController(factory, clock),
                 new EtcdRestoreController(
                         new QuorumRecovery(client, dataMover, locations, scratchDirectory, permit, clock),

@@ -4,17 +4,22 @@ import static io.davit.operator.Resources.name;
 
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
 import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.backup.StorageStatus;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.DeltaRecorder.RecorderStatus;
+import io.davit.etcd.SnapshotRetention.Contents;
 import io.davit.locations.BackupException;
 import io.davit.locations.FailureCause;
+import io.davit.locations.health.Demand;
+import io.davit.locations.health.LossDetector;
+import io.davit.locations.health.PersistentFailures;
+import io.davit.locations.health.SpecChanges;
 import io.davit.locations.retention.RunOwnership;
 import io.davit.locations.schedule.ScheduleDecision;
 import io.davit.locations.schedule.TimestampSuffix;
 import io.davit.model.cron.CronSchedule;
 import io.davit.model.text.TimeZones;
-import io.davit.operator.Check;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.Now;
@@ -59,16 +64,17 @@ public final class EtcdSnapshotScheduleController {
     private final DeltaRecorder deltaRecorder;
     private final SnapshotRetention retention;
     private final EtcdMetrics metrics;
+    private final PersistentFailures locationFailures;
 
-    EtcdSnapshotScheduleController(DeltaRecorder deltaRecorder, SnapshotRetention retention, EtcdMetrics metrics) {
+    EtcdSnapshotScheduleController(
+            DeltaRecorder deltaRecorder,
+            SnapshotRetention retention,
+            EtcdMetrics metrics,
+            PersistentFailures locationFailures) {
+        this.locationFailures = locationFailures;
         this.deltaRecorder = deltaRecorder;
         this.retention = retention;
         this.metrics = metrics;
-    }
-
-    @Check
-    void schedule(EtcdSnapshotSchedule schedule) {
-        parseCron(schedule);
     }
 
     @Related
@@ -174,6 +180,53 @@ public final class EtcdSnapshotScheduleController {
         }
     }
 
+    /** Changes with the result of any snapshot, but not with its progress. */
+    @External(keep = true, every = "1d", awaited = false)
+    Integer results(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots) {
+        return snapshotsOf(schedule, snapshots).stream()
+                .filter(SnapshotStatus::isFinished)
+                .map(snapshot -> snapshot.getMetadata().getUid() + SnapshotStatus.isVerified(snapshot))
+                .toList()
+                .hashCode();
+    }
+
+    @External(keep = true, every = "1h", awaited = false)
+    Contents contents(EtcdSnapshotSchedule schedule, Integer results, Progress<Contents> background) {
+        return locationFailures.attempt(schedule, () -> retention.readContents(schedule));
+    }
+
+    @Reported
+    Optional<Condition> dataLost(EtcdSnapshotSchedule schedule, Optional<Contents> contents) {
+        return storage(schedule, contents).flatMap(storage -> LossDetector.condition(schedule, storage));
+    }
+
+    /** Stalls a schedule that does not protect its data. Its snapshots continue. */
+    @Reported
+    Optional<Condition> health(
+            EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<Contents> contents, Now now) {
+        locationFailures.requireNone(schedule);
+        storage(schedule, contents).ifPresent(storage -> LossDetector.requireNoLostRuns(schedule, storage));
+        Instant changed = Objects.requireNonNullElse(specChangeTime(schedule, now), Instant.MIN);
+        lastFailure(schedule, snapshots)
+                .filter(last -> SnapshotStatus.finishTime(last).orElseThrow().isAfter(changed))
+                .ifPresent(last -> {
+                    throw new Stalled("SnapshotFailed", describeFailure(last));
+                });
+        return Optional.empty();
+    }
+
+    private static Optional<StorageStatus> storage(EtcdSnapshotSchedule schedule, Optional<Contents> contents) {
+        return contents.map(Contents::storage)
+                .or(() -> Optional.ofNullable(schedule.getStatus()).map(EtcdSnapshotSchedule.Status::storage));
+    }
+
+    private static @Nullable Instant specChangeTime(EtcdSnapshotSchedule schedule, Now now) {
+        return SpecChanges.lastChangeTime(
+                schedule,
+                schedule.getStatus() == null ? null : schedule.getStatus().specChangeTime(),
+                now.instant());
+    }
+
     @Reported
     Optional<Condition> foreignRuns(EtcdSnapshotSchedule schedule, Optional<RunOwnership.ForeignRunsNotice> retention) {
         return retention.flatMap(RunOwnership.ForeignRunsNotice::toCondition);
@@ -185,47 +238,60 @@ public final class EtcdSnapshotScheduleController {
         if (changes.snapshotNeededSince() != null) {
             throw new Waiting("SnapshotNeeded", changes.message()).retryAfter(RESYNC_PERIOD);
         }
-        snapshotsOf(schedule, snapshots).stream()
+        lastFailure(schedule, snapshots).ifPresent(last -> {
+            throw new Waiting("SnapshotFailed", describeFailure(last)).retryAfter(RESYNC_PERIOD);
+        });
+    }
+
+    /** Returns the latest finished snapshot if it has failed. */
+    private static Optional<EtcdSnapshot> lastFailure(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots) {
+        return snapshotsOf(schedule, snapshots).stream()
                 .filter(SnapshotStatus::isFinished)
                 .max(Comparator.comparing(SnapshotStatus::startTime))
-                .filter(last -> !SnapshotStatus.isVerified(last))
-                .ifPresent(last -> {
-                    throw new Waiting(
-                                    "SnapshotFailed",
-                                    "EtcdSnapshot %s failed: %s"
-                                            .formatted(
-                                                    name(last),
-                                                    SnapshotStatus.verifiedCondition(last.getStatus())
-                                                            .getMessage()))
-                            .retryAfter(RESYNC_PERIOD);
-                });
+                .filter(last -> !SnapshotStatus.isVerified(last));
+    }
+
+    private static String describeFailure(EtcdSnapshot snapshot) {
+        return "EtcdSnapshot %s failed: %s"
+                .formatted(
+                        name(snapshot),
+                        SnapshotStatus.verifiedCondition(snapshot.getStatus()).getMessage());
     }
 
     @Reported
     EtcdSnapshotSchedule.Status status(
-            EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<RecorderStatus> changes, Now now) {
+            EtcdSnapshotSchedule schedule,
+            List<EtcdSnapshot> snapshots,
+            Optional<Contents> contents,
+            Optional<RecorderStatus> changes,
+            Now now) {
         List<EtcdSnapshot> owned = snapshotsOf(schedule, snapshots);
         EtcdSnapshotSchedule.Status before = schedule.getStatus();
+        Optional<CronSchedule> valid = validCron(schedule);
+        Optional<CronSchedule> active = valid.filter(_ -> !schedule.getSpec().suspend());
         // A snapshot that could not be created is still due: its time counts as handled only once it exists.
-        Optional<ScheduleDecision> due = Optional.of(evaluateSchedule(schedule, owned, now))
+        Optional<ScheduleDecision> due = valid.map(_ -> evaluateSchedule(schedule, owned, now))
                 .filter(each -> each.start().isEmpty());
         EtcdSnapshotSchedule.Status status = new EtcdSnapshotSchedule.Status(
-                lastVerifiedTime(before, owned),
+                lastVerifiedTime(before, contents, owned),
                 due.map(ScheduleDecision::lastScheduleTime)
                         .filter(last -> !last.equals(creationTime(schedule)))
                         .orElse(before == null ? null : before.lastScheduleTime()),
-                schedule.getSpec().suspend()
-                        ? null
-                        : parseCron(schedule)
-                                .next(
-                                        due.map(ScheduleDecision::lastScheduleTime)
-                                                .orElse(now.instant()),
-                                        now.instant())
-                                .orElse(null),
+                active.flatMap(times -> times.next(
+                                due.map(ScheduleDecision::lastScheduleTime).orElse(now.instant()), now.instant()))
+                        .orElse(null),
                 changes.map(RecorderStatus::revision).orElse(before == null ? null : before.restorableRevision()),
                 (before == null ? 0 : before.missedSnapshots())
-                        + due.map(ScheduleDecision::missedCount).orElse(0L));
-        metrics.updateGauges(schedule, status);
+                        + due.map(ScheduleDecision::missedCount).orElse(0L),
+                storage(schedule, contents).orElse(null),
+                specChangeTime(schedule, now));
+        Demand demand =
+                new Demand(active, creationTime(schedule), !owned.stream().allMatch(SnapshotStatus::isFinished));
+        metrics.updateGauges(
+                schedule,
+                status,
+                demand.overdue(status.lastVerifiedTime(), now),
+                valid.isEmpty() || locationFailures.find(schedule).isPresent());
         return status;
     }
 
@@ -241,11 +307,20 @@ public final class EtcdSnapshotScheduleController {
                         .build());
     }
 
+    /** Also counts the snapshots that have finished since the location was read. */
     private static @Nullable Instant lastVerifiedTime(
-            EtcdSnapshotSchedule.@Nullable Status before, List<EtcdSnapshot> snapshots) {
+            EtcdSnapshotSchedule.@Nullable Status before, Optional<Contents> contents, List<EtcdSnapshot> snapshots) {
+        Instant read = contents.map(Contents::time).orElse(Instant.MIN);
         return Stream.concat(
-                        Stream.ofNullable(before).map(EtcdSnapshotSchedule.Status::lastVerifiedTime),
-                        snapshots.stream().filter(SnapshotStatus::isVerified).map(SnapshotStatus::startTime))
+                        contents.isPresent()
+                                ? contents.stream().map(Contents::lastVerifiedTime)
+                                : Stream.ofNullable(before).map(EtcdSnapshotSchedule.Status::lastVerifiedTime),
+                        snapshots.stream()
+                                .filter(each -> SnapshotStatus.isVerified(each)
+                                        && SnapshotStatus.finishTime(each)
+                                                .filter(read::isAfter)
+                                                .isEmpty())
+                                .map(SnapshotStatus::startTime))
                 .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder())
                 .orElse(null);
@@ -271,6 +346,15 @@ public final class EtcdSnapshotScheduleController {
                         .toList(),
                 snapshots.stream().anyMatch(snapshot -> !SnapshotStatus.isFinished(snapshot)),
                 now);
+    }
+
+    /** An invalid schedule stalls only {@link #next}, so that changes are still recorded and losses reported. */
+    private static Optional<CronSchedule> validCron(EtcdSnapshotSchedule schedule) {
+        try {
+            return Optional.of(parseCron(schedule));
+        } catch (Stalled e) {
+            return Optional.empty();
+        }
     }
 
     private static CronSchedule parseCron(EtcdSnapshotSchedule schedule) {

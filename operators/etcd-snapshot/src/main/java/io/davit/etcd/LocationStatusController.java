@@ -3,7 +3,7 @@ package io.davit.etcd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.davit.crds.backup.BackupLocation;
-import io.davit.locations.FailureCause;
+import io.davit.locations.health.PersistentFailures;
 import io.davit.locations.location.LocationResolver;
 import io.davit.operator.RbacRule;
 import io.davit.operator.Waiting;
@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,10 +46,12 @@ public final class LocationStatusController implements ResourceController {
 
     private final LocationResolver locationResolver;
     private final InstantSource clock;
+    private final PersistentFailures failures;
     private final Map<String, NextCheck> nextCheckByKey = new ConcurrentHashMap<>();
 
     LocationStatusController(LocationResolver locationResolver, InstantSource clock) {
         this.clock = clock;
+        this.failures = new PersistentFailures(clock);
         this.locationResolver = locationResolver;
     }
 
@@ -98,13 +101,13 @@ public final class LocationStatusController implements ResourceController {
 
     private boolean checkAndReportStatus(ClusterClient api, BackupLocation location) {
         BackupLocation.Status status = null;
-        Waiting unready = null;
+        RuntimeException unready = null;
         try {
-            status = locationResolver.check(location);
-        } catch (RuntimeException e) {
-            unready = FailureCause.of(e).toRequeueException(location);
+            status = failures.attempt(location, () -> locationResolver.check(location));
+        } catch (Waiting e) {
+            unready = failures.find(location).map(RuntimeException.class::cast).orElse(e);
         }
-        api.reportStatus(location, status, unready, FIELD_MANAGER, clock.instant());
+        api.reportStatus(location, status, List.of(), unready, FIELD_MANAGER, clock.instant());
         return unready == null;
     }
 

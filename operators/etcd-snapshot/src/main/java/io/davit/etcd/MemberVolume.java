@@ -4,7 +4,9 @@ import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.locations.AccessChecker;
+import io.davit.locations.BackupException;
 import io.davit.locations.command.DataMover;
+import io.davit.locations.command.DiskSpace;
 import io.davit.locations.command.ExecPods;
 import io.davit.locations.command.HelperPod;
 import io.davit.locations.command.HelperPodSpecs;
@@ -147,6 +149,7 @@ final class MemberVolume implements AutoCloseable {
 
     /** Replaces the volume's contents with a member's data directory. */
     void write(Path data) throws IOException {
+        requireCapacity(data);
         runScript("rm -f " + STARTED_MARKER_PREFIX + "* && touch " + startedMarkerFile + " && rm -rf member");
         try (Stream<Path> found = Files.walk(data)) {
             for (Path file : found.filter(Files::isRegularFile).toList()) {
@@ -156,6 +159,22 @@ final class MemberVolume implements AutoCloseable {
             }
         }
         runScript(FIX_PERMISSIONS_SCRIPT);
+    }
+
+    private void requireCapacity(Path data) throws IOException {
+        try (Stream<Path> files = Files.walk(data)) {
+            long lacking = DiskSpace.shortfall(
+                            this::runScript,
+                            "member",
+                            files.mapToLong(file -> file.toFile().length()).sum())
+                    .orElse(0);
+            if (lacking > 0) {
+                throw new BackupException(
+                        "NoSpace",
+                        "PVC %s is %d MiB too small, so its data was kept: expand it"
+                                .formatted(pvcName, Math.ceilDiv(lacking, 1 << 20)));
+            }
+        }
     }
 
     /**

@@ -1,10 +1,13 @@
 package io.davit.etcd;
 
+import io.davit.crds.backup.StorageStatus;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.etcd.repository.SnapshotSeries;
+import io.davit.locations.KeyedLock;
+import io.davit.locations.health.LossDetector;
 import io.davit.locations.location.LocationResolver;
 import io.davit.locations.retention.RetentionPolicy;
 import io.davit.locations.retention.RunOwnership;
@@ -14,11 +17,13 @@ import io.davit.repository.run.Run;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +41,9 @@ final class SnapshotRetention {
     private final LocationResolver locationResolver;
     private final Semaphore snapshotReadPermit;
     private final InstantSource clock;
+
+    /** Keeps a snapshot that is being deleted from counting as lost. */
+    private final KeyedLock seriesLock = new KeyedLock();
 
     /**
      * @param snapshotReadPermit serializes the tasks that read entire snapshots or change logs
@@ -66,6 +74,7 @@ final class SnapshotRetention {
             Set<String> objects = api.list(EtcdSnapshot.class, namespace)
                     .map(snapshot -> snapshot.getMetadata().getUid())
                     .collect(Collectors.toSet());
+            repository.assessDamage(series);
             List<Run> stored = repository.runs(series);
             RunOwnership ownership = RunOwnership.of(
                     stored,
@@ -82,7 +91,10 @@ final class SnapshotRetention {
                                 .objectUid()
                                 .equals(snapshot.getMetadata().getUid()))
                         .forEach(api::delete);
-                EtcdSnapshotRepository.delete(repository, run);
+                seriesLock.callWithLock(series, () -> {
+                    EtcdSnapshotRepository.delete(repository, run);
+                    return run;
+                });
                 LOG.info("Deleted expired snapshot {}", run.id());
             }
             if (!expired.isEmpty()) {
@@ -90,6 +102,36 @@ final class SnapshotRetention {
             }
             mergeChangeLogSegments(repository, ownedSnapshots);
             return ownership.foreignRunsNotice();
+        }
+    }
+
+    /**
+     * What a location holds of one schedule.
+     *
+     * @param time when it was read
+     */
+    record Contents(
+            Instant time, StorageStatus storage, @Nullable Instant lastVerifiedTime) {}
+
+    Contents readContents(EtcdSnapshotSchedule schedule) {
+        String namespace = schedule.getMetadata().getNamespace();
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        try (Repository repository =
+                locationResolver.open(namespace, schedule.getSpec().locationRef())) {
+            String series =
+                    SnapshotSeries.ofSchedule(namespace, schedule.getMetadata().getName());
+            LossDetector.Reading reading =
+                    seriesLock.callWithLock(series, () -> LossDetector.Reading.of(repository, series));
+            return new Contents(
+                    now,
+                    LossDetector.next(
+                            schedule,
+                            schedule.getStatus() == null
+                                    ? null
+                                    : schedule.getStatus().storage(),
+                            reading,
+                            now),
+                    reading.lastVerifiedTime(clock.instant()).orElse(null));
         }
     }
 

@@ -23,7 +23,6 @@ import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.Verification;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,6 +50,9 @@ final class SnapshotTask {
 
     /** How long a verification is valid. Files can become corrupt long after they were written. */
     private static final Duration VERIFICATION_TTL = Duration.ofDays(7);
+
+    /** How long a failed verification is valid. Corrupt files can be recovered from a replica. */
+    private static final Duration FAILURE_TTL = Duration.ofHours(1);
 
     private final EtcdClientFactory clientFactory;
     private final LocationResolver locationResolver;
@@ -155,11 +157,12 @@ final class SnapshotTask {
             if (!hasCurrentVerification(run)) {
                 progress.accept(SnapshotStatus.of(run));
                 if (SnapshotMetadata.of(run).isFromEmbeddedStore()) {
-                    repository.recordVerification(
-                            run.id(), embeddedRepository(repository).verify(run));
+                    recordResult(repository, run, embeddedRepository(repository).verify(run));
                 } else {
-                    repository.recordVerification(run.id(), snapshotRepository.verify(run));
-                    verifyChangeLog(repository, snapshotRepository, run);
+                    recordResult(repository, run, snapshotRepository.verify(run));
+                    if (!run.hasFailedVerification()) {
+                        verifyChangeLog(repository, snapshotRepository, run);
+                    }
                 }
                 run = repository.findRun(run.id()).orElse(run);
                 run.verification()
@@ -249,21 +252,20 @@ final class SnapshotTask {
                 : new Stalled(failureCause.reason(), failureCause.message());
     }
 
-    /** Like {@link #translateException}, and also logs the failure, for work that {@link TaskRetries} does not log. */
-    static RuntimeException logAndTranslate(EtcdException e, HasMetadata resource) {
-        FailureCause failureCause = toFailureCause(e);
-        if (failureCause.retryable()) {
-            return failureCause.toRequeueException(resource);
-        }
-        failureCause.logFailure(resource);
-        return translateException(e);
+    private boolean hasCurrentVerification(Run run) {
+        return run.verification()
+                .filter(test -> test.damage().isPresent()
+                        || test.time()
+                                .plus(test.passed() ? VERIFICATION_TTL : FAILURE_TTL)
+                                .isAfter(clock.instant()))
+                .isPresent();
     }
 
-    private boolean hasCurrentVerification(Run run) {
-        Optional<Verification> test = run.verification();
-        return test.isPresent()
-                && (!test.get().passed()
-                        || test.get().time().plus(VERIFICATION_TTL).isAfter(clock.instant()));
+    /** A repeated failure is not recorded, because it would count as new damage. */
+    private static void recordResult(Repository repository, Run run, Verification result) {
+        if (result.passed() || !run.hasFailedVerification()) {
+            repository.recordVerification(run.id(), result);
+        }
     }
 
     private Run findOrTakeSnapshot(

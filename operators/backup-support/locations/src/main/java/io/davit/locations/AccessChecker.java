@@ -87,20 +87,20 @@ public final class AccessChecker {
                 : new String[0];
         String subjectOption =
                 account.length == 2 ? "--serviceaccount=" + account[0] + ":" + account[1] : "--user=" + user;
+        // A namespace that is created for the sake of a RoleBinding would lack its labels, such as those of Pod
+        // Security.
+        boolean clusterWide = namespace == null || isNamespaceMissing(namespace);
         return new BackupException(
                 "NotAllowed",
-                "%s may not %s. To allow it: %skubectl create %s davit-%s --clusterrole=%s %s%s"
+                "%s may not %s. To allow it: kubectl create %s davit-%s --clusterrole=%s %s%s"
                         .formatted(
                                 user,
                                 description,
-                                namespace != null && isNamespaceMissing(namespace)
-                                        ? "kubectl create namespace " + namespace + " && "
-                                        : "",
-                                namespace == null ? "clusterrolebinding" : "rolebinding",
+                                clusterWide ? "clusterrolebinding" : "rolebinding",
                                 role,
                                 role,
                                 subjectOption,
-                                namespace == null ? "" : " -n " + namespace));
+                                clusterWide ? "" : " -n " + namespace));
     }
 
     /** Returns whether the namespace does not exist; false if the operator is not allowed to check. */

@@ -3,7 +3,7 @@ package io.davit.locations;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a backup or restore fails. The message states the cause and the remedy. */
-public final class BackupException extends RuntimeException {
+public sealed class BackupException extends RuntimeException permits CapacityException {
 
     private static final long serialVersionUID = 1;
 

@@ -5,16 +5,19 @@ import io.davit.backup.content.DataSummary;
 import io.davit.backup.content.RunWarnings;
 import io.davit.backup.content.VolumeCoverage;
 import io.davit.backup.hook.BackupHooks;
+import io.davit.backup.hook.VeleroHooks;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.locations.BackupException;
 import io.davit.locations.command.DataMover;
+import io.davit.locations.command.ExecPods;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;
 import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -75,8 +79,13 @@ public final class BackupCapture {
                 .forEach(source -> scopes.put(
                         source, NamespaceScope.of(source, backupNamespace, () -> api.list(Namespace.class, null))));
         VolumeSelector selector = new VolumeSelector(api, backupNamespace);
-        CaptureResult result =
-                new ObjectCapture(api).capture(scopes, run, context.progressListener(), selector::recordObject);
+        Set<String> podNamespaces = new TreeSet<>();
+        CaptureResult result = new ObjectCapture(api).capture(scopes, run, context.progressListener(), object -> {
+            selector.recordObject(object);
+            if (object.resource().equals("pods")) {
+                podNamespaces.add(String.valueOf(object.namespace()));
+            }
+        });
         Consumer<String> warnings = warning -> RunWarnings.addToMetadata(result.metadata(), warning);
         if (scopes.values().stream().anyMatch(NamespaceScope::isEmpty)) {
             warnings.accept("an item of spec.sources matches no namespace");
@@ -85,7 +94,14 @@ public final class BackupCapture {
         Backup.Snapshots snapshots = Objects.requireNonNullElse(backup.getSpec().snapshots(), Backup.Snapshots.DEFAULT);
         try (VolumeCapture volumes =
                 new VolumeCapture(client, api, data, snapshots, result.metadata(), context.progressListener())) {
-            volumes.prepare(selector.select(sources, scopes));
+            List<SelectedVolume> selected = selector.select(sources, scopes);
+            volumes.prepare(selected);
+            selected.forEach(volume -> podNamespaces.add(volume.path().namespace()));
+            podNamespaces.stream()
+                    .flatMap(namespace -> api.list(Pod.class, namespace))
+                    .filter(pod -> isBackedUp(pod, scopes, selected))
+                    .forEach(pod ->
+                            VeleroHooks.warning(backup, pod.getMetadata()).ifPresent(warnings));
             selector.missingVolumes().forEach(volumes::recordFailedVolume);
             data.setExpectedTransferCount(volumes.pendingCopyCount()
                     + sources.stream()
@@ -113,6 +129,7 @@ public final class BackupCapture {
             List<DataPath> skipped = Stream.concat(omitted.keySet().stream(), volumes.failedVolumes().stream())
                     .toList();
             VolumeCoverage.addToMetadata(result.metadata(), volumes.copiedVolumes(), skipped);
+            VolumeCoverage.addUnusableToMetadata(result.metadata(), selector.unusableVolumes());
             new DataSummary(
                             volumes.copiedVolumes().size(),
                             skipped.size(),
@@ -123,6 +140,18 @@ public final class BackupCapture {
             abort(api, result, backupNamespace, e);
             throw e;
         }
+    }
+
+    /** Returns whether a source selects the pod or one of its volumes. */
+    private static boolean isBackedUp(Pod pod, Map<Source, NamespaceScope> scopes, List<SelectedVolume> volumes) {
+        String namespace = pod.getMetadata().getNamespace();
+        return scopes.entrySet().stream()
+                        .anyMatch(each -> each.getValue().contains(namespace)
+                                && VolumeSelector.matches(each.getKey().selector(), pod))
+                || volumes.stream()
+                        .map(SelectedVolume::path)
+                        .anyMatch(path -> path.namespace().equals(namespace)
+                                && ExecPods.pvcNames(pod).anyMatch(path.name()::equals));
     }
 
     /** Rejects duplicate command names, because a command's output is stored under its name. */

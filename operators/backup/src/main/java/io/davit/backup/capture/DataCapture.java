@@ -7,6 +7,7 @@ import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Hook;
 import io.davit.locations.BackupException;
+import io.davit.locations.CapacityException;
 import io.davit.locations.Disruptions;
 import io.davit.locations.command.AcknowledgedCommand;
 import io.davit.locations.command.DataMover;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the files of volumes and the output of commands to one run. Thread-safe. */
@@ -119,8 +121,12 @@ final class DataCapture {
                 volume.path(), ((ObjectNode) api.toTree(volume.settings())).set("snapshot", snapshot));
     }
 
-    /** Reads the files of the volume itself. */
-    VolumeFileCopy copyFiles(SelectedVolume volume) {
+    /**
+     * Reads the files of the volume itself.
+     *
+     * @param trustHooks false if the hooks were written for a snapshot, and so need not freeze a database
+     */
+    VolumeFileCopy copyFiles(SelectedVolume volume, boolean trustHooks) {
 
         DataPath path = volume.path();
         Optional<Pod> workload = execPods.findPodUsingPvc(path.namespace(), path.name());
@@ -129,8 +135,10 @@ final class DataCapture {
         }
         Pod desired = HelperPodSpecs.buildVolumePod(
                 path.namespace(), dataMoverImage(volume), path.name(), true, workload.orElse(null));
-        VolumeFileCopy.MountMode inUse = preHooks.stream()
-                        .anyMatch(hook -> hook.namespaceOr(backupNamespace).equals(path.namespace()))
+        VolumeFileCopy.MountMode inUse = trustHooks
+                        && preHooks.stream()
+                                .anyMatch(hook ->
+                                        hook.namespaceOr(backupNamespace).equals(path.namespace()))
                 ? VolumeFileCopy.MountMode.FROZEN
                 : VolumeFileCopy.MountMode.LIVE;
         return copyVolume(
@@ -177,7 +185,7 @@ final class DataCapture {
                 bytes -> dataProgress.addTransferredBytes(path, bytes));
         try {
             return Disruptions.retry(
-                    () -> attemptCopy(path, copy, desired, workload, timeout), () -> !dataEntries.hasStream(path));
+                    () -> attemptCopy(volume, copy, desired, workload, timeout), () -> !dataEntries.hasStream(path));
         } catch (BackupException e) {
             if (copy.hasStartedUpload() && Disruptions.isDisruption(e)) {
                 dataEntries.markIncomplete(path);
@@ -189,10 +197,17 @@ final class DataCapture {
     }
 
     private VolumeFileCopy attemptCopy(
-            DataPath path, VolumeFileCopy copy, Pod desired, Optional<Pod> workload, Duration timeout) {
+            SelectedVolume volume, VolumeFileCopy copy, Pod desired, Optional<Pod> workload, Duration timeout) {
+        DataPath path = volume.path();
+        Function<PodUser, HelperPod> start = each -> execPods.start(
+                Boolean.TRUE.equals(volume.settings().runAsWorkloadUser())
+                        ? HelperPodSpecs.withRestrictedSecurityContext(desired, each)
+                        : desired,
+                each,
+                timeout);
         PodUser user = workload.flatMap(pod -> PodUser.of(pod, path.name())).orElse(null);
         try {
-            HelperPod first = execPods.start(desired, Objects.requireNonNullElse(user, PodUser.NOBODY), timeout);
+            HelperPod first = start.apply(Objects.requireNonNullElse(user, PodUser.NOBODY));
             try (VolumeFiles files = new VolumeFiles(client, first)) {
                 if (user != null) {
                     return readFiles(path, copy, files, user);
@@ -203,7 +218,7 @@ final class DataCapture {
                 }
             }
             // Without root, only the files' owner is guaranteed to have read access.
-            HelperPod second = execPods.start(desired, user, timeout);
+            HelperPod second = start.apply(user);
             try (VolumeFiles files = new VolumeFiles(client, second)) {
                 return readFiles(path, copy, files, user);
             }
@@ -219,7 +234,7 @@ final class DataCapture {
                                 path.namespace(), path.name(), pod.getMetadata().getName());
         // Another backup's pod terminates soon, so that case is retried.
         return ExecPods.isHelperPod(pod)
-                ? new BackupException("PodNotStarted", message)
+                ? new CapacityException(CapacityException.Limit.NODES, "PodNotStarted", message)
                 : new BackupException(
                         "VolumeInUse",
                         message

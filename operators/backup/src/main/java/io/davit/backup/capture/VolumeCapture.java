@@ -3,16 +3,18 @@ package io.davit.backup.capture;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.RunWarnings;
+import io.davit.backup.content.VolumeChanges;
+import io.davit.backup.content.VolumeCoverage;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.Backup.VolumeMethod;
 import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.locations.AccessChecker;
 import io.davit.locations.BackupException;
+import io.davit.locations.CapacityException;
 import io.davit.locations.FailureCause;
-import io.davit.locations.command.ExecPods;
+import io.davit.locations.command.ParallelTransfers;
 import io.davit.operator.client.ClusterClient;
-import io.davit.repository.transfer.Parallel;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -22,10 +24,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,13 +44,15 @@ final class VolumeCapture implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCapture.class);
     private static final int MAX_MISSING_VOLUMES = 100;
-    private static final int MAX_QUOTA_ATTEMPTS = 20;
 
     /** A volume that has been neither backed up nor given up. */
     private static final class VolumeTask {
         final SelectedVolume volume;
         VolumeMethod method = VolumeMethod.Files;
         String snapshotClass = "";
+
+        /** Whether its files are copied only because it cannot be cloned. */
+        boolean fallback;
 
         @Nullable
         PendingSnapshot snapshot;
@@ -72,7 +76,7 @@ final class VolumeCapture implements AutoCloseable {
     private final Consumer<String> progressListener;
     private final List<VolumeTask> tasks = new CopyOnWriteArrayList<>();
     private final Set<String> permittedNamespaces = new HashSet<>();
-    private @Nullable Set<String> classesWithUnclaimedVolumes;
+    private final TemporaryVolumes temporaryVolumes;
     private final Backup.Snapshots snapshotSettings;
     private final List<DataPath> copiedVolumes = new CopyOnWriteArrayList<>();
     private final List<DataPath> failedVolumes = new ArrayList<>();
@@ -88,6 +92,7 @@ final class VolumeCapture implements AutoCloseable {
             ObjectNode runMetadata,
             Consumer<String> progressListener) {
         this.api = api;
+        this.temporaryVolumes = new TemporaryVolumes(api);
         this.snapshotter = new CsiSnapshotter(client, api);
         this.accessChecker = new AccessChecker(client);
         this.dataCapture = dataCapture;
@@ -116,7 +121,8 @@ final class VolumeCapture implements AutoCloseable {
                         volume.pvc(), Objects.requireNonNullElse(snapshotSettings.classNames(), List.of()));
         if (snapshotClass.isPresent()) {
             task.snapshotClass = snapshotClass.get();
-            task.method = Objects.requireNonNullElse(requested, VolumeMethod.Snapshot);
+            task.method = Objects.requireNonNullElse(
+                    requested, volume.isDiscovered() ? VolumeMethod.SnapshotCopy : VolumeMethod.Snapshot);
         }
         boolean block = "Block".equals(volume.pvc().getSpec().getVolumeMode());
         if (block && task.method == VolumeMethod.SnapshotCopy && volume.isDiscovered()) {
@@ -144,10 +150,14 @@ final class VolumeCapture implements AutoCloseable {
             permittedNamespaces.add(volume.path().namespace());
         }
         if (task.method == VolumeMethod.SnapshotCopy) {
-            if (classesWithUnclaimedVolumes == null) {
-                classesWithUnclaimedVolumes = VolumeClone.classesWithUnclaimedVolumes(api);
-            }
-            VolumeClone.requireCloneable(api, volume, classesWithUnclaimedVolumes);
+            VolumeClone.findObstacle(volume, temporaryVolumes).ifPresent(obstacle -> {
+                if (requested != null) {
+                    throw new BackupException("CloneNotPossible", obstacle);
+                }
+                task.method = VolumeMethod.Files;
+                task.fallback = true;
+                warn("falling back to Files, which is not a point-in-time copy, because " + obstacle);
+            });
         }
     }
 
@@ -186,7 +196,7 @@ final class VolumeCapture implements AutoCloseable {
                 task -> {
                     progressListener.accept(
                             "backing up volume " + task.volume.path().name());
-                    task.fileCopy = dataCapture.copyFiles(task.volume);
+                    task.fileCopy = dataCapture.copyFiles(task.volume, !task.fallback);
                 });
     }
 
@@ -200,6 +210,13 @@ final class VolumeCapture implements AutoCloseable {
                 task.fileCopy.finish(api).forEach(this::warn);
             }
             copiedVolumes.add(task.volume.path());
+            synchronized (this) {
+                VolumeChanges.describe(
+                        runMetadata,
+                        task.volume.path(),
+                        task.volume.pvc().getMetadata().getUid(),
+                        task.fileCopy == null ? OptionalLong.empty() : OptionalLong.of(task.fileCopy.bytes()));
+            }
             finishTask(task);
         });
     }
@@ -239,78 +256,38 @@ final class VolumeCapture implements AutoCloseable {
                 runMetadata,
                 failedVolumes.size() <= MAX_MISSING_VOLUMES
                         ? new MissingResource(volume.toString(), cause)
-                        : new MissingResource("volumes/*", "more volumes failed than can be listed"));
+                        : new MissingResource(
+                                VolumeCoverage.UNLISTED_VOLUMES, "more volumes failed than can be listed"));
     }
 
-    /** A quota or a node may have capacity for only one data mover or clone, so volumes that found none are repeated one by one. */
     private void runStepInParallel(List<VolumeTask> candidates, Consumer<VolumeTask> step) {
-        List<VolumeTask> all = List.copyOf(candidates);
-        if (dataCapture.parallelism() == 1 || all.size() == 1) {
-            runStep(all, step);
-            return;
-        }
-        List<VolumeTask> deferred = new CopyOnWriteArrayList<>();
-        Parallel.forEach(
+        ParallelTransfers.run(
                 dataCapture.parallelism(),
-                all,
-                task -> runStep(List.of(task), _ -> {
-                    if (!tryStep(task, step, VolumeCapture::isOutOfCapacity)) {
-                        deferred.add(task);
-                    }
-                }));
-
-        // Existing clones come first, because they hold the quota that the others need.
-        deferred.sort(Comparator.comparing(task -> task.clone == null));
-        Set<String> full = new HashSet<>();
-        runStep(deferred, task -> {
-            String namespace = task.volume.path().namespace();
-            // The quota controller takes a moment to notice a deletion.
-            for (int attempts = 0; attempts < MAX_QUOTA_ATTEMPTS && !full.contains(namespace); attempts++) {
-                if (tryStep(task, step, VolumeCapture::exceedsQuota)) {
-                    return;
-                }
-                ExecPods.sleepPollInterval();
-            }
-            full.add(namespace);
-            step.accept(task);
-        });
-    }
-
-    /** Returns false if the step has failed in the expected way. */
-    private static boolean tryStep(VolumeTask task, Consumer<VolumeTask> step, Predicate<FailureCause> expected) {
-        try {
-            step.accept(task);
-            return true;
-        } catch (BackupException | KubernetesClientException e) {
-            if (!expected.test(FailureCause.of(e))) {
-                throw e;
-            }
-            return false;
-        }
-    }
-
-    private static boolean isOutOfCapacity(FailureCause cause) {
-        return exceedsQuota(cause)
-                || (cause.reason().equals("PodNotStarted") && !cause.message().contains("Image"));
-    }
-
-    private static boolean exceedsQuota(FailureCause cause) {
-        return Set.of("PodRejected", "Forbidden").contains(cause.reason())
-                && cause.message().contains("exceeded quota");
+                List.copyOf(candidates),
+                // Existing clones come first, because they hold the quota that the others need.
+                Comparator.comparing(task -> task.clone == null),
+                task -> runStep(List.of(task), step),
+                this::giveUp);
     }
 
     private void runStep(List<VolumeTask> candidates, Consumer<VolumeTask> step) {
         for (VolumeTask task : candidates.stream().filter(tasks::contains).toList()) {
             try {
                 step.accept(task);
+            } catch (CapacityException e) {
+                throw e;
             } catch (BackupException | KubernetesClientException e) {
-                if (isFatal(task.volume, e)) {
-                    throw e;
-                }
-                recordFailedVolume(task.volume.path(), FailureCause.describe(e));
-                finishTask(task);
+                giveUp(task, e);
             }
         }
+    }
+
+    private void giveUp(VolumeTask task, RuntimeException failure) {
+        if (isFatal(task.volume, failure)) {
+            throw failure;
+        }
+        recordFailedVolume(task.volume.path(), FailureCause.describe(failure));
+        finishTask(task);
     }
 
     private boolean isFatal(SelectedVolume volume, RuntimeException failure) {

@@ -2,7 +2,8 @@ package io.davit.backup.capture;
 
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
-import io.davit.locations.BackupException;
+import io.davit.locations.CapacityException;
+import io.davit.locations.FailureCause;
 import io.davit.locations.command.HelperPodSpecs;
 import io.davit.locations.command.PodPlacement;
 import io.davit.operator.client.ClusterClient;
@@ -13,13 +14,11 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
-import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,30 +41,43 @@ final class VolumeClone {
         this.name = snapshot.name();
         Quantity size = requiredSize(
                 sourceVolume.pvc(), snapshot.awaitReady().path("restoreSize").asText("0"));
-        api.create(new PersistentVolumeClaimBuilder()
-                .withNewMetadata()
-                .withNamespace(sourceVolume.path().namespace())
-                .withName(name)
-                .addToLabels(VolumeSnapshots.BACKUP_SNAPSHOT_LABEL, "true")
-                .addNewOwnerReference()
-                .withApiVersion(VolumeSnapshots.API_VERSION)
-                .withKind("VolumeSnapshot")
-                .withName(name)
-                .withUid(snapshot.uid())
-                .endOwnerReference()
-                .endMetadata()
-                .withNewSpec()
-                .withStorageClassName(cloneStorageClassName(sourceVolume))
-                // One data mover may still be terminating when the next one starts.
-                .withAccessModes(sourceVolume.pvc().getSpec().getAccessModes().stream()
-                        .map(mode -> mode.equals("ReadWriteOncePod") ? "ReadWriteOnce" : mode)
-                        .toList())
-                .withNewDataSource(VolumeSnapshots.GROUP, "VolumeSnapshot", name)
-                .withNewResources()
-                .addToRequests(STORAGE_RESOURCE, size)
-                .endResources()
-                .endSpec()
-                .build());
+        create(
+                api,
+                new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
+                        .withNamespace(sourceVolume.path().namespace())
+                        .withName(name)
+                        .addToLabels(VolumeSnapshots.BACKUP_SNAPSHOT_LABEL, "true")
+                        .addNewOwnerReference()
+                        .withApiVersion(VolumeSnapshots.API_VERSION)
+                        .withKind("VolumeSnapshot")
+                        .withName(name)
+                        .withUid(snapshot.uid())
+                        .endOwnerReference()
+                        .endMetadata()
+                        .withNewSpec()
+                        .withStorageClassName(cloneStorageClassName(sourceVolume))
+                        // One data mover may still be terminating when the next one starts.
+                        .withAccessModes(sourceVolume.pvc().getSpec().getAccessModes().stream()
+                                .map(mode -> mode.equals("ReadWriteOncePod") ? "ReadWriteOnce" : mode)
+                                .toList())
+                        .withNewDataSource(VolumeSnapshots.GROUP, "VolumeSnapshot", name)
+                        .withNewResources()
+                        .addToRequests(STORAGE_RESOURCE, size)
+                        .endResources()
+                        .endSpec()
+                        .build());
+    }
+
+    private static void create(ClusterClient api, PersistentVolumeClaim clone) {
+        try {
+            api.create(clone);
+        } catch (KubernetesClientException e) {
+            String message = FailureCause.describe(e);
+            throw e.getCode() == 403 && CapacityException.isQuotaRejection(message)
+                    ? new CapacityException(CapacityException.Limit.QUOTA, "Forbidden", message)
+                    : e;
+        }
     }
 
     private static String cloneStorageClassName(SelectedVolume volume) {
@@ -87,37 +99,12 @@ final class VolumeClone {
                 .orElseThrow();
     }
 
-    /** Returns the names of the StorageClasses that have an unclaimed PV. */
-    static Set<String> classesWithUnclaimedVolumes(ClusterClient api) {
-        return api.list(PersistentVolume.class, null)
-                .filter(volume -> volume.getSpec().getClaimRef() == null && !volume.isMarkedForDeletion())
-                .flatMap(volume -> Stream.ofNullable(volume.getSpec().getStorageClassName()))
-                .collect(Collectors.toSet());
-    }
-
-    /**
-     * Checks that a clone would get a new volume, and that this volume would be deleted with it.
-     *
-     * @param withUnclaimed see {@link #classesWithUnclaimedVolumes}
-     */
-    static void requireCloneable(ClusterClient api, SelectedVolume volume, Set<String> withUnclaimed) {
-        String name = cloneStorageClassName(volume);
-        Optional<StorageClass> storageClass = api.get(StorageClass.class, null, name);
-        String blocker;
-        if (storageClass.isEmpty()) {
-            blocker = "does not exist";
-        } else if ("Retain".equals(storageClass.get().getReclaimPolicy())) {
-            blocker = "has the reclaim policy Retain, so each run would leave a volume behind";
-        } else if (withUnclaimed.contains(name)) {
-            // Kubernetes binds a PVC to a matching PV regardless of its data source.
-            blocker = "has an unclaimed PV, which could be bound instead of a clone";
-        } else {
-            return;
-        }
-        throw new BackupException(
-                "CloneNotPossible",
-                "%s cannot be cloned: StorageClass %s %s. Set cloneStorageClassName, or use another method"
-                        .formatted(volume, name, blocker));
+    /** Returns why the volume cannot be cloned, and the remedy. */
+    static Optional<String> findObstacle(SelectedVolume volume, TemporaryVolumes temporaryVolumes) {
+        return temporaryVolumes
+                .findObstacle(cloneStorageClassName(volume))
+                .map(cause -> "%s cannot be cloned: %s. Set cloneStorageClassName, or use another method"
+                        .formatted(volume, cause));
     }
 
     /**

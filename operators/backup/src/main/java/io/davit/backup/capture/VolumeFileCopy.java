@@ -18,6 +18,7 @@ import io.davit.repository.restic.ResticRepositoryView;
 import io.davit.repository.restic.VolumeWriter;
 import io.davit.repository.restic.format.FormatException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +38,9 @@ final class VolumeFileCopy {
         FROZEN,
         LIVE
     }
+
+    /** How often all files of a clone are read, because only sizes and modification times show its changes. */
+    private static final Duration CLONE_REREAD_PERIOD = Duration.ofDays(7);
 
     private final SelectedVolume volume;
     private final DataPath path;
@@ -67,6 +71,11 @@ final class VolumeFileCopy {
         this.dataEntries = dataEntries;
         this.resticTransfer = new ResticTransfer(dataMover);
         this.position = new TransferOffsetTracker(progress);
+    }
+
+    /** Returns the size of the copied files. */
+    long bytes() {
+        return uploadResult.map(Restic.Result::bytes).orElseGet(position::position);
     }
 
     boolean hasStartedUpload() {
@@ -111,7 +120,8 @@ final class VolumeFileCopy {
 
     private Optional<ResticRepositoryView> openRepositoryView() {
         volumeWriter = volumeWriter.or(() -> dataEntries.beginVolume(path));
-        return volumeWriter.map(VolumeWriter::openView);
+        return volumeWriter.map(writer ->
+                mountMode == MountMode.CLONE ? writer.openRereadingView(CLONE_REREAD_PERIOD) : writer.openView());
     }
 
     /** Adds the files to the run, and returns warnings. This needs neither the data mover nor the application to be frozen. */
@@ -140,7 +150,7 @@ final class VolumeFileCopy {
     private BackupException databaseInUseException(String problem) {
         return new BackupException(
                 "DatabaseInUse",
-                "%s %s: back it up with a dump command or from a snapshot, or freeze it with a pre hook"
+                "%s %s: back it up with a dump command that lists it in claimNames, or from a snapshot, or freeze it with a pre hook"
                         .formatted(volume, problem));
     }
 }

@@ -3,9 +3,9 @@ package io.davit.backup.capture;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
+import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.Backup.Volume;
-import io.davit.crds.backup.Backup.VolumeMethod;
 import io.davit.crds.backup.Backup.Volumes;
 import io.davit.locations.BackupException;
 import io.davit.locations.command.ExecPods;
@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +39,7 @@ final class VolumeSelector {
     private final Map<DataPath, SelectedVolume> selectedVolumes = new LinkedHashMap<>();
     private final Map<DataPath, String> omittedVolumes = new LinkedHashMap<>();
     private final Map<DataPath, String> missingVolumes = new LinkedHashMap<>();
+    private final Set<DataPath> unusableVolumes = new LinkedHashSet<>();
 
     /**
      * @param backupNamespace the Backup's namespace
@@ -68,6 +70,7 @@ final class VolumeSelector {
                 discoverVolumes(source, source.volumes(), scope);
             }
         });
+        sources.stream().flatMap(source -> Stream.ofNullable(source.command())).forEach(this::deselectCoveredVolumes);
         missingVolumes.keySet().removeAll(selectedVolumes.keySet());
         omittedVolumes.keySet().removeAll(missingVolumes.keySet());
         omittedVolumes.keySet().removeAll(selectedVolumes.keySet());
@@ -79,9 +82,26 @@ final class VolumeSelector {
         return omittedVolumes;
     }
 
+    /** Returns the omitted PVCs that would be selected if they were not pending or terminating. */
+    List<DataPath> unusableVolumes() {
+        return unusableVolumes.stream().filter(omittedVolumes::containsKey).toList();
+    }
+
     /** Returns the PVCs that pods of the backup use, and that are neither selected nor deliberately excluded. */
     Map<DataPath, String> missingVolumes() {
         return missingVolumes;
+    }
+
+    private void deselectCoveredVolumes(Backup.Command dump) {
+        for (String name : Objects.requireNonNullElse(dump.claimNames(), List.<String>of())) {
+            DataPath path = new DataPath(
+                    DataPath.VOLUMES_KIND, Objects.requireNonNullElse(dump.namespace(), backupNamespace), name);
+            selectedVolumes
+                    .values()
+                    .removeIf(volume -> volume.isDiscovered() && volume.path().equals(path));
+            missingVolumes.remove(path);
+            omittedVolumes.remove(path);
+        }
     }
 
     private void add(SelectedVolume volume) {
@@ -112,9 +132,10 @@ final class VolumeSelector {
                             path.namespace(),
                             path.name(),
                             volumes.image(),
-                            Objects.requireNonNullElse(volumes.method(), VolumeMethod.SnapshotCopy),
+                            volumes.method(),
                             volumes.cloneStorageClassName(),
-                            volumes.excludedPaths());
+                            volumes.excludedPaths(),
+                            volumes.runAsWorkloadUser());
                     Optional<String> exclusion = exclusionReason(pvc, volumes);
                     Optional<String> reason = exclusion.or(() -> skipReason(pvc, source));
                     if (reason.isEmpty()) {
@@ -127,6 +148,9 @@ final class VolumeSelector {
                                         .formatted(path.namespace(), path.name(), reason.get()));
                     } else if (matches(source.selector(), pvc)) {
                         omittedVolumes.put(path, reason.get());
+                        if (exclusion.isEmpty()) {
+                            unusableVolumes.add(path);
+                        }
                     }
                 });
     }
@@ -165,7 +189,7 @@ final class VolumeSelector {
                 : Optional.of("it is not bound to a volume");
     }
 
-    private static boolean matches(@Nullable LabelSelector selector, HasMetadata object) {
+    static boolean matches(@Nullable LabelSelector selector, HasMetadata object) {
         return selector == null
                 || LabelSelectors.matches(selector, object.getMetadata().getLabels());
     }

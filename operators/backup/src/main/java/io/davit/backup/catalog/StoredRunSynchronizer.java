@@ -3,6 +3,7 @@ package io.davit.backup.catalog;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.StoredRun;
 import io.davit.locations.FailureCause;
+import io.davit.locations.KeyedLock;
 import io.davit.locations.location.LocationResolver;
 import io.davit.operator.RbacRule;
 import io.davit.operator.Resources;

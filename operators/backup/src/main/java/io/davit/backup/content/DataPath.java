@@ -2,6 +2,8 @@ package io.davit.backup.content;
 
 import io.davit.repository.restic.StoredVolume;
 import io.davit.repository.run.Run;
+import io.davit.repository.run.RunReader;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,6 +28,23 @@ public record DataPath(String kind, String namespace, String name) {
                 && parts[3].equals(DESCRIPTOR_FILE)
                 && (parts[0].equals(VOLUMES_KIND) || parts[0].equals(COMMANDS_KIND));
         return described ? Optional.of(new DataPath(parts[0], parts[1], parts[2])) : Optional.empty();
+    }
+
+    /** Parses the form of {@link #toString}; empty for any other string. */
+    public static Optional<DataPath> parse(String name) {
+        return parseDescriptorPath(name + "/" + DESCRIPTOR_FILE);
+    }
+
+    /** Returns the volumes and dumps of a run, sorted. */
+    public static List<DataPath> listAll(RunReader run) {
+        try (var entries = run.entries()) {
+            return entries.flatMap(entry -> parseDescriptorPath(entry.path()).stream())
+                    .toList();
+        }
+    }
+
+    public boolean isVolume() {
+        return kind.equals(VOLUMES_KIND);
     }
 
     static boolean isVolumeArchive(String path) {

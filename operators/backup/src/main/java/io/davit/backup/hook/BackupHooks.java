@@ -168,7 +168,7 @@ public final class BackupHooks {
         return done;
     }
 
-    private static List<Hook> hooksForPhase(Backup backup, Function<Backup.Hooks, @Nullable List<Hook>> phase) {
+    static List<Hook> hooksForPhase(Backup backup, Function<Backup.Hooks, @Nullable List<Hook>> phase) {
         return Optional.ofNullable(backup.getSpec().hooks()).map(phase).orElse(List.of());
     }
 }

@@ -24,6 +24,10 @@ public final class TransferOffsetTracker implements LongConsumer {
         }
     }
 
+    public long position() {
+        return maxPosition;
+    }
+
     /** Returns a stream that reports its position. */
     public InputStream countingStream(InputStream data) {
         return new FilterInputStream(data) {

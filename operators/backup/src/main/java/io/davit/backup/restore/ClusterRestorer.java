@@ -19,8 +19,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -98,10 +98,21 @@ public final class ClusterRestorer {
         if (!dryRun && awaitTerminatingNamespaces(planned, clusterObjects, initialProgress)) {
             planned = plan.planAll(run);
         }
-        List<DataPath> paths = selectDataPathsToRestore(data.keySet(), planned, restoreFilter);
+        RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), maxListedChanges, progress);
+        Set<String> objects =
+                planned.stream().map(each -> each.sourcePath().toString()).collect(Collectors.toSet());
+        Map<DataPath, String> missingVolumes = MissingVolumes.of(run, restoreFilter, objects, restoreProgress::warn);
+        List<DataPath> paths = data.keySet().stream()
+                .sorted()
+                .flatMap(entry -> DataPath.parseDescriptorPath(entry).stream())
+                .filter(path -> restoreFilter.includes(path, objects) && !missingVolumes.containsKey(path))
+                .toList();
         UnmatchedFilters.requireNamedObjectsExist(restoreFilter, planned, paths);
         hooks.requireRunnable(targetNamespaces(planned, paths, restoreFilter));
-        RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), maxListedChanges, progress);
+        planned.stream()
+                .filter(each -> each.action() == Action.SKIP
+                        && each.targetPath().resource().equals("namespaces"))
+                .forEach(each -> warnOfMissingLabels(each, objectPreparer, clusterObjects, restoreProgress));
         MissingResources.read(run.run())
                 .forEach(missing ->
                         restoreProgress.warn("the backup is partial, without %s: %s; an earlier run may have them"
@@ -140,6 +151,7 @@ public final class ClusterRestorer {
                 transfer,
                 migration,
                 dryRun);
+        missingVolumes.forEach(dataRestorer::recordMissingVolume);
         RestorableVolumes volumes = RestorableVolumes.of(paths, dataRestorer::snapshotSize, name, uid);
         planned = planned.stream()
                 .map(each -> volumes.omitPvIfReplaced(each, objectPreparer))
@@ -191,16 +203,18 @@ public final class ClusterRestorer {
         }
     }
 
-    private static List<DataPath> selectDataPathsToRestore(
-            Set<String> data, List<PlannedAction> planned, RestoreFilter restoreFilter) {
-        Set<String> objects =
-                planned.stream().map(each -> each.sourcePath().toString()).collect(Collectors.toSet());
-        return data.stream()
-                .sorted()
-                .map(DataPath::parseDescriptorPath)
-                .flatMap(Optional::stream)
-                .filter(path -> restoreFilter.includes(path, objects))
-                .toList();
+    /** The labels of a namespace enforce Pod Security, and select NetworkPolicies and sidecars. */
+    private static void warnOfMissingLabels(
+            PlannedAction namespace, ObjectPreparer preparer, ClusterObjectClient cluster, RestoreProgress progress) {
+        Set<String> labels = new TreeSet<>();
+        preparer.prepare(namespace, _ -> {}).at("/metadata/labels").fieldNames().forEachRemaining(labels::add);
+        cluster.get(namespace.targetPath()).ifPresent(live -> labels.removeIf(live.at("/metadata/labels")::has));
+        if (!labels.isEmpty()) {
+            progress.warn(
+                    namespace.targetPath(),
+                    "exists without the labels %s: add them, or set conflictPolicies: {namespaces: Update}"
+                            .formatted(labels));
+        }
     }
 
     /** Waits for terminating namespaces to be deleted, because nothing can be created in them. */

@@ -57,6 +57,13 @@ final class DataMoverPlacement {
         this.volumeConsumers = volumeConsumers;
     }
 
+    Set<String> findPvcsMountedWith(DataPath volume) {
+        return volumeConsumers
+                .findConsumer(volume.namespace(), volume.name())
+                .map(workload -> PvcReferences.findPvcsMountedWith(workload, volume.name()))
+                .orElse(Set.of(volume.name()));
+    }
+
     void applyConstraints(PodSpec moverSpec, DataPath volume, PersistentVolumeClaim pvc) {
         JsonNode workload =
                 volumeConsumers.findConsumer(volume.namespace(), volume.name()).orElse(null);
@@ -186,6 +193,7 @@ final class DataMoverPlacement {
         return Optional.ofNullable(
                         pvc.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_ON_NODE_ANNOTATION))
                 .filter(_ -> execPods.findPodUsingPvc(pvc.getMetadata().getNamespace(), name)
+                        .filter(pod -> !ExecPods.isHelperPod(pod))
                         .isEmpty())
                 .flatMap(node -> volumeConsumers
                         .findConsumer(backedUpNamespace, name)

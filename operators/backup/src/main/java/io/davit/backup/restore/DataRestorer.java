@@ -1,10 +1,8 @@
 package io.davit.backup.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectJson;
-import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.TruncatedArchives;
 import io.davit.backup.content.VolumeArchive;
 import io.davit.backup.migration.Migration;
@@ -14,6 +12,7 @@ import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.locations.BackupException;
+import io.davit.locations.CapacityException;
 import io.davit.locations.Disruptions;
 import io.davit.locations.FailureCause;
 import io.davit.locations.command.AcknowledgedCommand;
@@ -21,12 +20,12 @@ import io.davit.locations.command.DataMover;
 import io.davit.locations.command.ExecPods;
 import io.davit.locations.command.HelperPod;
 import io.davit.locations.command.HelperPodSpecs;
+import io.davit.locations.command.ParallelTransfers;
 import io.davit.locations.command.PodContainer;
 import io.davit.locations.command.PodUser;
 import io.davit.locations.command.ResticTransfer;
 import io.davit.locations.command.RunningCommand;
 import io.davit.locations.command.Tar;
-import io.davit.locations.command.VolumeFiles;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.restic.StoredVolume;
@@ -40,14 +39,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +57,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Restores the files of volumes and runs restore commands.
  *
- * <p>Data in use is overwritten only if the policy says so: by default, files are written only to PVCs that the restore
- * created, and commands run only in pods started since. Files are never written while a pod mounts the volume, and no
+ * <p>Data in use is overwritten only if the policy says so: by default, files are written only to empty
+ * volumes, and commands run only in pods started since. Files are never written while a pod mounts the volume, and no
  * workload is restored onto a volume whose files are missing.
  */
 final class DataRestorer {
@@ -66,9 +68,11 @@ final class DataRestorer {
     private final KubernetesClient client;
     private final ClusterClient api;
     private final ExecPods execPods;
-    private final DataMoverPlacement placement;
+    private final RestoreMovers movers;
+    private final VolumeMarks marks;
+    private final VolumeFiller filler;
     private final SnapshotRestorer snapshotRestorer;
-    private final String restoreUid;
+
     private final RunReader runReader;
     private final Map<String, Entry> dataEntriesByPath;
     private final RestoreFilter restoreFilter;
@@ -77,13 +81,13 @@ final class DataRestorer {
     private final Migration migration;
     private final boolean dryRun;
 
-    /** Volumes whose restore failed and left them empty or incomplete. */
-    private final List<DataPath> incompletePaths = new ArrayList<>();
+    /** The volumes whose requested data is not there. */
+    private final Set<DataPath> incompletePaths = new CopyOnWriteArraySet<>();
 
     /** The first failure in each target namespace. */
-    private final Map<String, DataPath> firstFailureByNamespace = new HashMap<>();
+    private final Map<String, DataPath> firstFailureByNamespace = new ConcurrentHashMap<>();
 
-    private final Map<DataPath, FileSource> fileSourcesByPath = new HashMap<>();
+    private final Map<DataPath, FileSource> fileSourcesByPath = new ConcurrentHashMap<>();
 
     DataRestorer(
             KubernetesClient client,
@@ -101,9 +105,11 @@ final class DataRestorer {
         this.client = client;
         this.api = api;
         this.execPods = execPods;
-        this.placement = placement;
+        this.marks = new VolumeMarks(api, runReader.run().id(), restoreUid);
+        this.movers = new RestoreMovers(client, execPods, placement, marks);
+        this.filler = new VolumeFiller(execPods, movers, marks, runReader.run());
         this.snapshotRestorer = new SnapshotRestorer(api);
-        this.restoreUid = restoreUid;
+
         this.runReader = runReader;
         this.dataEntriesByPath = dataEntriesByPath;
         this.restoreFilter = restoreFilter;
@@ -129,6 +135,9 @@ final class DataRestorer {
                     DataPath.VOLUMES_KIND,
                     String.valueOf(object.sourcePath().namespace()),
                     object.sourcePath().name());
+            if (object.action() == Action.CREATE && incompletePaths.contains(path)) {
+                return Optional.of("it would be empty: see the failure of " + path);
+            }
             return object.action() == Action.CREATE && data.contains(path) && !isSnapshot(path)
                     ? inUseReason(namespace, path.name(), dryRun ? Duration.ZERO : POD_WAIT_TIMEOUT)
                     : Optional.empty();
@@ -149,27 +158,63 @@ final class DataRestorer {
 
     private Optional<String> inUseReason(String namespace, String pvc, Duration timeout) {
         return execPods.findBlockingPod(namespace, pvc, timeout)
-                .map(pod ->
-                        "pod %s/%s uses PVC %s, and must not run while its files are restored: stop it, such as with kubectl scale --replicas=0, then restore again"
-                                .formatted(namespace, pod.getMetadata().getName(), pvc));
+                .map(pod -> VolumeFiller.inUse(pod, pvc).getMessage());
+    }
+
+    /** Fails a volume that the run lacks, unless its original PVC still exists. */
+    void recordMissingVolume(DataPath path, String cause) {
+        if (findPvc(path)
+                        .filter(pvc -> filler.isOriginal(pvc)
+                                && !pvc.isMarkedForDeletion()
+                                && !VolumeMarks.isPartlyWritten(pvc))
+                        .isEmpty()
+                || restoreFilter.dataConflictPolicy(path) == ConflictPolicy.Recreate) {
+            incompletePaths.add(path);
+            recordFailure(
+                    path,
+                    "the run lacks its data (%s): restore another run, or accept that with excludedResources: [%s]"
+                            .formatted(cause, path));
+        }
     }
 
     void restoreVolumes(List<DataPath> data, Restore restore) {
         Set<String> done = previouslyRestoredPaths(restore);
-        // Snapshots come first, because a data mover waits for all volumes of its workload.
-        for (DataPath path : data.stream()
-                .sorted(Comparator.comparing(each -> !isSnapshot(each)))
-                .toList()) {
-            if (path.kind().equals(DataPath.VOLUMES_KIND)) {
-                if (done.contains(path.toString())) {
-                    restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
-                } else {
-                    restoreProgress.beginStep("restoring " + path);
-                    incompletePaths.add(path);
-                    runAndRecordFailure(path, () -> restoreVolume(path));
-                }
+        Map<String, Deque<DataPath>> groups = new LinkedHashMap<>();
+        for (DataPath path : data.stream().filter(DataPath::isVolume).toList()) {
+            if (done.contains(path.toString())) {
+                restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
                 transferTracker.finish(path);
+            } else if (dryRun || isSnapshot(path)) {
+                // Snapshots come first, because a data mover waits for all volumes of its workload.
+                restoreGroups(List.of(new ArrayDeque<>(List.of(path))));
+            } else {
+                groups.computeIfAbsent(movers.groupOf(path), _ -> new ArrayDeque<>())
+                        .add(path);
             }
+        }
+        restoreGroups(List.copyOf(groups.values()));
+    }
+
+    /** Restores the groups in parallel, and the volumes of each in turn. */
+    private void restoreGroups(List<Deque<DataPath>> groups) {
+        groups.forEach(incompletePaths::addAll);
+        ParallelTransfers.run(
+                execPods.dataMover().parallelism(),
+                groups,
+                Comparator.comparing(group -> group.getFirst().toString()),
+                this::restoreGroup,
+                (group, failure) -> group.forEach(path -> {
+                    recordFailure(path, FailureCause.describe(failure));
+                    transferTracker.finish(path);
+                }));
+    }
+
+    private void restoreGroup(Deque<DataPath> remaining) {
+        while (!remaining.isEmpty()) {
+            DataPath path = remaining.getFirst();
+            restoreProgress.beginStep("restoring " + path);
+            runAndRecordFailure(path, () -> restoreVolume(path));
+            transferTracker.finish(remaining.removeFirst());
         }
     }
 
@@ -243,6 +288,9 @@ final class DataRestorer {
             if (Disruptions.isDisruption(e)) {
                 throw new BackupException(Disruptions.DISRUPTED_REASON, path + ": " + FailureCause.describe(e), e);
             }
+            if (e instanceof CapacityException full && path.isVolume()) {
+                throw full;
+            }
             if (e instanceof BackupException denied && denied.reason().equals("NotAllowed")) {
                 throw denied;
             }
@@ -250,74 +298,71 @@ final class DataRestorer {
         }
     }
 
+    private Optional<PersistentVolumeClaim> findPvc(DataPath path) {
+        return api.get(PersistentVolumeClaim.class, restoreFilter.targetNamespace(path.namespace()), path.name());
+    }
+
     private void restoreVolume(DataPath path) throws IOException {
-        String namespace = restoreFilter.targetNamespace(path.namespace());
-        PersistentVolumeClaim pvc = client.persistentVolumeClaims()
-                .inNamespace(namespace)
-                .withName(path.name())
-                .get();
-        if (pvc == null) {
-            if (dryRun) {
-                incompletePaths.remove(path);
-                restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
-            } else {
-                recordFailure(path, "its PVC does not exist: create it, or include it in the restore");
+        PersistentVolumeClaim pvc = findPvc(path).orElse(null);
+        if (dryRun) {
+            previewVolume(path, pvc);
+        } else if (pvc == null) {
+            throw new IOException("its PVC does not exist: create it, or include it in the restore");
+        } else if (marks.isDone(pvc)) {
+            recordRestored(path, List.of());
+        } else if (isSnapshot(path)
+                && VolumeMarks.awaits(pvc, runReader.run().id())
+                && pvc.getSpec().getDataSource() != null) {
+            restoreSnapshot(path, pvc);
+            recordRestored(path, List.of());
+        } else {
+            Optional<FileSource> source = isSnapshot(path) ? Optional.empty() : Optional.of(getFileSource(path));
+            switch (filler.fill(new VolumeFiller.Request(
+                    path, pvc, restoreFilter.dataConflictPolicy(path), moverSettings(path), source))) {
+                case VolumeFiller.Result.Written(List<String> warnings) -> recordRestored(path, warnings);
+                case VolumeFiller.Result.Kept _ ->
+                    recordSkipped(
+                            path,
+                            "the volume keeps the files that it already has: "
+                                    + (source.isEmpty()
+                                            ? "to restore its snapshot, delete the PVC first"
+                                            : VolumeFiller.REPLACE_HINT));
             }
-            return;
-        }
-        boolean awaits = isAwaitingFiles(pvc);
-        if (!awaits) {
-            incompletePaths.remove(path);
-            if (restoreUid.equals(
-                    pvc.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_BY_ANNOTATION))) {
-                restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
-                return;
-            }
-        }
-        boolean replace = restoreFilter.dataConflictPolicy(path.kind()) == ConflictPolicy.Recreate;
-        if (!awaits && !replace) {
-            restoreProgress.recordOutcome(
-                    path.toString(),
-                    Outcome.Skipped,
-                    "the PVC already exists, so its files are unchanged: delete it first, or set conflictPolicies: "
-                            + "{volumes: Recreate}");
-            return;
-        }
-        List<String> warnings = List.of();
-        if (!isSnapshot(path)) {
-            requireUnused(pvc, dryRun ? Duration.ZERO : POD_WAIT_TIMEOUT);
-            warnings = dryRun ? warnings : writeFiles(path, pvc, replace);
-        } else if (!dryRun) {
-            restoreSnapshot(path, pvc, awaits);
         }
         incompletePaths.remove(path);
+    }
+
+    /** A dry run starts no data mover, so it does not know what a volume holds. */
+    private void previewVolume(DataPath path, @Nullable PersistentVolumeClaim pvc) {
+        if (pvc != null
+                && !VolumeMarks.awaits(pvc, runReader.run().id())
+                && restoreFilter.dataConflictPolicy(path) != ConflictPolicy.Recreate) {
+            recordSkipped(
+                    path,
+                    "the PVC already exists, and keeps its files unless it is empty: " + VolumeFiller.REPLACE_HINT);
+            return;
+        }
+        if (pvc != null) {
+            execPods.findBlockingPod(pvc.getMetadata().getNamespace(), path.name(), Duration.ZERO)
+                    .ifPresent(pod -> {
+                        throw VolumeFiller.inUse(pod, path.name());
+                    });
+        }
+        recordRestored(path, List.of());
+    }
+
+    private void recordRestored(DataPath path, List<String> warnings) {
         warnings.forEach(warning -> restoreProgress.warn(path + ": " + warning));
         restoreProgress.recordOutcome(path.toString(), Outcome.Restored, String.join("; ", warnings));
     }
 
-    private void requireUnused(PersistentVolumeClaim pvc, Duration timeout) {
-        inUseReason(pvc.getMetadata().getNamespace(), pvc.getMetadata().getName(), timeout)
-                .ifPresent(message -> {
-                    throw new BackupException("VolumeInUse", message);
-                });
+    private void recordSkipped(DataPath path, String reason) {
+        restoreProgress.warn(path + " is not restored, because " + reason);
+        restoreProgress.recordOutcome(path.toString(), Outcome.Skipped, reason);
     }
 
-    /**
-     * Returns whether the PVC was created for the files of this run. If another run failed to fill it, pods may have
-     * written to it since.
-     */
-    private boolean isAwaitingFiles(PersistentVolumeClaim pvc) {
-        Map<String, String> annotations = pvc.getMetadata().getAnnotations();
-        return annotations != null
-                && runReader.run().id().name().equals(annotations.get(ServerPopulatedFields.AWAITS_FILES_ANNOTATION));
-    }
-
-    private void restoreSnapshot(DataPath path, PersistentVolumeClaim pvc, boolean empty) throws IOException {
-        String namespace = pvc.getMetadata().getNamespace();
+    private void restoreSnapshot(DataPath path, PersistentVolumeClaim pvc) throws IOException {
         JsonNode snapshot = snapshotDescriptor(path);
-        if (!empty || pvc.getSpec().getDataSource() == null) {
-            throw new IOException("a volume snapshot can be restored only into a new PVC: delete the PVC first");
-        }
         if (!restoreFilter.namespaces().isEmpty()
                 && !snapshotRestorer.wasTakenInThisCluster(snapshot, path.namespace())) {
             throw new IOException(
@@ -325,12 +370,10 @@ final class DataRestorer {
                             .formatted(path.namespace()));
         }
         snapshotRestorer.restore(snapshot, pvc);
-        markRestored(namespace, path.name(), null);
+        marks.markRestored(pvc);
     }
 
-    /** Writes the files and returns warnings about those that were not restored exactly. */
-    private List<String> writeFiles(DataPath path, PersistentVolumeClaim pvc, boolean replace) throws IOException {
-        String namespace = pvc.getMetadata().getNamespace();
+    private RestoreMovers.Settings moverSettings(DataPath path) {
         JsonNode descriptor = readDescriptor(path, JsonNode.class);
         String requested = descriptor.path("image").asText(DataMover.BUSYBOX_IMAGE);
         VolumeArchive archive = descriptor.has(VolumeArchive.DESCRIPTOR_FIELD)
@@ -340,39 +383,8 @@ final class DataRestorer {
         if (!image.equals(execPods.dataMover().image())) {
             image = migration.mapImage(image);
         }
-        FileSource source = getFileSource(path);
-        if (replace) {
-            source.requireIntact();
-        }
-        List<String> warnings = new ArrayList<>();
-        archive.warnings().forEach(warning -> warnings.add("in the backup, " + warning));
-        Pod desired = HelperPodSpecs.buildVolumePod(namespace, image, path.name(), false, null);
-        execPods.deleteLeftoverPods(namespace);
-        placement.applyConstraints(desired.getSpec(), path, pvc);
-        HelperPod mover = pvc.getSpec().getVolumeName() == null
-                ? execPods.startFirstVolumeConsumer(desired, archive.user(), POD_WAIT_TIMEOUT)
-                : execPods.start(desired, archive.user(), POD_WAIT_TIMEOUT);
-        try (VolumeFiles files = new VolumeFiles(client, mover)) {
-            Tar tar = files.detectTar();
-            if (source instanceof FileSource.Archive && archive.tar() == Tar.GNU && tar != Tar.GNU) {
-                throw new IOException(
-                        "GNU tar wrote the archive, and image %s has another tar, which would corrupt sparse files: use Davit's data mover image"
-                                .formatted(image));
-            }
-            requireUnused(pvc, POD_WAIT_TIMEOUT);
-            if (replace) {
-                markAwaitingFiles(namespace, path.name());
-                if (!incompletePaths.contains(path)) {
-                    incompletePaths.add(path);
-                }
-                files.deleteAll();
-            }
-            warnings.addAll(source.writeTo(files, tar));
-            // A controller or a user may have created a pod in the meantime.
-            requireUnused(pvc, POD_WAIT_TIMEOUT);
-        }
-        markRestored(namespace, path.name(), mover.nodeName());
-        return warnings;
+        return new RestoreMovers.Settings(
+                image, archive, descriptor.path("runAsWorkloadUser").asBoolean());
     }
 
     private FileSource getFileSource(DataPath path) throws IOException {
@@ -389,36 +401,6 @@ final class DataRestorer {
         Entry data = requireEntry(path.dataPath());
         return new FileSource.Archive(
                 runReader, data, TruncatedArchives.isTruncated(runReader, data), transferTracker.newOffsetTracker());
-    }
-
-    private void markAwaitingFiles(String namespace, String pvc) {
-        annotatePvc(
-                namespace,
-                pvc,
-                ObjectJson.newObject()
-                        .put(
-                                ServerPopulatedFields.AWAITS_FILES_ANNOTATION,
-                                runReader.run().id().name()));
-    }
-
-    private void markRestored(String namespace, String pvc, @Nullable String node) {
-        annotatePvc(
-                namespace,
-                pvc,
-                ObjectJson.newObject()
-                        .putNull(ServerPopulatedFields.AWAITS_FILES_ANNOTATION)
-                        .put(ServerPopulatedFields.RESTORED_BY_ANNOTATION, restoreUid)
-                        .put(ServerPopulatedFields.RESTORED_ON_NODE_ANNOTATION, node));
-    }
-
-    private void annotatePvc(String namespace, String pvc, ObjectNode annotations) {
-        ObjectNode patch = ObjectJson.newObject();
-        patch.withObject("/metadata").set("annotations", annotations);
-        api.send(
-                "PATCH",
-                new ObjectPath("", "v1", VolumeBinding.PVCS_RESOURCE, namespace, pvc).url(),
-                "application/merge-patch+json",
-                patch);
     }
 
     /** Returns the size of the volume's snapshot; empty if its files were backed up. */
@@ -441,10 +423,10 @@ final class DataRestorer {
         String namespace = restoreFilter.targetNamespace(path.namespace());
         List<String> command = descriptor.restore();
         if (command == null || command.isEmpty()) {
-            restoreProgress.recordOutcome(path.toString(), Outcome.Skipped, "its Backup has no restore command");
+            recordSkipped(path, "its Backup has no restore command");
             return;
         }
-        ConflictPolicy policy = restoreFilter.dataConflictPolicy(path.kind());
+        ConflictPolicy policy = restoreFilter.dataConflictPolicy(path);
         boolean overwrite = policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate;
         if (descriptor.podSelector() == null && !overwrite) {
             recordSkippedCommand(path, "live data would be overwritten");
@@ -473,10 +455,7 @@ final class DataRestorer {
     }
 
     private void recordSkippedCommand(DataPath path, String reason) {
-        restoreProgress.recordOutcome(
-                path.toString(),
-                Outcome.Skipped,
-                reason + ": to restore it anyway, set conflictPolicies: {commands: Update}");
+        recordSkipped(path, reason + ": to restore it anyway, set conflictPolicies: {commands: Update}");
     }
 
     private <T> T readDescriptor(DataPath path, Class<T> type) {

@@ -5,12 +5,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Finds the PVCs that the pods of a workload mount. */
-final class PvcReferences {
+public final class PvcReferences {
 
     private PvcReferences() {}
 
     /** Returns whether the object is a pod, or contains a pod template at any depth, that mounts the PVC. */
-    static boolean mountsPvc(JsonNode object, String pvcName) {
+    public static boolean mountsPvc(JsonNode object, String pvcName) {
         for (JsonNode volume : object.findValues("persistentVolumeClaim")) {
             if (volume.path("claimName").asText().equals(pvcName)) {
                 return true;

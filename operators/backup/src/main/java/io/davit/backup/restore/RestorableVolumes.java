@@ -70,7 +70,8 @@ record RestorableVolumes(
         if (hasData(planned.sourcePath())) {
             pvc.withObject("/metadata")
                     .withObject("/annotations")
-                    .put(ServerPopulatedFields.AWAITS_FILES_ANNOTATION, runName);
+                    .put(ServerPopulatedFields.AWAITS_FILES_ANNOTATION, runName)
+                    .put(ServerPopulatedFields.UNINSPECTED_ANNOTATION, "true");
         }
         Quantity size = snapshotSizes.get(
                 planned.sourcePath().namespace() + "/" + planned.sourcePath().name());

@@ -66,6 +66,7 @@ record RestoreFilter(
      */
     boolean includes(ObjectPath object) {
         return resourceFilter.includes(object.resource())
+                && !resourceFilter.excluded().contains(object.toString())
                 && (objects.isEmpty() || objects.contains(object.toString()))
                 && (namespaces.isEmpty()
                         || (namespaces.contains(namespaceOf(object))
@@ -81,6 +82,7 @@ record RestoreFilter(
         boolean pvcRestored = data.kind().equals(DataPath.VOLUMES_KIND)
                 && restored.contains("persistentvolumeclaims/" + data.namespace() + "/" + data.name());
         return resourceFilter.includes(data.kind())
+                && !resourceFilter.excluded().contains(data.toString())
                 && (objects.isEmpty() || pvcRestored || objects.contains(data.toString()))
                 && (namespaces.isEmpty() || namespaces.contains(data.namespace()))
                 && (selector == null || pvcRestored);
@@ -115,11 +117,10 @@ record RestoreFilter(
 
     /**
      * Returns the policy for application data. Data in use is overwritten only if a policy names it explicitly.
-     *
-     * @param kind {@code volumes} or {@code commands}
      */
-    ConflictPolicy dataConflictPolicy(String kind) {
-        return conflictPolicies.getOrDefault(kind, ConflictPolicy.Skip);
+    ConflictPolicy dataConflictPolicy(DataPath data) {
+        return conflictPolicies.getOrDefault(
+                data.toString(), conflictPolicies.getOrDefault(data.kind(), ConflictPolicy.Skip));
     }
 
     /**

@@ -27,7 +27,7 @@ final class RestoreTransferTracker {
     /** The objects that have not been counted yet. An object can be attempted several times. */
     private final Set<Entry> uncountedObjects = ConcurrentHashMap.newKeySet();
 
-    /** The sizes of the unfinished data, which is restored by one thread. */
+    /** The sizes of the unfinished data. */
     private final Map<DataPath, Long> pendingDataSizes = new HashMap<>();
 
     private RestoreTransferTracker(InstantSource clock, Consumer<Transfer> listener) {
@@ -79,7 +79,7 @@ final class RestoreTransferTracker {
     }
 
     /** Removes from the total whatever was not read of this data, because it was skipped or failed. */
-    void finish(DataPath path) {
+    synchronized void finish(DataPath path) {
         if (pendingDataSizes.remove(path) == null) {
             return;
         }

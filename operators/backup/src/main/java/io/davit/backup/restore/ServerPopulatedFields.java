@@ -17,6 +17,12 @@ final class ServerPopulatedFields {
     /** Marks a PVC until its files are restored, so that an interrupted restore can resume. */
     static final String AWAITS_FILES_ANNOTATION = "davit.io/awaits-files";
 
+    /** Marks a new PVC until a restore has looked into its volume, which may be an existing one. */
+    static final String UNINSPECTED_ANNOTATION = "davit.io/uninspected";
+
+    /** The run whose data a PVC has received. */
+    static final String RESTORED_FROM_ANNOTATION = "davit.io/restored-from";
+
     /** The UID of the Restore that wrote a PVC's data, which therefore does not write it again. */
     static final String RESTORED_BY_ANNOTATION = "davit.io/restored-by";
 
@@ -34,6 +40,8 @@ final class ServerPopulatedFields {
     private static final Set<String> DELETION_FINALIZERS = Set.of("foregroundDeletion", "orphan");
     private static final List<String> PVC_ANNOTATIONS = List.of(
             AWAITS_FILES_ANNOTATION,
+            UNINSPECTED_ANNOTATION,
+            RESTORED_FROM_ANNOTATION,
             RESTORED_BY_ANNOTATION,
             RESTORED_ON_NODE_ANNOTATION,
             "pv.kubernetes.io/bind-completed",

@@ -68,7 +68,7 @@ final class VolumeConsumers {
      *
      * @param namespace the PVC's namespace in the backup
      */
-    Optional<JsonNode> findConsumer(String namespace, String pvcName) {
+    synchronized Optional<JsonNode> findConsumer(String namespace, String pvcName) {
         if (!loadedNamespace.equals(namespace)) {
             workloads.clear();
             loadLiveWorkloads(restoreFilter.targetNamespace(namespace));

@@ -8,6 +8,7 @@ import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
+import io.davit.operator.client.StandardStatus;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
@@ -25,6 +26,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -226,6 +228,27 @@ class BackupOperatorTest {
     }
 
     @Test
+    void storesListItemsAsWrittenAndDefaultsThemInCode(TestCluster cluster, KubernetesClient client) {
+        Backup backup = new Workload(cluster, client)
+                .createBackup(
+                        "plain",
+                        "sources: [{volumes: {}}, {volume: {claimName: a}}], hooks: {pre: [{name: a, podSelector: {}, command: [sync]}]}");
+
+        Object stored = client.genericKubernetesResources("davit.io/v1", "Backup")
+                .inNamespace(cluster.namespace())
+                .withName("plain")
+                .get()
+                .get("spec");
+        assertThat(stored)
+                .asString()
+                .contains("[{volumes={}}, {volume={claimName=a}}]")
+                .doesNotContain("timeoutSeconds", "onError");
+        assertThat(backup.getSpec())
+                .asString()
+                .contains("timeoutSeconds=30, onError=Fail", "image=docker.io/library/busybox:1.37");
+    }
+
+    @Test
     void rejectsAnInvalidSchedule(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.apply(backupYaml("none", "gfs: {}"))).hasMessageContaining("must be positive");
         Backup noon = cluster.apply(backupYaml("noon", "schedule: at noon"));
@@ -330,5 +353,53 @@ class BackupOperatorTest {
         Restore ended = cluster.await(
                 Restore.class, "late", restore -> restore.getStatus().failure() != null);
         assertThat(ended.getStatus().failure()).extracting(Failure::reason).isEqualTo("DeadlineExceeded");
+    }
+
+    @Test
+    @Tag("slow")
+    void stallsForAFailedRunAndForAnEmptiedLocationUntilItIsAcknowledged(TestCluster cluster, KubernetesClient client)
+            throws IOException {
+        Workload shop = new Workload(cluster, client);
+        cluster.awaitReady(cluster.apply("""
+apiVersion: davit.io/v1
+kind: BackupLocation
+metadata: {name: bin}
+spec: {directory: {path: bin}}
+"""));
+        shop.backUp("watched", "source: misspelled, locationRef: {name: bin}");
+        assertThat(cluster.awaitReason(cluster.get(Backup.class, "watched"), "RunFailed")
+                        .getMessage())
+                .contains("misspelled");
+
+        Backup backup = cluster.awaitReady(cluster.apply(backupYaml("watched", "locationRef: {name: bin}")));
+        BackupRun run = cluster.awaitReady(cluster.apply(backupRunYaml("good", "watched")));
+        cluster.awaitIdle();
+        FileSystemUtils.deleteRecursively(folder.resolve("backups/namespaces/" + cluster.namespace() + "/bin"));
+        cluster.advance(Duration.ofMinutes(61));
+
+        assertThat(cluster.awaitReason(run, "Different").getMessage()).contains("not in the Backup's location");
+        cluster.await(Backup.class, "watched", each -> each.getStatus().lastVerifiedTime() == null);
+        cluster.awaitReady(cluster.apply(backupRunYaml("later", "watched")));
+        cluster.awaitIdle();
+        String time =
+                cluster.awaitReason(backup, "RunsLost").getMessage().replaceFirst(".*acknowledge-loss=(\\S+).*", "$1");
+        client.resource(backup)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"davit.io/acknowledge-loss\": \"%s\"}}}".formatted(time));
+        assertThat(StandardStatus.of(cluster.awaitReady(backup)).conditions())
+                .noneMatch(each -> each.getType().equals("DataLost"));
+
+        cluster.delete(cluster.get(Secret.class, "davit-backup-key"));
+        cluster.advance(Duration.ofMinutes(61));
+        assertThat(cluster.awaitReason(backup, "Missing").getMessage()).contains("already has backups");
+        cluster.awaitIdle();
+        cluster.advance(Duration.ofMinutes(20));
+        cluster.await(
+                BackupLocation.class,
+                "bin",
+                each -> StandardStatus.of(each).conditions().stream()
+                        .anyMatch(condition -> condition.getType().equals("Stalled")));
+        assertThat(cluster.find(Secret.class, "davit-backup-key")).isEmpty();
     }
 }

@@ -125,7 +125,7 @@ class VolumeBackupTest {
         BackupRun.Status status = workload.awaitFinished(
                 backUp(
                         "all",
-                        "sources: [{namespaces: [SHOP], volumes: {selector: {matchExpressions: [{key: kind, operator: NotIn, values: [logs]}]}}}]"));
+                        "sources: [{namespaces: [SHOP], volumes: {method: SnapshotCopy, selector: {matchExpressions: [{key: kind, operator: NotIn, values: [logs]}]}}}]"));
 
         assertThat(status.progress()).startsWith("verified, partial").endsWith("without the data of 6 PVCs");
         assertThat(status.volumes()).isOne();
@@ -329,5 +329,26 @@ class VolumeBackupTest {
         assertThat(operatorNamespace.awaitReason(restore, "Incomplete").getMessage())
                 .contains("no such snapshot");
         driver.list("VolumeSnapshot").forEach(each -> client.resource(each).delete());
+    }
+
+    @Test
+    void fallsBackToFilesExceptForALiveDatabaseWhichADumpCanCover() {
+        driver.addStorageClass("retained", "Retain");
+        for (String name : List.of("files", "db")) {
+            createBoundPvc(name, "storageClassName: retained, " + READ_WRITE_ONCE_SPEC);
+            workload.startPodWithPvc(name);
+        }
+        workload.exec("db", "touch /data/PG_VERSION");
+
+        BackupRun.Status status =
+                workload.awaitFinished(backUp("fallback", "sources: [{namespaces: [SHOP], volumes: {}}]"));
+        assertThat(status.volumes()).isOne();
+        assertThat(status.warnings())
+                .anyMatch(each -> each.startsWith("falling back to Files") && each.contains(describePvc("files")));
+        assertThat(status.missing()).singleElement().asString().contains(describePvc("db"), "claimNames");
+
+        assertThat(workload.awaitFinished(backUp("covered", """
+sources: [{namespaces: [SHOP], volumes: {}},
+  {command: {name: db, namespace: SHOP, podSelector: {matchLabels: {app: shop}}, dump: [echo, rows], restore: [cat], claimNames: [db]}}]""")).progress()).isEqualTo("verified");
     }
 }

@@ -101,8 +101,10 @@ class RestoreDecisionsTest {
                 null,
                 false));
 
-        assertThat(restoreFilter.dataConflictPolicy(DataPath.VOLUMES_KIND)).isEqualTo(ConflictPolicy.Skip);
-        assertThat(restoreFilter.dataConflictPolicy(DataPath.COMMANDS_KIND)).isEqualTo(ConflictPolicy.Update);
+        assertThat(restoreFilter.dataConflictPolicy(new DataPath(DataPath.VOLUMES_KIND, "shop", "data")))
+                .isEqualTo(ConflictPolicy.Skip);
+        assertThat(restoreFilter.dataConflictPolicy(new DataPath(DataPath.COMMANDS_KIND, "shop", "data")))
+                .isEqualTo(ConflictPolicy.Update);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.davit.etcd.change.ChangeSet;
 import io.davit.etcd.change.KeyChange;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.locations.location.ReplacedCluster;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.ClusterSelection;
@@ -80,7 +81,14 @@ public final class RecoveryPointResolver {
                                     describeUnusableSnapshot(lost.get()),
                                     lost.get().cluster().orElseThrow()));
         }
-        return new RecoveryPointResolver(this, choice).findInSnapshots(target, now);
+        RecoveryPoint point = new RecoveryPointResolver(this, choice).findInSnapshots(target, now);
+        localCluster
+                .filter(_ -> choice.cluster().equals(localCluster))
+                .flatMap(cluster -> ReplacedCluster.findLastRun(runs, cluster))
+                .ifPresent(replaced -> {
+                    throw ReplacedCluster.ambiguity(point.run(), replaced);
+                });
+        return point;
     }
 
     private RecoveryPoint findInSnapshots(RecoveryTarget target, Instant now) throws IOException {

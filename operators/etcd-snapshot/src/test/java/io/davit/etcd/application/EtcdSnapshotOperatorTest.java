@@ -52,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.util.FileSystemUtils;
 
 /** From an object to a proven copy. */
 @OperatorTest
@@ -310,5 +311,35 @@ class EtcdSnapshotOperatorTest {
                 spec: {etcd: {endpoints: ['%s']}}
                 """.formatted(etcd.url())));
         assertThat(maintenance.getStatus().members()).singleElement().matches(EtcdMaintenance.Member::leader);
+    }
+
+    @Test
+    void reportsAnEmptiedLocation(TestCluster cluster) throws IOException {
+        cluster.apply("""
+apiVersion: davit.io/v1
+kind: BackupLocation
+metadata: {name: bin}
+spec: {directory: {path: bin}}
+""");
+        EtcdSnapshotSchedule schedule = cluster.apply("""
+apiVersion: davit.io/v1
+kind: EtcdSnapshotSchedule
+metadata: {name: emptied}
+spec: {schedule: '0 3 * * *', suspend: true, keepChanges: false, locationRef: {name: bin}, etcd: {endpoints: ['%s']}}
+""".formatted(etcd.url()));
+        cluster.awaitReady(cluster.apply(snapshotYaml("only", etcd.url())
+                .replace("spec: {", "spec: {scheduleRef: {name: emptied}, locationRef: {name: bin}, ")));
+        cluster.awaitIdle();
+        assertThat(cluster.awaitReady(schedule).getStatus().lastVerifiedTime()).isNotNull();
+
+        FileSystemUtils.deleteRecursively(folder.resolve("backups/namespaces/" + cluster.namespace() + "/bin"));
+        cluster.advance(Duration.ofMinutes(61));
+
+        assertThat(cluster.awaitReason(schedule, "RunsLost").getMessage()).contains("davit.io/acknowledge-loss");
+        assertThat(cluster.get(EtcdSnapshotSchedule.class, "emptied")
+                        .getStatus()
+                        .lastVerifiedTime())
+                .isNull();
+        cluster.delete(schedule);
     }
 }

@@ -320,6 +320,13 @@ public final class ExecPods {
                 .getItems());
     }
 
+    /** Like {@link #deleteLeftoverPods()}, for the data movers of one PVC. */
+    public void deleteLeftoverPods(String namespace, String pvcName) {
+        delete(client.pods().inNamespace(namespace).withLabel(OWNER_LABEL, ownerId).list().getItems().stream()
+                .filter(pod -> pvcNames(pod).limit(1).anyMatch(pvcName::equals))
+                .toList());
+    }
+
     private void delete(List<Pod> pods) {
         pods.forEach(pod -> new HelperPod(client, pod).close());
     }

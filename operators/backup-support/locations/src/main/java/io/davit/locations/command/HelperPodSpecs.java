@@ -149,7 +149,7 @@ public final class HelperPodSpecs {
     }
 
     /** Returns a copy that meets the restricted Pod Security Standard. */
-    static Pod withRestrictedSecurityContext(Pod original, PodUser user) {
+    public static Pod withRestrictedSecurityContext(Pod original, PodUser user) {
         Pod pod = new PodBuilder(original).build();
         Container container = pod.getSpec().getContainers().getFirst();
         SecurityContext before = Objects.requireNonNullElseGet(container.getSecurityContext(), SecurityContext::new);

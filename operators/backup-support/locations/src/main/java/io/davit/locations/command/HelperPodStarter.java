@@ -1,6 +1,7 @@
 package io.davit.locations.command;
 
 import io.davit.locations.BackupException;
+import io.davit.locations.CapacityException;
 import io.davit.locations.Disruptions;
 import io.davit.locations.FailureCause;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -27,8 +28,8 @@ final class HelperPodStarter {
     /** The status codes with which admission plugins, policies and webhooks reject a request. */
     private static final Set<Integer> REJECTION_CODES = Set.of(400, 403, 422);
 
-    private static final Set<String> STUCK_REASONS = Set.of(
-            "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError");
+    private static final Set<String> IMAGE_REASONS =
+            Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "ImageInspectError");
 
     /** Long enough for the kubelet to retry a failed pull. */
     private static final Duration STUCK_TIMEOUT = Duration.ofSeconds(45);
@@ -87,9 +88,13 @@ final class HelperPodStarter {
                 && pod.getSpec().getNodeName() != null
                 && (containerStatuses(pod).findAny().isEmpty()
                         || pod.getStatus().getReason() != null);
-        throw new BackupException(
-                nodeFailed ? Disruptions.DISRUPTED_REASON : "PodNotStarted",
-                name + " did not start: " + pendingReason(pod) + imagePullHint(pod));
+        String message = name + " did not start: " + pendingReason(pod) + imagePullHint(pod);
+        if (nodeFailed) {
+            throw new BackupException(Disruptions.DISRUPTED_REASON, message);
+        }
+        throw isStuck(pod)
+                ? new BackupException("PodNotStarted", message)
+                : new CapacityException(CapacityException.Limit.NODES, "PodNotStarted", message);
     }
 
     private Pod create(Pod desired) {
@@ -161,7 +166,12 @@ final class HelperPodStarter {
     }
 
     private static boolean isStuck(Pod pod) {
-        return waitingStates(pod).anyMatch(state -> STUCK_REASONS.contains(String.valueOf(state.getReason())));
+        return lacksImage(pod)
+                || waitingStates(pod).anyMatch(state -> "CreateContainerConfigError".equals(state.getReason()));
+    }
+
+    private static boolean lacksImage(Pod pod) {
+        return waitingStates(pod).anyMatch(state -> IMAGE_REASONS.contains(String.valueOf(state.getReason())));
     }
 
     private static Stream<ContainerStatus> containerStatuses(Pod pod) {
@@ -174,8 +184,7 @@ final class HelperPodStarter {
     }
 
     private static String imagePullHint(Pod pod) {
-        return waitingStates(pod)
-                        .anyMatch(state -> String.valueOf(state.getReason()).contains("Image"))
+        return lacksImage(pod)
                 ? ". Check that the registry has the image, and that its pull secret exists in namespace "
                         + pod.getMetadata().getNamespace()
                 : "";

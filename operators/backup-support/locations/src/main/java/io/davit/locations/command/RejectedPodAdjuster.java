@@ -1,6 +1,7 @@
 package io.davit.locations.command;
 
 import io.davit.locations.BackupException;
+import io.davit.locations.CapacityException;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -49,7 +50,7 @@ final class RejectedPodAdjuster {
      * @throws BackupException if no change can help
      */
     Pod adjustAfterRejection(Pod rejected, String message) {
-        boolean quota = message.contains("exceeded quota") || message.contains("failed quota");
+        boolean quota = CapacityException.isQuotaRejection(message) || message.contains("failed quota");
         boolean limitRange = message.contains(" per Container is ") || message.contains(" per Pod is ");
         if (quota && message.contains("must specify") && attemptedAdjustments.add(Adjustment.LIMITS)) {
             return withResources(rejected, resources);
@@ -79,10 +80,11 @@ final class RejectedPodAdjuster {
             advice = "Exempt pods with the label " + ExecPods.HELPER_LABEL
                     + " from the policy, or set what it requires in the chart's dataMover values";
         }
-        throw new BackupException(
-                "PodRejected",
-                "namespace %s rejects the data mover pod: %s. %s"
-                        .formatted(rejected.getMetadata().getNamespace(), message, advice));
+        String description = "namespace %s rejects the data mover pod: %s. %s"
+                .formatted(rejected.getMetadata().getNamespace(), message, advice);
+        throw CapacityException.isQuotaRejection(message)
+                ? new CapacityException(CapacityException.Limit.QUOTA, "PodRejected", description)
+                : new BackupException("PodRejected", description);
     }
 
     private static Pod withResources(Pod pod, ResourceRequirements resources) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -21,6 +22,9 @@ import java.util.function.Supplier;
 public final class VolumeFiles implements AutoCloseable {
 
     private static final int MAX_OUTPUT_BYTES = 1 << 16;
+
+    /** What file systems and file servers put into a new volume. */
+    private static final Set<String> SYSTEM_FILES = Set.of(".", "..", "lost+found", ".snapshot", ".zfs");
 
     /**
      * Prefers {@code find}, because the expansion of a shell pattern is limited in size, but not every image has it.
@@ -143,13 +147,29 @@ public final class VolumeFiles implements AutoCloseable {
                 .toList();
     }
 
+    public boolean isEmpty() throws IOException {
+        return runScript("ls -a").lines().allMatch(SYSTEM_FILES::contains);
+    }
+
+    /** See {@link DiskSpace#shortfall}. */
+    public OptionalLong shortfall(long requiredBytes) throws IOException {
+        return DiskSpace.shortfall(this::runScript, ".", requiredBytes);
+    }
+
     /** Deletes everything but {@code lost+found}. */
     public void deleteAll() throws IOException {
         runScript(DELETE_SCRIPT);
     }
 
     private void throwIfAccessDenied(boolean denied, Exception failure) {
-        if (!runsAsRoot() && denied) {
+        if (runsAsRoot() && denied) {
+            throw new BackupException(
+                    "FilesNotAccessible",
+                    failure.getMessage()
+                            + "; if the storage denies root access, as NFS with root_squash does, set runAsWorkloadUser in the Backup",
+                    failure);
+        }
+        if (denied) {
             throw new BackupException(
                     "FilesNotAccessible",
                     "%s; %s. Give that user access to the files, allow root with the baseline Pod Security Standard, or use a VolumeSnapshotClass"
@@ -173,7 +193,7 @@ public final class VolumeFiles implements AutoCloseable {
     }
 
     private String nonRootMessage() {
-        return "namespace %s does not admit root, so the data mover ran as user %d"
+        return "namespace %s does not admit root or runAsWorkloadUser is set, so the data mover ran as user %d"
                 .formatted(
                         helperPod.container().namespace(),
                         helperPod.nonRootUid().orElseThrow());

@@ -8,6 +8,8 @@ import io.davit.model.file.PortableFiles;
 import io.davit.operator.Events;
 import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,6 +116,19 @@ final class EncryptionKeys {
     KeyEncryptionKey loadOrCreateDefaultKey(String namespace, @Nullable HasMetadata eventTarget) {
         Optional<Secret> secret = api.get(Secret.class, namespace, DEFAULT_SECRET_NAME);
         return loadKey(secret.orElseGet(() -> generateKeySecret(namespace, eventTarget)));
+    }
+
+    /** Keeps a key from being generated for existing backups: it could not open them, and its Secret is immutable. */
+    void requireDefaultKeyIfInUse(String namespace, BlobStore blobStore) {
+        BooleanSupplier missing =
+                () -> api.get(Secret.class, namespace, DEFAULT_SECRET_NAME).isEmpty();
+        // Checked again, because another thread may have just created both the key and the repository.
+        if (missing.getAsBoolean() && Repository.existsIn(blobStore) && missing.getAsBoolean()) {
+            throw new Waiting(
+                    "Missing",
+                    "Secret %1$s/%2$s does not exist, and the location already has backups. Create it from the saved key: kubectl create secret generic %2$s -n %1$s --from-file=key=backup.key"
+                            .formatted(namespace, DEFAULT_SECRET_NAME));
+        }
     }
 
     private Secret generateKeySecret(String namespace, @Nullable HasMetadata eventTarget) {

@@ -72,10 +72,11 @@ public final class LocationResolver {
                         .ifPresent(previous -> repository.rotateKey(previous, encryptionKeys.loadKey(location)));
             }
             List<RepositoryException> problems = repository.findCorruption();
+            if (!problems.isEmpty() && writable) {
+                repository.assessDamage();
+                problems = repository.findCorruption();
+            }
             if (!problems.isEmpty()) {
-                if (writable) {
-                    repository.assessDamage();
-                }
                 throw problems.getFirst();
             }
             return new BackupLocation.Status(
@@ -103,11 +104,14 @@ public final class LocationResolver {
         }
         Path defaultDirectory = defaultLocation.defaultDirectory();
         Path keyFile = defaultLocation.keyFile();
+        BlobStore blobStore = directoryStoreFactory.apply(defaultDirectory);
+        if (keyFile == null) {
+            encryptionKeys.requireDefaultKeyIfInUse(operatorNamespace, blobStore);
+        }
         KeyEncryptionKey key = keyFile == null
                 ? encryptionKeys.loadOrCreateDefaultKey(operatorNamespace, null)
                 : EncryptionKeys.loadKey(keyFile);
-        return Repository.open(directoryStoreFactory.apply(defaultDirectory), key, clock)
-                .forCluster(clusterIdentity::identify);
+        return Repository.open(blobStore, key, clock).forCluster(clusterIdentity::identify);
     }
 
     /**
@@ -123,6 +127,9 @@ public final class LocationResolver {
     }
 
     private Repository open(BackupLocation location, BlobStore blobStore) {
+        if (location.getSpec().encryption() == null) {
+            encryptionKeys.requireDefaultKeyIfInUse(location.getMetadata().getNamespace(), blobStore);
+        }
         try {
             return open(location, blobStore, encryptionKeys.loadKey(location));
         } catch (RepositoryException e) {

@@ -10,16 +10,19 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.TemporalAdjusters;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The retention policy of a Backup. Only verified backups count. The newest of them is always kept, and so is the
- * newest complete one.
+ * The retention policy of a Backup. It is applied separately to all runs, to the verified ones, to the complete ones
+ * and to the intact backups of each volume, and a run expires only if none of them keeps it. So neither damage nor a
+ * failure ever makes a run expire earlier.
  *
  * @param keepLast how many of the newest backups to keep; null if there is no such rule
  * @param periods how many daily, weekly, monthly and yearly backups to keep; null if there is no such rule
@@ -32,7 +35,7 @@ public record RetentionPolicy(
         ZoneId zone,
         @Nullable Integer keepDays) {
 
-    /** How long an unverified backup is kept for troubleshooting. */
+    /** How long an unverified run is kept at least, for troubleshooting. */
     private static final Duration UNVERIFIED_RETENTION = Duration.ofDays(7);
 
     /** The tolerated clock skew. Runs further in the future have a wrong timestamp, and count as the oldest. */
@@ -48,37 +51,48 @@ public record RetentionPolicy(
 
     /** Returns the backups that may be deleted. */
     public List<Run> expiredRuns(List<Run> runs, Instant now) {
+        return expiredRuns(runs, List.of(), now);
+    }
+
+    /** @param volumes for each volume, tests whether a run has an intact backup of it */
+    public List<Run> expiredRuns(List<Run> runs, List<Predicate<Run>> volumes, Instant now) {
         Instant latest = now.plus(MAX_CLOCK_SKEW);
-        List<Run> verified = runs.stream()
-                .filter(Run::isVerified)
+        List<Run> newestFirst = runs.stream()
                 .sorted(Comparator.comparing((Run run) -> run.started().isBefore(latest))
                         .thenComparing(Run::started)
                         .reversed())
                 .toList();
+        List<Run> verified = newestFirst.stream().filter(Run::isVerified).toList();
         if (verified.isEmpty() || (keepLast == null && periods == null && keepDays == null)) {
             return List.of();
         }
-        Set<RunId> retained = retainedRuns(verified);
-        // A partial run never displaces a complete one.
-        retained.addAll(
-                retainedRuns(verified.stream().filter(run -> !run.isPartial()).toList()));
+        List<Predicate<Run>> groups = new ArrayList<>(volumes);
+        for (Predicate<Run> group :
+                List.<Predicate<Run>>of(_ -> true, run -> run.verification().isPresent(), Run::isVerified)) {
+            groups.add(group);
+            groups.add(group.and(run -> !run.isPartial()));
+        }
+        Set<RunId> retained = new HashSet<>();
+        groups.forEach(group ->
+                retained.addAll(retainedRuns(newestFirst.stream().filter(group).toList())));
         Run last = verified.getFirst();
         return runs.stream()
-                .filter(run -> run.isVerified() ? !retained.contains(run.id()) : isUnverifiedAndExpired(run, last, now))
+                .filter(run -> !retained.contains(run.id()))
+                .filter(run -> run.isVerified() || isUnverifiedAndExpired(run, last, now))
                 .filter(run -> keepDays == null
                         || run.started().plus(Duration.ofDays(keepDays)).isBefore(now))
                 .toList();
     }
 
-    private Set<RunId> retainedRuns(List<Run> verified) {
+    private Set<RunId> retainedRuns(List<Run> newestFirst) {
         Set<RunId> retained = new HashSet<>();
-        verified.stream().limit(keepLast == null ? 1 : Math.max(1, keepLast)).forEach(run -> retained.add(run.id()));
-        verified.stream().filter(RetentionPolicy::isComplete).findFirst().ifPresent(run -> retained.add(run.id()));
+        newestFirst.stream().limit(keepLast == null ? 1 : Math.max(1, keepLast)).forEach(run -> retained.add(run.id()));
+        newestFirst.stream().filter(RetentionPolicy::isComplete).findFirst().ifPresent(run -> retained.add(run.id()));
         if (periods != null) {
-            retainPerPeriod(verified, periods.daily(), day -> day, retained);
-            retainPerPeriod(verified, periods.weekly(), RetentionPolicy::startOfWeek, retained);
-            retainPerPeriod(verified, periods.monthly(), day -> day.withDayOfMonth(1), retained);
-            retainPerPeriod(verified, periods.yearly(), day -> day.withDayOfYear(1), retained);
+            retainPerPeriod(newestFirst, periods.daily(), day -> day, retained);
+            retainPerPeriod(newestFirst, periods.weekly(), RetentionPolicy::startOfWeek, retained);
+            retainPerPeriod(newestFirst, periods.monthly(), day -> day.withDayOfMonth(1), retained);
+            retainPerPeriod(newestFirst, periods.yearly(), day -> day.withDayOfYear(1), retained);
         }
         return retained;
     }
@@ -94,9 +108,10 @@ public record RetentionPolicy(
     }
 
     /** Keeps the newest backup from each of the most recent periods that have one. */
-    private void retainPerPeriod(List<Run> verified, int count, UnaryOperator<LocalDate> period, Set<RunId> retained) {
+    private void retainPerPeriod(
+            List<Run> newestFirst, int count, UnaryOperator<LocalDate> period, Set<RunId> retained) {
         Set<LocalDate> coveredPeriods = new HashSet<>();
-        for (Run run : verified) {
+        for (Run run : newestFirst) {
             LocalDate start = period.apply(LocalDate.ofInstant(run.started(), zone));
             if (!coveredPeriods.contains(start) && coveredPeriods.size() < count) {
                 coveredPeriods.add(start);

@@ -77,9 +77,11 @@ class RetentionPolicyTest {
             the last good   | 1 | 2026-10-17T03:00 2026-12-18T03:00! 2026-12-19T03:00?         | 10-17T03 12-18T03 12-19T03
             old doubts      | 1 | 2026-10-17T03:00! 2026-10-18T03:00? 2026-12-19T03:00         | 12-19T03
             a clock ahead   | 1 | 2031-01-01T03:00 2026-12-18T03:00 2026-12-19T03:00           | 12-19T03
+            damaged, wanted | 3 | 2026-10-17T03:00! 2026-10-18T03:00? 2026-12-19T03:00         | 10-17T03 10-18T03 12-19T03
             fresh doubts    | 1 | 2026-12-17T03:00! 2026-12-18T03:00? 2026-12-19T03:00         | 12-17T03 12-18T03 12-19T03
             """)
-    void countsVerifiedRunsOnly(String description, int keepLast, String runs, String expectedRetained) {
+    void unverifiedRunsNeitherDisplaceOthersNorExpireEarly(
+            String description, int keepLast, String runs, String expectedRetained) {
         RetentionPolicy policy = new RetentionPolicy(keepLast, null, ZoneOffset.UTC);
         assertThat(retainedRuns(
                         policy,

@@ -1,4 +1,4 @@
-package io.davit.backup.catalog;
+package io.davit.locations;
 
 import io.davit.operator.Waiting;
 import java.util.HashSet;

@@ -1,0 +1,114 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.content.DataPath;
+import io.davit.crds.backup.Drill;
+import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.Restore.ConflictPolicy;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the specs of the Restores that drills and recoveries consist of. They change no existing object. */
+public final class RestoreSpecBuilder {
+
+    private final String backup;
+    private final List<String> excludedResources = new ArrayList<>();
+    private final Map<String, ConflictPolicy> conflictPolicies = new TreeMap<>();
+    private @Nullable String run;
+    private @Nullable LocalObjectReference location;
+    private @Nullable List<String> namespaces;
+    private @Nullable Map<String, String> namespaceMapping;
+    private @Nullable Map<String, String> storageClassMapping;
+    private @Nullable Map<String, String> imageRegistryMapping;
+    private @Nullable List<String> objects;
+    private @Nullable Drill drill;
+    private @Nullable Integer deadlineSeconds;
+    private boolean dryRun;
+
+    public RestoreSpecBuilder(String backup) {
+        this.backup = backup;
+    }
+
+    public RestoreSpecBuilder run(String name) {
+        run = name;
+        return this;
+    }
+
+    public RestoreSpecBuilder location(@Nullable LocalObjectReference reference) {
+        location = reference;
+        return this;
+    }
+
+    public RestoreSpecBuilder namespaces(List<String> names, Map<String, String> mapping) {
+        namespaces = names;
+        namespaceMapping = mapping;
+        return this;
+    }
+
+    public RestoreSpecBuilder storageClassMapping(@Nullable Map<String, String> mapping) {
+        storageClassMapping = mapping;
+        return this;
+    }
+
+    public RestoreSpecBuilder imageRegistryMapping(@Nullable Map<String, String> mapping) {
+        imageRegistryMapping = mapping;
+        return this;
+    }
+
+    /** Restores only this data, which must not be empty. */
+    public RestoreSpecBuilder only(Collection<DataPath> data) {
+        objects = data.stream().map(DataPath::toString).toList();
+        return this;
+    }
+
+    /** @param resources the names of resources, or data paths */
+    public RestoreSpecBuilder exclude(@Nullable Collection<?> resources) {
+        if (resources != null) {
+            resources.forEach(each -> excludedResources.add(each.toString()));
+        }
+        return this;
+    }
+
+    public RestoreSpecBuilder onConflict(Collection<DataPath> data, ConflictPolicy policy) {
+        data.forEach(path -> conflictPolicies.put(path.toString(), policy));
+        return this;
+    }
+
+    public RestoreSpecBuilder dryRun() {
+        dryRun = true;
+        return this;
+    }
+
+    public RestoreSpecBuilder drill(Drill settings, int seconds) {
+        drill = settings;
+        deadlineSeconds = seconds;
+        return dryRun();
+    }
+
+    public Restore.Spec build() {
+        return new Restore.Spec(
+                backup,
+                run,
+                location,
+                namespaces,
+                namespaceMapping,
+                null,
+                null,
+                excludedResources,
+                ConflictPolicy.Skip,
+                conflictPolicies,
+                null,
+                dryRun,
+                objects,
+                storageClassMapping,
+                imageRegistryMapping,
+                null,
+                null,
+                deadlineSeconds,
+                drill);
+    }
+}

@@ -1,0 +1,76 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.Restore;
+import io.davit.repository.index.Entry;
+import io.davit.repository.restic.StoredVolume;
+import io.davit.repository.run.RunReader;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads entries of a run as model classes. */
+public final class RunContents {
+
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    private RunContents() {}
+
+    /** Returns the volumes and dumps that a restore without a selector or named objects asks for. */
+    public static List<DataPath> requestedData(RunReader run, Restore.Spec request) {
+        RestoreFilter filter = RestoreFilter.of(request);
+        return DataPath.listAll(run).stream()
+                .filter(path -> filter.includes(path, Set.of()))
+                .toList();
+    }
+
+    /** Returns the dumps, sorted, with their commands. */
+    public static Map<DataPath, Backup.Command> dumps(RunReader run) {
+        Map<DataPath, Backup.Command> dumps = new LinkedHashMap<>();
+        try (var entries = run.entries()) {
+            entries.forEach(entry -> DataPath.parseDescriptorPath(entry.path())
+                    .filter(path -> !path.isVolume())
+                    .ifPresent(path -> dumps.put(path, read(run, entry, Backup.Command.class))));
+        }
+        return dumps;
+    }
+
+    /** Returns the objects of a kind in one namespace. Each is read when the stream reaches it. */
+    public static <T extends HasMetadata> Stream<T> objects(RunReader run, Class<T> kind, String namespace) {
+        String resource = HasMetadata.getFullResourceName(kind);
+        try (var entries = run.entries()) {
+            return entries
+                    .filter(entry -> ObjectPath.parse(entry.path())
+                            .filter(path -> path.resource().equals(resource) && namespace.equals(path.namespace()))
+                            .isPresent())
+                    .toList()
+                    .stream()
+                    .map(entry -> read(run, entry, kind));
+        }
+    }
+
+    /** Returns the size of a volume's files; empty if the run has only a CSI snapshot of it, or nothing. */
+    public static Optional<Long> fileBytes(RunReader run, DataPath volume) {
+        try (var entries = run.entries()) {
+            return volume.findStoredVolume(run.run())
+                    .map(StoredVolume::bytes)
+                    .or(() -> entries.filter(entry -> entry.path().equals(volume.dataPath()))
+                            .map(Entry::size)
+                            .findFirst());
+        }
+    }
+
+    private static <T> T read(RunReader run, Entry entry, Class<T> type) {
+        return MAPPER.convertValue(ObjectJson.read(entry.path(), run.read(entry)), type);
+    }
+}
