@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.backup.capture.BackupCapture;
+import io.davit.backup.content.MissingResources;
+import io.davit.backup.content.RunWarnings;
+import io.davit.backup.recovery.Recovery;
+import io.davit.backup.recovery.RestoreRunner;
 import io.davit.backup.restore.ClusterRestorer;
+import io.davit.backup.restore.RestoreSpecBuilder;
 import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
 import io.davit.locations.BackupException;
 import io.davit.locations.command.DataMover;
@@ -19,6 +25,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,8 +133,12 @@ class VolumeFilesTest {
     }
 
     private String execInApp(String script) throws IOException {
+        return exec(getAppPod(), script);
+    }
+
+    private String exec(Pod pod, String script) throws IOException {
         try (RunningCommand running = RunningCommand.start(
-                client, ExecPods.resolveContainer(getAppPod(), null), List.of("sh", "-c", script), false)) {
+                client, ExecPods.resolveContainer(pod, null), List.of("sh", "-c", script), false)) {
             return new String(running.output().readAllBytes(), StandardCharsets.UTF_8).strip();
         }
     }
@@ -342,5 +354,132 @@ class VolumeFilesTest {
         assertThat(mover.getSpec().getPriorityClassName()).isEqualTo("system-cluster-critical");
         assertThat(mover.getSpec().getNodeName())
                 .isEqualTo(getAppPod().getSpec().getNodeName());
+    }
+
+    @Test
+    void fillsAnExistingPvcOnlyIfItIsEmptyAndUnmounted() throws IOException {
+        startApp("ReadWriteOnce");
+        InMemoryRun run = backUp(volumeSource());
+        execInApp("rm /data/file; echo new > /data/.hidden");
+        assertThat(restore(run, "")).singleElement().asString().startsWith("Skipped");
+        stopPod();
+        assertThat(restore(run, ""))
+                .singleElement()
+                .asString()
+                .startsWith("Skipped")
+                .contains("volumes: Recreate");
+
+        startPod();
+        assertThat(execInApp("ls /data; rm /data/.hidden")).isEmpty();
+        assertThat(restore(run, ""))
+                .singleElement()
+                .asString()
+                .startsWith("Failed")
+                .contains("/app uses PVC data");
+        stopPod();
+        assertThat(restore(run, "")).singleElement().asString().startsWith("Restored");
+        startPod();
+        assertThat(execInApp("cat /data/file")).isEqualTo("old");
+    }
+
+    @Test
+    void keepsTheFilesOfAVolumeThatIsTooSmall() throws IOException {
+        startApp("ReadWriteOnce");
+        InMemoryRun run = backUp(volumeSource());
+        String path = "volumes/" + namespace + "/data/data";
+        run.put(path, Arrays.copyOf(run.get(path), 3 << 20));
+        stopPod();
+
+        assertThat(restore(run, "conflictPolicies: {volumes: Recreate}"))
+                .singleElement()
+                .asString()
+                .startsWith("Failed")
+                .contains("2 MiB too small");
+    }
+
+    @Test
+    void createsNoWorkloadWhoseVolumeTheRunLacksUnlessItIsExcluded() throws IOException {
+        startApp("ReadWriteOnce");
+        InMemoryRun run = backUp(BackupFixtures.namespaceSource(namespace));
+        String volume = "volumes/" + namespace + "/data";
+        MissingResources.addToMetadata(run.run().metadata(), new BackupRun.MissingResource(volume, "unreadable"));
+        String mapping = "namespaceMapping: {%1$s: %1$s-copy}".formatted(namespace);
+
+        assertThat(restore(run, mapping))
+                .anyMatch(change -> change.startsWith("Failed " + volume) && change.contains("excludedResources"))
+                .anyMatch(change -> change.startsWith("Failed pods/"));
+        assertThat(restore(run, mapping + ", excludedResources: [" + volume + "]"))
+                .noneMatch(change -> change.startsWith("Failed"))
+                .anyMatch(change -> change.startsWith("Created pods/"));
+    }
+
+    @Test
+    void warnsAboutTheHookAnnotationsOfVelero() throws IOException {
+        startApp("ReadWriteOnce");
+        cluster.apply(APP_POD_MANIFEST.replace(
+                "metadata: {name: app}",
+                "metadata: {name: app, annotations: {pre.hook.backup.velero.io/command: sync}}"));
+
+        assertThat(RunWarnings.read(backUp(volumeSource()).run()))
+                .anyMatch(warning -> warning.contains("/app has the annotation pre.hook.backup.velero.io/command"));
+    }
+
+    @Test
+    void recoveryOverwritesOnlyOnRequestAndOnlyOnceAlsoAfterAnInterruption() throws IOException {
+        cluster.apply("""
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      terminationGracePeriodSeconds: 0
+      containers: [{name: db, image: db, volumeMounts: [{name: data, mountPath: /data}]}]
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}]
+""");
+        execInDatabase("echo old > /data/file");
+        InMemoryRun run = backUp(
+                BackupFixtures.namespaceSource(namespace),
+                BackupFixtures.volumeSource(namespace, "data-db-0"),
+                BackupFixtures.commandSource(new Backup.Command(
+                        "rows",
+                        namespace,
+                        new LabelSelector(List.of(), Map.of("app", "db")),
+                        null,
+                        null,
+                        null,
+                        List.of("echo", "rows"),
+                        List.of("sh", "-c", "cat >> /data/file"))));
+        execInDatabase("echo initialized > /data/file");
+        RestoreRunner runner = RestoreRunner.inProcess(new ClusterRestorer(client, api), run);
+
+        assertThat(recover(run, runner, false).notRecovered()).hasSize(2);
+        assertThat(execInDatabase("cat /data/file")).isEqualTo("initialized");
+
+        assertThatThrownBy(() -> recover(
+                        run,
+                        (spec, listener) -> {
+                            throw new IllegalStateException(
+                                    runner.run(spec, listener).progress());
+                        },
+                        true))
+                .hasMessageStartingWith("restored");
+        assertThat(cluster.find(Pod.class, "db-0")).isEmpty();
+        assertThat(recover(run, runner, false)).matches(Recovery.Result::isComplete);
+        execInDatabase("echo later >> /data/file");
+
+        assertThat(recover(run, runner, true).recovered()).hasSize(2);
+        assertThat(execInDatabase("cat /data/file")).isEqualTo("old\nrows\nlater");
+    }
+
+    private Recovery.Result recover(InMemoryRun run, RestoreRunner runner, boolean overwrite) {
+        Recovery recovery = new Recovery(api, run, () -> new RestoreSpecBuilder("nightly"), runner, _ -> {});
+        return recovery.carryOut(recovery.plan(), overwrite);
+    }
+
+    private String execInDatabase(String script) throws IOException {
+        return exec(client.pods().inNamespace(namespace).withName("db-0").waitUntilReady(1, TimeUnit.MINUTES), script);
     }
 }

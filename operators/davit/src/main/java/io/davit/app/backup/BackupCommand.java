@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
             BackupDiffCommand.class,
             BackupVerifyCommand.class,
             BackupRestoreCommand.class,
+            BackupRecoverCommand.class,
             BackupDeleteCommand.class,
             BackupRotateKeyCommand.class,
             BackupResticPasswordCommand.class
@@ -32,6 +33,6 @@ public final class BackupCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "missing subcommand: now, list, describe, files, diff, verify, restore, delete, rotate-key or restic-password");
+                "missing subcommand: now, list, describe, files, diff, verify, restore, recover, delete, rotate-key or restic-password");
     }
 }

@@ -17,10 +17,8 @@ import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.io.Console;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -137,14 +135,9 @@ final class BackupDeleteCommand implements Runnable {
     }
 
     private void confirm(DeletionCandidate candidate) {
-        Console console = System.console();
-        if (console == null || !console.isTerminal()) {
-            throw new CommandException("cannot ask for confirmation without a terminal: add --yes");
-        }
-        candidate.run().ifPresent(run -> console.printf("%s", RunTable.render(List.of(run))));
-        String response =
-                console.readLine("Permanently delete %s of cluster %s? [y/N] ", candidate.id(), candidate.cluster());
-        if (response == null || !List.of("y", "yes").contains(response.strip().toLowerCase(Locale.ROOT))) {
+        String table = candidate.run().map(run -> RunTable.render(List.of(run))).orElse("");
+        if (!Confirmation.ask(
+                "%sPermanently delete %s of cluster %s?".formatted(table, candidate.id(), candidate.cluster()))) {
             throw new CommandException("nothing was deleted");
         }
     }

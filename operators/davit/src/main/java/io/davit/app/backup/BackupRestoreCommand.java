@@ -122,6 +122,14 @@ final class BackupRestoreCommand implements Callable<Integer> {
     private @Nullable List<String> resources;
 
     @Option(
+            names = "--exclude",
+            paramLabel = "NAMES",
+            split = ",",
+            description =
+                    "Leaves out these resources or volumes, such as ingresses.networking.k8s.io,volumes/shop/cache.")
+    private List<String> excluded = List.of();
+
+    @Option(
             names = "--conflicts",
             paramLabel = "POLICY",
             defaultValue = "Skip",
@@ -145,7 +153,9 @@ final class BackupRestoreCommand implements Callable<Integer> {
         List<RestorePatch> patches = patchFile == null ? List.of() : PatchFile.read(patchFile);
         PrintWriter out = spec.commandLine().getOut();
         try (Repository repository = repositoryOption.open()) {
-            Run found = runOption.resolveRun(repository);
+            Run found = targetDirectory == null
+                    ? runOption.resolveRun(repository, run -> restoreSpec(run, patches))
+                    : runOption.resolveRun(repository);
             try (RunReader reader = repository.openRun(found.id())) {
                 FilteredRunReader selected = new FilteredRunReader(reader, includedNamespaces, objects);
                 selected.requireEveryFilterMatches();
@@ -171,7 +181,14 @@ final class BackupRestoreCommand implements Callable<Integer> {
     private void validateOptions() {
         if (targetDirectory != null) {
             rejectCombination(
-                    "--to", "--map", "--map-storage-class", "--map-registry", "--patches", "--resources", "--dry-run");
+                    "--to",
+                    "--map",
+                    "--map-storage-class",
+                    "--map-registry",
+                    "--patches",
+                    "--resources",
+                    "--exclude",
+                    "--dry-run");
         }
         if (volume != null) {
             rejectCombination("--volume", "--namespace", "--object");
@@ -247,24 +264,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
         restore.getMetadata()
                 .setCreationTimestamp(
                         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
-        restore.setSpec(new Restore.Spec(
-                run.id().series(),
-                run.id().name(),
-                null,
-                includedNamespaces,
-                namespaceMapping,
-                null,
-                resources,
-                null,
-                conflictPolicy,
-                null,
-                null,
-                dryRun,
-                objects,
-                storageClassMapping,
-                registryMapping,
-                patches,
-                null));
+        restore.setSpec(restoreSpec(run, patches));
         ClientConfig target = dryRun
                 ? kubeconfig.clientConfig()
                 : kubeconfig.loadConfigAndPrintCluster(spec.commandLine().getErr());
@@ -287,7 +287,28 @@ final class BackupRestoreCommand implements Callable<Integer> {
         }
     }
 
-    private static void showProgress(ProgressBar bar, @Nullable Transfer transfer) {
+    private Restore.Spec restoreSpec(Run run, List<RestorePatch> patches) {
+        return new Restore.Spec(
+                run.id().series(),
+                run.id().name(),
+                null,
+                includedNamespaces,
+                namespaceMapping,
+                null,
+                resources,
+                excluded,
+                conflictPolicy,
+                null,
+                null,
+                dryRun,
+                objects,
+                storageClassMapping,
+                registryMapping,
+                patches,
+                null);
+    }
+
+    static void showProgress(ProgressBar bar, @Nullable Transfer transfer) {
         if (transfer != null) {
             bar.update(transfer.bytesDone(), transfer.totalBytes(), transfer.estimatedCompletionTime());
         }

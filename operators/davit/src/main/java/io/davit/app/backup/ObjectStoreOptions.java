@@ -2,6 +2,7 @@ package io.davit.app.backup;
 
 import io.davit.apiserver.files.TextFiles;
 import io.davit.app.cli.CommandException;
+import io.davit.crds.backup.BackupLocation;
 import io.davit.repository.blobstore.AwsSettings;
 import io.davit.repository.blobstore.AzureBlobStore;
 import io.davit.repository.blobstore.AzureContainer;
@@ -13,8 +14,10 @@ import io.davit.repository.blobstore.GcsCredentials;
 import io.davit.repository.blobstore.S3BlobStore;
 import io.davit.repository.blobstore.S3Bucket;
 import io.davit.repository.blobstore.S3UploadOptions;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -87,6 +90,63 @@ final class ObjectStoreOptions {
         }
     }
 
+    /** Returns the spec of a location that {@link #open} has accepted. */
+    BackupLocation.Spec toReadOnlySpec(
+            String location, BackupLocation.Encryption encryption, @Nullable LocalObjectReference credentials) {
+        String[] url = location.split("://", 2);
+        String[] path = splitPath(url[1], url[0].equals("azure") ? 2 : 1, "bucket");
+        String server = endpoint == null ? null : endpoint.toString();
+        String certificates = caCertificates().orElse(null);
+        return switch (url[0]) {
+            case "s3" -> {
+                S3Bucket bucket = s3Bucket(path);
+                yield new BackupLocation.Spec(
+                        null,
+                        new BackupLocation.S3(
+                                path[0],
+                                path[1],
+                                server,
+                                bucket.region(),
+                                credentials,
+                                bucket.caBundle().orElse(null),
+                                pathStyle),
+                        null,
+                        encryption,
+                        true);
+            }
+            case "azure" ->
+                new BackupLocation.Spec(
+                        null,
+                        null,
+                        null,
+                        encryption,
+                        true,
+                        new BackupLocation.Azure(path[0], path[1], path[2], server, credentials, certificates),
+                        null);
+            default ->
+                new BackupLocation.Spec(
+                        null,
+                        null,
+                        null,
+                        encryption,
+                        true,
+                        null,
+                        new BackupLocation.Gcs(path[0], path[1], server, credentials, certificates));
+        };
+    }
+
+    /** Returns the credentials of this process, as a BackupLocation's Secret holds them. */
+    Map<String, String> credentials(String location) {
+        String[] url = location.split("://", 2);
+        return switch (url[0]) {
+            case "s3" -> CredentialExport.of(S3BlobStore.resolveCredentials(s3Bucket(splitPath(url[1], 1, "bucket"))));
+            case "azure" ->
+                CredentialExport.of(
+                        AzureCredentials.fromEnvironment(System.getenv()).orElseGet(AzureCredentials.AzureCli::new));
+            default -> CredentialExport.of(GcsCredentials.fromEnvironment(System.getenv()));
+        };
+    }
+
     /** Splits a path into the required names and the prefix, which may be empty. */
     private static String[] splitPath(String path, int required, String missing) {
         String[] segments = path.split("/", required + 1);
@@ -97,18 +157,20 @@ final class ObjectStoreOptions {
     }
 
     private BlobStore openS3(String[] path) {
+        return new S3BlobStore(s3Bucket(path), new S3UploadOptions(null, serverSideEncryption, kmsKeyId));
+    }
+
+    private S3Bucket s3Bucket(String[] path) {
         AwsSettings settings = AwsSettings.of(profile);
-        return new S3BlobStore(
-                new S3Bucket(
-                        path[0],
-                        path[1],
-                        Optional.ofNullable(endpoint),
-                        region == null ? settings.region() : region,
-                        Optional.empty(),
-                        caCertificates().or(() -> settings.caBundle().map(ObjectStoreOptions::readCaBundle)),
-                        Optional.ofNullable(profile),
-                        Optional.ofNullable(pathStyle)),
-                new S3UploadOptions(null, serverSideEncryption, kmsKeyId));
+        return new S3Bucket(
+                path[0],
+                path[1],
+                Optional.ofNullable(endpoint),
+                region == null ? settings.region() : region,
+                Optional.empty(),
+                caCertificates().or(() -> settings.caBundle().map(ObjectStoreOptions::readCaBundle)),
+                Optional.ofNullable(profile),
+                Optional.ofNullable(pathStyle));
     }
 
     private BlobStore openAzure(String[] path) {

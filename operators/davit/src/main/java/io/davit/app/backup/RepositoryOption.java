@@ -1,17 +1,27 @@
 package io.davit.app.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.davit.apiserver.files.TextFiles;
 import io.davit.app.cli.CommandException;
 import io.davit.app.up.flags.BackupFlags;
+import io.davit.backup.recovery.LocationAccess;
+import io.davit.crds.backup.BackupLocation;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.blobstore.ReadOnlyBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,6 +59,49 @@ public final class RepositoryOption {
         return Repository.openExisting(openBlobStore(), key, InstantSource.system());
     }
 
+    Repository openReadOnly() {
+        KeyEncryptionKey key = resolveKey();
+        return Repository.openExisting(
+                new ReadOnlyBlobStore(openBlobStore(), "a recovery only reads the location"),
+                key,
+                InstantSource.system());
+    }
+
+    /** Returns whether a pod can use the location, which it cannot if it needs a directory or a socket of this machine. */
+    boolean isRemote() {
+        return location != null && location.contains("://") && kmsEndpoint == null;
+    }
+
+    /**
+     * Describes a {@linkplain #isRemote remote} location for the operator.
+     *
+     * @param withCredentials false if the operator uses its own identity
+     */
+    LocationAccess toLocationAccess(String secretName, boolean withCredentials) {
+        Map<String, String> data = new TreeMap<>();
+        BiConsumer<String, String> secret =
+                (key, value) -> data.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8)));
+        if (passwordFile != null) {
+            secret.accept(
+                    "password",
+                    TextFiles.read("the password file", passwordFile).strip());
+        } else {
+            data.put(
+                    "key",
+                    Base64.getEncoder()
+                            .encodeToString(readKeyBytes(keyFile == null ? BackupFlags.DEFAULT_KEY_FILE : keyFile)));
+        }
+        String url = Objects.requireNonNull(location);
+        if (withCredentials) {
+            objectStoreOptions.credentials(url).forEach(secret);
+        }
+        LocalObjectReference reference = new LocalObjectReference(secretName);
+        return new LocationAccess(
+                objectStoreOptions.toReadOnlySpec(
+                        url, new BackupLocation.Encryption(reference, null), withCredentials ? reference : null),
+                data);
+    }
+
     KeyEncryptionKey resolveKey() {
         if (kmsEndpoint == null) {
             return passwordFile != null
@@ -82,9 +135,13 @@ public final class RepositoryOption {
     }
 
     static KeyEncryptionKey readKey(Path file) {
+        return KeyEncryptionKey.of(readKeyBytes(file));
+    }
+
+    private static byte[] readKeyBytes(Path file) {
         try {
             byte[] bytes = Files.readAllBytes(file);
-            return KeyEncryptionKey.of(bytes.length == KeyEncryptionKey.KEY_LENGTH_BYTES ? bytes : readBase64Key(file));
+            return bytes.length == KeyEncryptionKey.KEY_LENGTH_BYTES ? bytes : readBase64Key(file);
         } catch (IOException e) {
             throw new CommandException("cannot read the key in " + file + ": specify the key file with --key-file", e);
         }

@@ -1,12 +1,15 @@
 package io.davit.app.backup;
 
 import io.davit.app.cli.CommandException;
+import io.davit.backup.restore.RunSelector;
+import io.davit.crds.backup.Restore;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -51,6 +54,17 @@ final class RunOption {
                 .findFirst()
                 .orElseThrow(() -> new CommandException("run \"%s\" of %s not found: see davit backup list"
                         .formatted(name, runs.getFirst().id().series())));
+    }
+
+    /** Like {@link #resolveRun(Repository)}, but by default prefers a run that has the requested volumes. */
+    Run resolveRun(Repository repository, Function<Run, Restore.Spec> request) {
+        Run run = resolveRun(repository);
+        return runName != null
+                ? run
+                : new RunSelector(
+                                repository,
+                                warning -> commandSpec.commandLine().getErr().println("Warning: " + warning))
+                        .preferRunWithVolumes(run, request.apply(run));
     }
 
     Run resolveRun(Repository repository) {

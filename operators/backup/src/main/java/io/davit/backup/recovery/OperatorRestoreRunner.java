@@ -1,0 +1,195 @@
+package io.davit.backup.recovery;
+
+import io.davit.backup.restore.RestoreSpecBuilder;
+import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.backup.Restore;
+import io.davit.locations.AccessChecker;
+import io.davit.locations.BackupException;
+import io.davit.locations.Disruptions;
+import io.davit.locations.command.ExecPods;
+import io.davit.operator.Resources;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.StandardStatus;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Has the cluster's backup operator carry out Restores, which continue if this process ends. */
+public final class OperatorRestoreRunner implements RestoreRunner {
+
+    private static final String RECOVERY_LABEL = "davit.io/recovery";
+    private static final int MAX_UNOBSERVED_POLLS = 240;
+
+    private final ClusterClient api;
+    private final Deployment operator;
+    private final ObjectMeta metadata;
+    private final LocationAccess access;
+    private final Consumer<String> notices;
+
+    /**
+     * @param metadata the namespace and name of the objects that are created
+     * @param notices receives the causes for which a Restore waits
+     */
+    public OperatorRestoreRunner(
+            ClusterClient api,
+            Deployment operator,
+            ObjectMeta metadata,
+            LocationAccess access,
+            Consumer<String> notices) {
+        this.api = api;
+        this.operator = operator;
+        this.metadata = metadata;
+        this.access = access;
+        this.notices = notices;
+    }
+
+    /**
+     * Returns the Deployments of the backup chart. Anybody can copy its labels, so one counts only if an administrator has
+     * already let it read all Secrets.
+     */
+    public static List<Deployment> findOperators(KubernetesClient client) {
+        return client
+                .apps()
+                .deployments()
+                .inAnyNamespace()
+                .withLabelIn("app.kubernetes.io/name", "backup", "davit-backup")
+                .list()
+                .getItems()
+                .stream()
+                .filter(each -> each.getSpec().getTemplate().getSpec().getContainers().stream()
+                        .flatMap(container -> container.getEnv().stream())
+                        .anyMatch(variable -> variable.getName().startsWith("DAVIT_BACKUP_")))
+                .filter(each -> readsAllSecrets(client, each))
+                .toList();
+    }
+
+    private static boolean readsAllSecrets(KubernetesClient client, Deployment operator) {
+        return client.authorization()
+                .v1()
+                .subjectAccessReview()
+                .create(new SubjectAccessReviewBuilder()
+                        .withNewSpec()
+                        .withUser("system:serviceaccount:%s:%s"
+                                .formatted(operator.getMetadata().getNamespace(), serviceAccountOf(operator)))
+                        .withNewResourceAttributes()
+                        .withVerb("list")
+                        .withGroup("")
+                        .withResource("secrets")
+                        .endResourceAttributes()
+                        .endSpec()
+                        .build())
+                .getStatus()
+                .getAllowed();
+    }
+
+    public static String serviceAccountOf(Deployment operator) {
+        return Objects.requireNonNullElse(
+                operator.getSpec().getTemplate().getSpec().getServiceAccountName(), "default");
+    }
+
+    @Override
+    public Restore.Status run(RestoreSpecBuilder spec, Consumer<Restore.Status> listener) {
+        setUp();
+        Restore restore = new Restore();
+        restore.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(metadata.getNamespace())
+                .withGenerateName(metadata.getName() + "-")
+                .addToLabels(RECOVERY_LABEL, metadata.getName())
+                .build());
+        restore.setSpec(
+                spec.location(new LocalObjectReference(metadata.getName())).build());
+        return await(api.create(restore), listener);
+    }
+
+    @Override
+    public void awaitEarlierRestores(Consumer<Restore.Status> listener) {
+        for (Restore restore : api.list(Restore.class, metadata.getNamespace()).toList()) {
+            if (metadata.getName().equals(restore.getMetadata().getLabels().get(RECOVERY_LABEL))) {
+                notices.accept("Continuing with " + Resources.describe(restore));
+                setUp();
+                await(restore, listener);
+            }
+        }
+    }
+
+    @Override
+    public void cleanUp() {
+        api.get(ClusterRoleBinding.class, null, metadata.getName()).ifPresent(api::delete);
+        api.get(BackupLocation.class, metadata.getNamespace(), metadata.getName())
+                .ifPresent(api::delete);
+        api.get(Secret.class, metadata.getNamespace(), metadata.getName()).ifPresent(api::delete);
+    }
+
+    private void setUp() {
+        api.apply(
+                new SecretBuilder()
+                        .withMetadata(metadata)
+                        .withData(access.secretData())
+                        .build(),
+                Recovery.FIELD_MANAGER);
+        BackupLocation location = new BackupLocation();
+        location.setMetadata(metadata);
+        location.setSpec(access.spec());
+        api.apply(location, Recovery.FIELD_MANAGER);
+        api.apply(
+                new ClusterRoleBindingBuilder()
+                        .withNewMetadata()
+                        .withName(metadata.getName())
+                        .endMetadata()
+                        .withNewRoleRef("rbac.authorization.k8s.io", "ClusterRole", AccessChecker.CLUSTER_ADMIN_ROLE)
+                        .addNewSubject(
+                                "",
+                                "ServiceAccount",
+                                serviceAccountOf(operator),
+                                operator.getMetadata().getNamespace())
+                        .build(),
+                Recovery.FIELD_MANAGER);
+    }
+
+    /** Deletes the Restore once the listener has its result. */
+    private Restore.Status await(Restore created, Consumer<Restore.Status> listener) {
+        Set<String> reported = new HashSet<>();
+        for (int polls = 0; ; polls++) {
+            Restore restore = Disruptions.retry(() -> api.get(
+                            Restore.class,
+                            metadata.getNamespace(),
+                            created.getMetadata().getName()))
+                    .orElseThrow(() -> new BackupException("Missing", Resources.describe(created) + " was deleted"));
+            Restore.Status status = restore.getStatus();
+            if (status != null) {
+                listener.accept(status);
+                if (status.completionTime() != null || status.failure() != null) {
+                    api.delete(restore);
+                    return status;
+                }
+            } else if (polls >= MAX_UNOBSERVED_POLLS) {
+                api.delete(restore);
+                cleanUp();
+                throw new BackupException(
+                        "NoOperator",
+                        "%s does not respond: check that it is running and watches namespace %s"
+                                .formatted(Resources.describe(operator), metadata.getNamespace()));
+            }
+            StandardStatus.of(restore).conditions().stream()
+                    .filter(each -> each.getType().equals("Ready")
+                            && each.getStatus().equals("False")
+                            && !"Progressing".equals(each.getReason()))
+                    .map(each -> "Waiting: " + each.getMessage())
+                    .filter(reported::add)
+                    .forEach(notices);
+            ExecPods.sleepPollInterval();
+        }
+    }
+}

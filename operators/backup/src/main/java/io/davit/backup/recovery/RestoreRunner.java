@@ -1,0 +1,31 @@
+package io.davit.backup.recovery;
+
+import io.davit.backup.restore.ClusterRestorer;
+import io.davit.backup.restore.RestoreSpecBuilder;
+import io.davit.crds.backup.Restore;
+import io.davit.repository.run.RunReader;
+import java.util.function.Consumer;
+
+/** Carries out the Restores of a recovery. */
+public interface RestoreRunner {
+
+    /** Runs a Restore to its end. The listener also receives its final status. */
+    Restore.Status run(RestoreSpecBuilder spec, Consumer<Restore.Status> listener);
+
+    /** Waits for the Restores of an interrupted attempt. */
+    default void awaitEarlierRestores(Consumer<Restore.Status> listener) {}
+
+    /** Removes what the Restores needed. */
+    default void cleanUp() {}
+
+    /** Returns a runner that needs no operator, and sends all data from this process. */
+    static RestoreRunner inProcess(ClusterRestorer restorer, RunReader run) {
+        return (spec, listener) -> {
+            Restore restore = new Restore();
+            restore.setSpec(spec.build());
+            Restore.Status status = restorer.withUnlimitedChangeList().restore(restore, run, listener);
+            listener.accept(status);
+            return status;
+        };
+    }
+}
