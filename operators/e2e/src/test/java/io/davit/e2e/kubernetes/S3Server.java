@@ -12,7 +12,7 @@ import java.time.Duration;
 /** A real S3 server on the node, and the guide's BackupLocation {@code offsite} in it. */
 final class S3Server {
 
-    private static final String ENDPOINT = "http://" + Node.ADDRESS + ":7070";
+    static final String ENDPOINT = "http://" + Node.ADDRESS + ":7070";
     private static final String ACCESS_KEY = "example";
     private static final String SECRET_KEY = "example-secret";
 
@@ -50,10 +50,15 @@ final class S3Server {
     }
 
     /** The server stops with the node; its data stays in {@code buckets}. */
-    static S3Server start(Node node, Path bucketsDirectory) throws IOException, InterruptedException {
+    static S3Server startWithoutLocation(Node node, Path bucketsDirectory) throws IOException, InterruptedException {
         Files.createDirectories(bucketsDirectory.resolve("backups"));
         S3Server store = new S3Server(node, bucketsDirectory);
         store.startServerProcess();
+        return store;
+    }
+
+    static S3Server start(Node node, Path bucketsDirectory) throws IOException, InterruptedException {
+        S3Server store = startWithoutLocation(node, bucketsDirectory);
         node.run(
                 "kubectl create secret generic s3-login --from-literal accessKeyId=%s --from-literal secretAccessKey=%s"
                         .formatted(ACCESS_KEY, SECRET_KEY));
