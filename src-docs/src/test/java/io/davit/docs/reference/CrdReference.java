@@ -24,27 +24,34 @@ final class CrdReference {
             API_REFERENCE_URL + "workload-resources/horizontal-pod-autoscaler-v2/";
 
     /** Kubernetes' own types, recognized by their fields. The page links to their documentation. */
-    private static final Map<Set<String>, String> TYPE_LINKS_BY_FIELD_NAMES = Map.of(
-            Set.of("name"),
-            "[LocalObjectReference](" + API_REFERENCE_URL + "common-definitions/local-object-reference/)",
-            Set.of("matchExpressions", "matchLabels"),
-            "[LabelSelector](" + API_REFERENCE_URL + "common-definitions/label-selector/)",
-            Set.of("name", "value", "valueFrom"),
-            "[EnvVar](" + API_REFERENCE_URL + "workload-resources/pod-v1/#environment-variables)",
-            Set.of("lastTransitionTime", "message", "observedGeneration", "reason", "status", "type"),
-            "[Condition](concepts.md)",
-            Set.of("name", "target"),
-            "[ResourceMetricSource](" + HPA_REFERENCE_URL + ")",
-            Set.of("container", "name", "target"),
-            "[ContainerResourceMetricSource](" + HPA_REFERENCE_URL + ")",
-            Set.of("metric", "target"),
-            "[PodsMetricSource or ExternalMetricSource](" + HPA_REFERENCE_URL + ")",
-            Set.of("describedObject", "metric", "target"),
-            "[ObjectMetricSource](" + HPA_REFERENCE_URL + ")",
-            Set.of("scaleDown", "scaleUp"),
-            "[HorizontalPodAutoscalerBehavior](" + HPA_REFERENCE_URL + ")",
-            Set.of("containerResource", "external", "object", "pods", "resource", "type"),
-            "[MetricStatus](" + HPA_REFERENCE_URL + ")");
+    private static final Map<Set<String>, String> TYPE_LINKS_BY_FIELD_NAMES = Map.ofEntries(
+            Map.entry(
+                    Set.of("name"),
+                    "[LocalObjectReference](" + API_REFERENCE_URL + "common-definitions/local-object-reference/)"),
+            Map.entry(
+                    Set.of("matchExpressions", "matchLabels"),
+                    "[LabelSelector](" + API_REFERENCE_URL + "common-definitions/label-selector/)"),
+            Map.entry(
+                    Set.of("name", "value", "valueFrom"),
+                    "[EnvVar](" + API_REFERENCE_URL + "workload-resources/pod-v1/#environment-variables)"),
+            Map.entry(
+                    Set.of("effect", "key", "operator", "tolerationSeconds", "value"),
+                    "[Toleration](" + API_REFERENCE_URL + "workload-resources/pod-v1/#scheduling)"),
+            Map.entry(
+                    Set.of("lastTransitionTime", "message", "observedGeneration", "reason", "status", "type"),
+                    "[Condition](concepts.md)"),
+            Map.entry(Set.of("name", "target"), "[ResourceMetricSource](" + HPA_REFERENCE_URL + ")"),
+            Map.entry(
+                    Set.of("container", "name", "target"),
+                    "[ContainerResourceMetricSource](" + HPA_REFERENCE_URL + ")"),
+            Map.entry(
+                    Set.of("metric", "target"),
+                    "[PodsMetricSource or ExternalMetricSource](" + HPA_REFERENCE_URL + ")"),
+            Map.entry(Set.of("describedObject", "metric", "target"), "[ObjectMetricSource](" + HPA_REFERENCE_URL + ")"),
+            Map.entry(Set.of("scaleDown", "scaleUp"), "[HorizontalPodAutoscalerBehavior](" + HPA_REFERENCE_URL + ")"),
+            Map.entry(
+                    Set.of("containerResource", "external", "object", "pods", "resource", "type"),
+                    "[MetricStatus](" + HPA_REFERENCE_URL + ")"));
 
     private CrdReference() {}
 
