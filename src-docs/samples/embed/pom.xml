@@ -13,7 +13,6 @@
   <description>A Spring Boot application that keeps its feature flags in an API server of its own.</description>
 
   <properties>
-    <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The guide prints these files. -->
     <spotless.check.skip>true</spotless.check.skip>

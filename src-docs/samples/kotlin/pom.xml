@@ -13,7 +13,6 @@
   <description>An operator whose custom resource consists of Kotlin data classes.</description>
 
   <properties>
-    <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
