@@ -13,7 +13,6 @@
   <description>Sample operators, a package each, with their tests.</description>
 
   <properties>
-    <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The guide prints these files: builders are laid out like the YAML that they stand for. -->
     <spotless.check.skip>true</spotless.check.skip>

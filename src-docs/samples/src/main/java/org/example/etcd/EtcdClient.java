@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.stream.Gatherers;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import org.example.etcd.Members.Endpoint;
@@ -60,8 +61,12 @@ final class EtcdClient {
     /** Probes all pods in parallel, so that a frozen one does not hide the others. */
     Members members(List<Pod> pods) {
         HttpClient http = http();
-        List<Probe> probes = pods.stream().filter(pod -> pod.getStatus().getPodIP() != null && !pod.isMarkedForDeletion())
-                .gather(Gatherers.mapConcurrent(16, pod -> probe(http, pod))).flatMap(Optional::stream).toList();
+        List<CompletableFuture<Optional<Probe>>> results;
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            results = pods.stream().filter(pod -> pod.getStatus().getPodIP() != null && !pod.isMarkedForDeletion())
+                    .map(pod -> CompletableFuture.supplyAsync(() -> probe(http, pod), threads)).toList();
+        }
+        List<Probe> probes = results.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
         return new Members(probes.isEmpty() ? List.of() : probes.getFirst().members(), probes.stream().map(Probe::endpoint).toList());
     }
 
