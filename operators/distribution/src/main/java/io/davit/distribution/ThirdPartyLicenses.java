@@ -30,7 +30,7 @@ public final class ThirdPartyLicenses {
 
     /** Licenses whose text is Davit's own LICENSE, or that require no attribution. */
     private static final List<String> LICENSES_WITHOUT_NOTICE =
-            List.of("Apache-2.0", "Apache 2 License", "MIT-0", "CC0-1.0");
+            List.of("Apache-2.0", "Apache 2 License", "MIT-0", "CC0-1.0", "Public Domain");
 
     private static final List<String> LICENSES_REQUIRING_NOTICE =
             List.of("MIT", "BSD-2-Clause", "BSD-3-Clause", "Bouncy Castle Licence", "Go License", "EPL-2.0");
