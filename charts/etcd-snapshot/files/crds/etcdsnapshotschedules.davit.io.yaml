@@ -217,7 +217,7 @@ spec:
                     description: Identifies the directory or bucket. Moving to another one is not a loss.
                     type: string
                   loss:
-                    description: A loss or damage that nobody has acknowledged.
+                    description: A loss or damage that is not yet acknowledged.
                     properties:
                       lostRuns:
                         description: The number of runs that have disappeared. Zero if runs are only damaged.

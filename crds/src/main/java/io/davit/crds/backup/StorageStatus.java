@@ -24,7 +24,7 @@ public record StorageStatus(
         @JsonPropertyDescription("The time damage was last found.") @Nullable
         Instant lastDamageTime,
 
-        @JsonPropertyDescription("A loss or damage that nobody has acknowledged.") @Nullable
+        @JsonPropertyDescription("A loss or damage that is not yet acknowledged.") @Nullable
         Loss loss) {
 
     /** Runs have disappeared, or have been damaged. */

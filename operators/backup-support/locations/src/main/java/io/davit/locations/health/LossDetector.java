@@ -127,7 +127,7 @@ public final class LossDetector {
                         .build());
     }
 
-    /** @throws Stalled if runs have disappeared and nobody has acknowledged it */
+    /** @throws Stalled if runs have disappeared and the loss is not acknowledged */
     public static void requireNoLostRuns(HasMetadata schedule, StorageStatus status) {
         if (status.loss() != null && status.loss().lostRuns() > 0) {
             Condition condition = condition(schedule, status).orElseThrow();

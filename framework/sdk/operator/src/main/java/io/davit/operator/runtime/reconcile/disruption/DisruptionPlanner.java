@@ -45,7 +45,7 @@ final class DisruptionPlanner {
                     ? (member.is(Trait.PROVISIONED) ? admitted(member) : null)
                     : synchronize(before, member, stored);
             roster = Objects.equals(before, after) ? roster : roster.with(member, after);
-            // A bypass that lingered would apply to a disruption that nobody has considered.
+            // An unused bypass must not apply to a later disruption.
             if (roster.isRequested(Request.BYPASS, member)
                     && !member.is(Trait.UNCERTAIN)
                     && neededSteps(roster, member).isEmpty()) {
