@@ -1,5 +1,6 @@
 package io.davit.webhook;
 
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.pki.ServingKeyManager;
 import io.davit.webhook.certificate.Certificates;
 import io.davit.webhook.registration.ConnectivityCheckException;
@@ -11,7 +12,6 @@ import io.davit.webhook.server.WebhookResponse;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -247,7 +247,8 @@ public final class Webhooks implements SmartLifecycle {
 
     /** Retries until the attempt succeeds, and returns null if the application stops first. */
     private <T> @Nullable T retryWithBackoff(Attempt<T> attempt) {
-        Duration delay = INITIAL_BACKOFF;
+        ExponentialBackoff backoff = ExponentialBackoff.doubling(INITIAL_BACKOFF, settings.checkInterval());
+        Duration delay = backoff.initial();
         try {
             while (isRunning()) {
                 try {
@@ -259,7 +260,7 @@ public final class Webhooks implements SmartLifecycle {
                     logFailure(e, delay);
                 }
                 Thread.sleep(delay);
-                delay = Collections.min(List.of(delay.multipliedBy(2), settings.checkInterval()));
+                delay = backoff.next(delay);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,5 +1,6 @@
 package io.davit.admin.membership;
 
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.pki.PkiException;
 import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
@@ -24,8 +25,8 @@ public final class ClusterMember implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
 
-    private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     /** The renewal interval. Certificates are valid for a year, and etcd reloads them on each handshake. */
     private static final Duration CERTIFICATE_RENEWAL_INTERVAL = Duration.ofDays(30);
@@ -198,7 +199,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private void supervise() {
-        Duration delay = MIN_BACKOFF;
+        Duration delay = BACKOFF.initial();
         try {
             while (true) {
                 long startTime = System.nanoTime();
@@ -210,9 +211,9 @@ public final class ClusterMember implements AutoCloseable {
                     failure.complete(new StoreException(REMOVED_MESSAGE));
                     return;
                 }
-                boolean ranPastMaxBackoff = System.nanoTime() - startTime > MAX_BACKOFF.toNanos();
-                delay = ranPastMaxBackoff ? MIN_BACKOFF : delay.multipliedBy(2);
-                delay = delay.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : delay;
+                boolean ranPastMaxBackoff =
+                        System.nanoTime() - startTime > BACKOFF.max().toNanos();
+                delay = ranPastMaxBackoff ? BACKOFF.initial() : BACKOFF.next(delay);
                 LOG.warn(
                         "etcd exited; restarting it in {} s: {}",
                         delay.toSeconds(),

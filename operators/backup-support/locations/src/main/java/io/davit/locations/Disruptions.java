@@ -1,8 +1,9 @@
 package io.davit.locations;
 
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.repository.error.RepositoryException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +19,8 @@ public final class Disruptions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Disruptions.class);
     private static final int MAX_RETRIES = 5;
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(16));
 
     /** Work that can be repeated. */
     public interface Step<T, E extends Exception> {
@@ -60,7 +63,7 @@ public final class Disruptions {
                 LOG.info("Retrying after a disruption: {}", FailureCause.describe(e));
             }
             try {
-                TimeUnit.SECONDS.sleep(1L << retries);
+                Thread.sleep(BACKOFF.delayAfter(retries));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new BackupException("Interrupted", "interrupted while waiting to retry", e);

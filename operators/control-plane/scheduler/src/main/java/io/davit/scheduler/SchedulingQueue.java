@@ -1,5 +1,6 @@
 package io.davit.scheduler;
 
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.davit.scheduler.cluster.AffinityTerms;
@@ -26,8 +27,7 @@ final class SchedulingQueue {
     private static final Duration MAX_UNSCHEDULABLE_DURATION = Duration.ofMinutes(5);
 
     private final Cluster cluster;
-    private final Duration initialBackoff;
-    private final Duration maxBackoff;
+    private final ExponentialBackoff backoff;
     private final Map<Key, SchedulingAttempt> lastAttempts = new HashMap<>();
 
     /** Pods in a scheduling cycle. */
@@ -53,8 +53,7 @@ final class SchedulingQueue {
 
     SchedulingQueue(Cluster cluster, Duration initialBackoff, Duration maxBackoff) {
         this.cluster = cluster;
-        this.initialBackoff = initialBackoff;
-        this.maxBackoff = maxBackoff;
+        this.backoff = ExponentialBackoff.doubling(initialBackoff, maxBackoff);
     }
 
     synchronized boolean isReadyForAttempt(Pod pod) {
@@ -174,8 +173,7 @@ final class SchedulingQueue {
     }
 
     private Instant backoffExpiry(SchedulingAttempt last) {
-        Duration delay = initialBackoff.multipliedBy(1L << Math.clamp(last.count() - 1, 0, 10));
-        return last.attemptedAt().plus(delay.compareTo(maxBackoff) < 0 ? delay : maxBackoff);
+        return last.attemptedAt().plus(backoff.delayAfter(last.count() - 1));
     }
 
     private static long generation(Pod pod) {

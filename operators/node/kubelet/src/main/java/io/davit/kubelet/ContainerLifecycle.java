@@ -7,6 +7,7 @@ import io.davit.kubelet.ContainerRuntime.StartPending;
 import io.davit.kubelet.ContainerRuntime.Started;
 import io.davit.kubelet.ContainerRuntime.Unhealthy;
 import io.davit.kubelet.configuration.PodReferenceChecker;
+import io.davit.model.internal.ExponentialBackoff;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
@@ -31,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class ContainerLifecycle {
 
     private static final Duration MIN_RETRY_DELAY = Duration.ofMillis(500);
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofSeconds(10), Duration.ofMinutes(5));
     private static final Duration BACKOFF_RESET_AFTER = Duration.ofMinutes(10);
     private static final String ERR_IMAGE_PULL_REASON = "ErrImagePull";
     private static final String INVALID_IMAGE_NAME_REASON = "InvalidImageName";
@@ -212,7 +213,7 @@ final class ContainerLifecycle {
 
     private ContainerStatus startFailedStatus(Container container, ContainerStatus status, StartFailed startFailed) {
         boolean pull = startFailed.reason().equals(ERR_IMAGE_PULL_REASON);
-        podSyncResult.requeueAt(pull ? now.plus(INITIAL_BACKOFF) : nextRetryTime(pod, now, INITIAL_BACKOFF));
+        podSyncResult.requeueAt(pull ? now.plus(BACKOFF.initial()) : nextRetryTime(pod, now, BACKOFF.initial()));
         boolean again = pull
                 && status.getState().getWaiting() != null
                 && (ERR_IMAGE_PULL_REASON.equals(status.getState().getWaiting().getReason())
@@ -314,8 +315,7 @@ final class ContainerLifecycle {
         if (restarts == 0 || ran.compareTo(BACKOFF_RESET_AFTER) >= 0) {
             return Duration.ZERO;
         }
-        Duration backoff = INITIAL_BACKOFF.multipliedBy(1L << Math.min(restarts - 1, 5));
-        return backoff.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : backoff;
+        return BACKOFF.delayAfter(restarts - 1);
     }
 
     private static String formatBackoff(Duration backoff) {

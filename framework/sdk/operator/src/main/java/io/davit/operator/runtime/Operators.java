@@ -1,5 +1,6 @@
 package io.davit.operator.runtime;
 
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.explain.Explanation;
@@ -26,8 +27,8 @@ import org.springframework.context.SmartLifecycle;
 public final class Operators implements SmartLifecycle {
 
     private static final Logger LOG = LoggerFactory.getLogger(Operators.class);
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofMillis(250), Duration.ofSeconds(30));
 
     private final Map<String, Supplier<OperatorCluster>> clusterFactories;
     private final OperatorClock clock;
@@ -118,7 +119,7 @@ public final class Operators implements SmartLifecycle {
     }
 
     private void connectWithRetry(String name, Supplier<OperatorCluster> connect) {
-        Duration delay = INITIAL_BACKOFF;
+        Duration delay = BACKOFF.initial();
         while (running) {
             OperatorCluster cluster = null;
             try {
@@ -147,7 +148,7 @@ public final class Operators implements SmartLifecycle {
             } catch (InterruptedException e) {
                 return;
             }
-            delay = delay.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? delay.multipliedBy(2) : MAX_BACKOFF;
+            delay = BACKOFF.next(delay);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.davit.apiserver.aggregation;
 
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.model.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,8 +26,8 @@ record ExtensionServerState(
         int failureCount,
         Instant nextProbeTime) {
 
-    private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     static ExtensionServerState unknown(ExtensionServer server) {
         return new ExtensionServerState(server, null, Json.object(), "", Json.object(), 0, Instant.MIN);
@@ -38,12 +39,11 @@ record ExtensionServerState(
 
     ExtensionServerState withSuccess(JsonNode resources, String newOpenApiV3Url, JsonNode newOpenApiV2, Instant now) {
         return new ExtensionServerState(
-                server, Availability.PASSED, resources, newOpenApiV3Url, newOpenApiV2, 0, now.plus(MAX_BACKOFF));
+                server, Availability.PASSED, resources, newOpenApiV3Url, newOpenApiV2, 0, now.plus(BACKOFF.max()));
     }
 
     /** Records a failed probe. The resources are retained, and discovery reports them as stale. */
     ExtensionServerState withFailure(Availability reason, Instant now) {
-        Duration wait = MIN_BACKOFF.multipliedBy(1L << Math.min(failureCount, 5));
         return new ExtensionServerState(
                 server,
                 reason,
@@ -51,6 +51,6 @@ record ExtensionServerState(
                 openApiV3Url,
                 openApiV2,
                 failureCount + 1,
-                now.plus(wait.compareTo(MAX_BACKOFF) < 0 ? wait : MAX_BACKOFF));
+                now.plus(BACKOFF.delayAfter(failureCount)));
     }
 }

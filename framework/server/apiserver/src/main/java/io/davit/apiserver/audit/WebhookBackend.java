@@ -1,6 +1,7 @@
 package io.davit.apiserver.audit;
 
 import io.davit.apiserver.webhook.WebhookTarget;
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.model.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,8 +24,8 @@ final class WebhookBackend implements BufferedBackend.Backend {
     private static final int MAX_BATCH_SIZE = 400;
     private static final Duration BATCH_MAX_WAIT = Duration.ofSeconds(1);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofMillis(500), Duration.ofSeconds(30));
 
     /** How long a batch is retried before it is dropped in favor of later ones. */
     private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(5);
@@ -57,7 +58,7 @@ final class WebhookBackend implements BufferedBackend.Backend {
     public void write(List<AuditEvent> events) throws IOException, InterruptedException {
         HttpRequest request = buildRequest(events);
         long startTime = System.nanoTime();
-        Duration delay = INITIAL_BACKOFF;
+        Duration delay = BACKOFF.initial();
         for (String failure = trySend(request); !failure.isEmpty(); failure = trySend(request)) {
             if (shouldGiveUp(startTime, delay)) {
                 throw new IOException(failure);
@@ -65,9 +66,9 @@ final class WebhookBackend implements BufferedBackend.Backend {
             LOG.warn("failed to send audit events, will retry url={} reason={}", target.server(), failure);
             shutdownLatch.await(delay.toNanos(), TimeUnit.NANOSECONDS);
             if (shutdownLatch.getCount() == 0) {
-                Thread.sleep(INITIAL_BACKOFF);
+                Thread.sleep(BACKOFF.initial());
             }
-            delay = delay.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? delay.multipliedBy(2) : MAX_BACKOFF;
+            delay = BACKOFF.next(delay);
         }
     }
 

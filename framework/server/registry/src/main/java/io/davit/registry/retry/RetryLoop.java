@@ -1,5 +1,6 @@
 package io.davit.registry.retry;
 
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.storage.StoreException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -22,8 +23,7 @@ public final class RetryLoop implements AutoCloseable {
     private static final Logger LOG = System.getLogger(RetryLoop.class.getName());
 
     private final BooleanSupplier task;
-    private final Duration minBackoff;
-    private final Duration maxBackoff;
+    private final ExponentialBackoff backoff;
     private final AtomicBoolean triggered = new AtomicBoolean();
     private final ScheduledExecutorService executor;
 
@@ -38,8 +38,7 @@ public final class RetryLoop implements AutoCloseable {
      */
     public RetryLoop(String name, BooleanSupplier task, Duration minBackoff, Duration maxBackoff) {
         this.task = task;
-        this.minBackoff = minBackoff;
-        this.maxBackoff = maxBackoff;
+        this.backoff = ExponentialBackoff.doubling(minBackoff, maxBackoff);
         this.executor = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name(name).daemon().factory());
     }
@@ -80,7 +79,7 @@ public final class RetryLoop implements AutoCloseable {
             scheduledRetry = null;
         }
         if (runAndCheckIfRetryNeeded()) {
-            scheduleRetry();
+            triggerAfter(backoff.delayAfter(retryCount++));
         } else {
             retryCount = 0;
         }
@@ -103,11 +102,5 @@ public final class RetryLoop implements AutoCloseable {
             }
             return true;
         }
-    }
-
-    private void scheduleRetry() {
-        long wait = Math.min(maxBackoff.toMillis(), minBackoff.toMillis() << Math.min(retryCount, 20));
-        retryCount++;
-        triggerAfter(Duration.ofMillis(wait));
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.storage.etcd;
 
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.storage.Change;
 import io.davit.storage.CompactedException;
 import io.davit.storage.StoreException;
@@ -30,8 +31,8 @@ final class SharedWatch implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(SharedWatch.class.getName());
 
-    private static final Duration MIN_BACKOFF = Duration.ofMillis(10);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofMillis(10), Duration.ofSeconds(1));
 
     /** How long a member's watch may lag behind an observed revision. */
     private static final Duration MAX_LAG = Duration.ofSeconds(3);
@@ -122,7 +123,7 @@ final class SharedWatch implements AutoCloseable {
 
     private void startProgressPolling(long revision) {
         if (awaitedRevision.compareAndSet(0, revision)) {
-            schedule(MIN_BACKOFF, () -> pollProgress(MIN_BACKOFF, System.nanoTime()));
+            schedule(BACKOFF.initial(), () -> pollProgress(BACKOFF.initial(), System.nanoTime()));
         }
     }
 
@@ -137,7 +138,7 @@ final class SharedWatch implements AutoCloseable {
         Connection currentConnection = connection;
         boolean late = System.nanoTime() - sinceNanos > MAX_LAG.toNanos();
         // The next check is scheduled even if the code below fails.
-        Duration next = nextBackoff(delay);
+        Duration next = BACKOFF.next(delay);
         schedule(next, () -> pollProgress(next, late ? System.nanoTime() : sinceNanos));
         if (currentConnection != null && late) {
             currentConnection.ended(new StoreException("the watch is lagging behind"));
@@ -169,13 +170,8 @@ final class SharedWatch implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "could not re-establish the etcd watch, will retry", e);
             etcdClient.leave(member);
-            schedule(delay, () -> reconnect(nextBackoff(delay)));
+            schedule(delay, () -> reconnect(BACKOFF.next(delay)));
         }
-    }
-
-    private static Duration nextBackoff(Duration delay) {
-        Duration doubled = delay.multipliedBy(2);
-        return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
     }
 
     private void schedule(Duration delay, Runnable action) {
@@ -252,7 +248,7 @@ final class SharedWatch implements AutoCloseable {
                     failed.url(),
                     cause.getMessage());
             etcdClient.leave(failed);
-            schedule(MIN_BACKOFF, () -> reconnect(MIN_BACKOFF));
+            schedule(BACKOFF.initial(), () -> reconnect(BACKOFF.initial()));
         }
     }
 }

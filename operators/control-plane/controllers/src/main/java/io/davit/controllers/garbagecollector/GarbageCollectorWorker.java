@@ -7,6 +7,7 @@ import io.davit.controllers.garbagecollector.OwnerResolver.UnknownKindException;
 import io.davit.controllers.resources.MetadataClient;
 import io.davit.controllers.resources.MetadataInformers;
 import io.davit.model.concurrent.Concurrently;
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller.Result;
@@ -34,6 +35,9 @@ final class GarbageCollectorWorker {
     private static final Duration NAMESPACE_DELETION_GRACE = Duration.ofSeconds(10);
 
     private static final Duration INITIAL_RECHECK_DELAY = Duration.ofMillis(100);
+
+    private static final ExponentialBackoff RECHECK_BACKOFF =
+            ExponentialBackoff.doubling(INITIAL_RECHECK_DELAY, MAX_RECHECK_DELAY);
 
     /** The number of dependents that are orphaned concurrently. */
     private static final int ORPHAN_CONCURRENCY = 8;
@@ -92,9 +96,7 @@ final class GarbageCollectorWorker {
     }
 
     private Result requeueWithBackoff(GraphNode dependent) {
-        Duration delay =
-                INITIAL_RECHECK_DELAY.multipliedBy(1L << Math.min(graph.incrementRecheckCount(dependent.uid()), 10));
-        return Result.requeueAfter(delay.compareTo(MAX_RECHECK_DELAY) < 0 ? delay : MAX_RECHECK_DELAY);
+        return Result.requeueAfter(RECHECK_BACKOFF.delayAfter(graph.incrementRecheckCount(dependent.uid())));
     }
 
     /**

@@ -9,6 +9,7 @@ import io.davit.kubelet.ContainerRuntime.StartPending;
 import io.davit.kubelet.ContainerRuntime.StartResult;
 import io.davit.model.image.DockerKeyring;
 import io.davit.model.image.ImageReference;
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -33,8 +34,8 @@ import java.util.function.Function;
  */
 final class ImagePuller {
 
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofSeconds(10), Duration.ofMinutes(5));
 
     private sealed interface PullState {}
 
@@ -97,12 +98,11 @@ final class ImagePuller {
                     failed.message());
         }
         if (last == null || last instanceof PullFailed) {
-            Duration delay = last instanceof PullFailed failed ? failed.delay().multipliedBy(2) : INITIAL_BACKOFF;
-            Duration bounded = delay.compareTo(MAX_BACKOFF) < 0 ? delay : MAX_BACKOFF;
+            Duration delay = last instanceof PullFailed failed ? BACKOFF.next(failed.delay()) : BACKOFF.initial();
             pullStatesByImage.put(
-                    name, new Pulling(Thread.ofVirtual().name("pull").start(() -> runPull(pod, name, bounded))));
+                    name, new Pulling(Thread.ofVirtual().name("pull").start(() -> runPull(pod, name, delay))));
         }
-        return new StartPending(now.plus(INITIAL_BACKOFF));
+        return new StartPending(now.plus(BACKOFF.initial()));
     }
 
     private void runPull(Pod pod, String name, Duration delay) {

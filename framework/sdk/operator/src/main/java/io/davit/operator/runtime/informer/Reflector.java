@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.informer;
 
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.operator.cache.Informer;
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
@@ -57,8 +58,8 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private static final Duration MIN_WATCH_DURATION = Duration.ofSeconds(1);
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
-    private static final int MIN_BACKOFF_MILLIS = 50;
-    private static final int MAX_BACKOFF_MILLIS = 30_000;
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofMillis(50), Duration.ofSeconds(30));
 
     private final ApiClient api;
     private final String path;
@@ -350,8 +351,8 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     /** Backs off exponentially, with jitter so that watches do not reconnect at the same time. */
     private static void sleepBeforeRetry(int failures) throws InterruptedException {
         if (failures > 0) {
-            int max = Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS << Math.min(failures, 10));
-            Thread.sleep(ThreadLocalRandom.current().nextInt(max / 2, max));
+            long max = BACKOFF.delayAfter(failures).toMillis();
+            Thread.sleep(ThreadLocalRandom.current().nextLong(max / 2, max));
         }
     }
 

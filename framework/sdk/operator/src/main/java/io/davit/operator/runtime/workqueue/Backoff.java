@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.workqueue;
 
+import io.davit.model.internal.ExponentialBackoff;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -7,15 +8,11 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Per-key exponential backoff. */
 public final class Backoff<K> {
 
-    private final Duration initialDelay;
-    private final Duration maxDelay;
-    private final double multiplier;
+    private final ExponentialBackoff delays;
     private final Map<K, Integer> failureCountByKey = new ConcurrentHashMap<>();
 
     public Backoff(Duration initialDelay, Duration maxDelay, double multiplier) {
-        this.initialDelay = initialDelay;
-        this.maxDelay = maxDelay;
-        this.multiplier = multiplier;
+        this.delays = new ExponentialBackoff(initialDelay, maxDelay, multiplier);
     }
 
     /** Returns the delay before the next attempt. */
@@ -25,8 +22,7 @@ public final class Backoff<K> {
 
     /** Returns the delay after a failure that follows this many others. */
     public Duration delayAfter(int previousFailureCount) {
-        double delayMillis = initialDelay.toMillis() * Math.pow(multiplier, Math.min(previousFailureCount, 100));
-        return Duration.ofMillis((long) Math.min(delayMillis, (double) maxDelay.toMillis()));
+        return delays.delayAfter(previousFailureCount);
     }
 
     public void reset(K key) {

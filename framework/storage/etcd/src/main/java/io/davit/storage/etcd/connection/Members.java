@@ -1,6 +1,7 @@
 package io.davit.storage.etcd.connection;
 
 import io.davit.grpc.GrpcChannels;
+import io.davit.model.internal.ExponentialBackoff;
 import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
 import io.davit.storage.UnknownOutcomeException;
@@ -32,8 +33,8 @@ public final class Members implements AutoCloseable {
     private static final Duration MAX_UNRESPONSIVE_DURATION = Duration.ofSeconds(5);
 
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration MIN_BACKOFF = Duration.ofMillis(20);
-    private static final Duration MAX_BACKOFF = Duration.ofMillis(500);
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofMillis(20), Duration.ofMillis(500));
 
     /** etcd disconnects clients that ping more often than every 5 seconds. */
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);
@@ -113,7 +114,7 @@ public final class Members implements AutoCloseable {
         long startTime = System.nanoTime();
         // Leaves time to try another member if one does not respond at all.
         long maxNanos = Math.max(MAX_RETRY_DURATION.toNanos(), 2 * timeout.toNanos());
-        Duration delay = MIN_BACKOFF;
+        Duration delay = BACKOFF.initial();
         while (true) {
             Member member = current();
             try {
@@ -136,7 +137,7 @@ public final class Members implements AutoCloseable {
                     throw etcdErrorKind.toStoreException(member.url(), e, write);
                 }
                 LockSupport.parkNanos(delay.toNanos());
-                delay = delay.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? delay.multipliedBy(2) : MAX_BACKOFF;
+                delay = BACKOFF.next(delay);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.davit.controllers.workloads.jobs;
 import io.davit.controllers.workloads.PodControl;
 import io.davit.controllers.workloads.PodStates;
 import io.davit.controllers.workloads.ReplicaCounts;
+import io.davit.model.internal.ExponentialBackoff;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -35,8 +36,8 @@ final class JobPods {
     private static final String INDEX_FAILURE_COUNT_ANNOTATION = "batch.kubernetes.io/job-index-failure-count";
     private static final String INDEX_IGNORED_FAILURE_COUNT_ANNOTATION =
             "batch.kubernetes.io/job-index-ignored-failure-count";
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.doubling(Duration.ofSeconds(10), Duration.ofMinutes(10));
 
     private static final Comparator<Pod> DELETION_ORDER = Comparator.comparing(PodStates::isScheduled)
             .thenComparing(pod -> PodStates.phase(pod).equals("Running"))
@@ -214,7 +215,6 @@ final class JobPods {
 
     /** When the backoff ends that this pod's failure has begun. */
     static Instant backoffExpiry(Pod failed, long failures) {
-        Duration delay = INITIAL_BACKOFF.multipliedBy(1L << Math.min(failures - 1, 10));
-        return finishTime(failed).plus(delay.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : delay);
+        return finishTime(failed).plus(BACKOFF.delayAfter(failures - 1));
     }
 }
