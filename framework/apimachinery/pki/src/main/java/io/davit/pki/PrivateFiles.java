@@ -1,20 +1,15 @@
 package io.davit.pki;
 
 import io.davit.model.file.PortableFiles;
+import io.davit.model.internal.AtomicFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,19 +20,7 @@ final class PrivateFiles {
 
     /** Replaces a file with one that is private from its creation and synced before the rename. */
     static void replace(Path file, String content) throws IOException {
-        Path prepared = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(prepared);
-        try (FileChannel channel = FileChannel.open(
-                prepared,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PortableFiles.ownerOnlyFile(file))) {
-            ByteBuffer bytes = ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-        Files.move(prepared, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        AtomicFiles.replaceSynced(file, content, PortableFiles.ownerOnlyFile(file));
         syncDirectory(file.toAbsolutePath().getParent());
     }
 

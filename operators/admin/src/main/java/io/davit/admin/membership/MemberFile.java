@@ -1,12 +1,12 @@
 package io.davit.admin.membership;
 
 import io.davit.model.error.ApiException;
+import io.davit.model.internal.AtomicFiles;
 import io.davit.model.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -57,8 +57,7 @@ record MemberFile(String name, URI peerUrl, URI clientUrl, List<URI> otherMember
         Path prepared = etcdDirectory.resolve(FILE_NAME + ".new");
         try {
             Files.createDirectories(etcdDirectory);
-            Files.writeString(prepared, content.toPrettyString() + "\n");
-            Files.move(prepared, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.replace(file, prepared, path -> Files.writeString(path, content.toPrettyString() + "\n"));
         } catch (IOException e) {
             throw new ClusterException("cannot write " + file + ": " + e.getMessage(), e);
         }

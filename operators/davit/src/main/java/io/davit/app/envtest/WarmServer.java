@@ -2,6 +2,7 @@ package io.davit.app.envtest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.davit.model.internal.AtomicFiles;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -16,7 +17,6 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,8 +73,7 @@ public final class WarmServer implements AutoCloseable {
         this.addressFile = directory.resolve(ADDRESS_FILE);
         Path written = Files.createTempFile(directory, ADDRESS_FILE, ""); // readable by its owner only
         this.address = serverSocket.getLocalPort() + " " + secret + "\n";
-        Files.writeString(written, address);
-        Files.move(written, addressFile, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.replace(addressFile, written, path -> Files.writeString(path, address));
     }
 
     /**

@@ -12,15 +12,15 @@ import io.davit.etcd.datadir.DataDirProto.WalMetadata;
 import io.davit.etcd.datadir.DataDirProto.WalRecord;
 import io.davit.etcd.datadir.DataDirProto.WalSnapshot;
 import io.davit.etcd.datadir.InitialCluster.Peer;
+import io.davit.model.internal.AtomicFiles;
 import io.davit.model.json.Json;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.zip.CRC32C;
 import tools.jackson.databind.node.ObjectNode;
@@ -170,13 +170,7 @@ final class RaftFiles {
     }
 
     private static void write(Path path, byte[] bytes) throws IOException {
-        try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            ByteBuffer rest = ByteBuffer.wrap(bytes);
-            while (rest.hasRemaining()) {
-                file.write(rest);
-            }
-            file.force(true);
-        }
+        AtomicFiles.createSynced(path, new ByteArrayInputStream(bytes));
     }
 
     /** Writes WAL records in frames, each with a cumulative checksum and padded to a multiple of eight bytes. */

@@ -1,5 +1,6 @@
 package io.davit.apiserver.audit;
 
+import io.davit.model.internal.AtomicFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -128,11 +129,12 @@ final class RotatedLogs {
 
     private static void compress(Path file) throws IOException {
         Path tempFile = file.resolveSibling(fileName(file) + TEMP_SUFFIX);
-        Files.copy(file, tempFile, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
-        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(tempFile))) {
-            Files.copy(file, out);
-        }
-        Files.move(tempFile, file.resolveSibling(fileName(file) + GZIP_SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.replace(file.resolveSibling(fileName(file) + GZIP_SUFFIX), tempFile, temporary -> {
+            Files.copy(file, temporary, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+            try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(temporary))) {
+                Files.copy(file, out);
+            }
+        });
         Files.delete(file);
     }
 

@@ -1,6 +1,7 @@
 package io.davit.storage.embedded;
 
 import io.davit.model.file.PortableFiles;
+import io.davit.model.internal.AtomicFiles;
 import io.davit.storage.Archive;
 import io.davit.storage.StoreException;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
@@ -195,13 +195,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     private static void writeFormat(Path path) throws IOException {
-        Path fresh = path.resolve("format.new");
-        try (FileChannel channel = FileChannel.open(
-                fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            channel.write(java.nio.charset.StandardCharsets.UTF_8.encode(FORMAT_PREFIX + FORMAT_VERSION + "\n"));
-            channel.force(true);
-        }
-        Files.move(fresh, path.resolve("format"), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFiles.replaceSynced(path.resolve("format"), FORMAT_PREFIX + FORMAT_VERSION + "\n");
         PortableFiles.syncDirectory(path);
     }
 

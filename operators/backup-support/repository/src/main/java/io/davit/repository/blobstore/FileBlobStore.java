@@ -1,6 +1,7 @@
 package io.davit.repository.blobstore;
 
 import io.davit.model.file.PortableFiles;
+import io.davit.model.internal.AtomicFiles;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import java.io.IOException;
@@ -206,13 +207,7 @@ public final class FileBlobStore implements BlobStore {
     }
 
     private static void write(Path file, BlobContent content) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-                file,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PortableFiles.ownerOnlyFile(file))) {
-            content.open().transferTo(Channels.newOutputStream(channel));
-            channel.force(true);
-        }
+        AtomicFiles.createSynced(file, content.open(), PortableFiles.ownerOnlyFile(file));
     }
 
     /**

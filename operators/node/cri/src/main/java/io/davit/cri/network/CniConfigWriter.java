@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.cri.api.CriClient;
 import io.davit.cri.linux.HostInfo;
 import io.davit.cri.linux.NodeException;
+import io.davit.model.internal.AtomicFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -53,10 +53,10 @@ final class CniConfigWriter {
                     && each.toString().matches(".*\\.(conf|conflist|json)")
                     && CONTAINER_ENGINE_NAMES.stream().noneMatch(HostInfo.readFileOrEmpty(each.toString())::contains));
             if (!other && !HostInfo.readFileOrEmpty(file.toString()).equals(config.toPrettyString())) {
-                Files.move(
-                        Files.writeString(directory.resolve(".davit.tmp"), config.toPrettyString()),
+                AtomicFiles.replace(
                         file,
-                        StandardCopyOption.ATOMIC_MOVE);
+                        directory.resolve(".davit.tmp"),
+                        path -> Files.writeString(path, config.toPrettyString()));
             }
         } catch (IOException e) {
             throw NodeException.of("cannot write the CNI configuration", e);

@@ -1,6 +1,7 @@
 package io.davit.storage.etcd.connection;
 
 import io.davit.model.file.PortableFiles;
+import io.davit.model.internal.AtomicFiles;
 import io.davit.storage.StoreException;
 import io.etcd.jetcd.api.SnapshotResponse;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.Set;
@@ -33,7 +33,18 @@ public final class SnapshotDownload {
      */
     public static void save(Iterator<SnapshotResponse> responses, Path file, LongConsumer progress, Verifier verifier)
             throws IOException {
-        Path part = file.resolveSibling(file.getFileName() + ".part");
+        AtomicFiles.replace(file, file.resolveSibling(file.getFileName() + ".part"), part -> {
+            boolean complete = download(responses, part, progress);
+            verifier.verify(part);
+            if (!complete) {
+                throw new StoreException("the etcd snapshot is truncated: try again");
+            }
+        });
+    }
+
+    /** Returns whether the stream had the whole snapshot. */
+    private static boolean download(Iterator<SnapshotResponse> responses, Path part, LongConsumer progress)
+            throws IOException {
         Files.deleteIfExists(part);
         try (FileChannel channel = FileChannel.open(
                 part,
@@ -48,13 +59,7 @@ public final class SnapshotDownload {
                 progress.accept(channel.position());
             }
             channel.force(true);
-            verifier.verify(part);
-            if (!complete) {
-                throw new StoreException("the etcd snapshot is truncated: try again");
-            }
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(part);
+            return complete;
         }
     }
 }
