@@ -2,6 +2,7 @@ package io.davit.pki;
 
 import io.davit.model.file.PortableFiles;
 import io.davit.model.internal.AtomicFiles;
+import io.davit.model.internal.FileTrees;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +27,7 @@ final class PrivateFiles {
     /** Creates an empty directory, removing anything that a crash left there. */
     static void createDirectory(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
-            try (Stream<Path> leftovers = Files.walk(directory)) {
-                for (Path leftover : leftovers.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(leftover);
-                }
-            }
+            FileTrees.delete(directory);
         }
         Files.createDirectory(directory, PortableFiles.ownerOnlyDirectory(directory));
     }

@@ -1,10 +1,9 @@
 package io.davit.bench;
 
+import io.davit.model.internal.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** A temporary directory that is deleted with all its files. */
 record WorkDirectory(Path path) implements AutoCloseable {
@@ -15,10 +14,6 @@ record WorkDirectory(Path path) implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        FileTrees.delete(path);
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.admin.membership;
 
 import io.davit.model.internal.ExponentialBackoff;
+import io.davit.model.internal.FileTrees;
 import io.davit.pki.PkiException;
 import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
@@ -10,13 +11,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -146,11 +145,7 @@ public final class ClusterMember implements AutoCloseable {
     /** Deletes the data left by an unfinished import. */
     private static void deletePartialImport(Path data) throws IOException {
         if (Files.exists(data)) {
-            try (Stream<Path> files = Files.walk(data)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            FileTrees.delete(data);
         }
     }
 

@@ -8,6 +8,7 @@ import io.davit.backup.content.ResourceFilter;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.locations.BackupException;
+import io.davit.model.internal.FileTrees;
 import io.davit.operator.client.KubernetesClients;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
@@ -25,7 +26,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -241,10 +241,8 @@ public final class GitExporter implements RunWriter {
     @Override
     public void close() {
         git.close();
-        try (Stream<Path> all = Files.walk(workDirectory)) {
-            for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            FileTrees.delete(workDirectory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,6 +2,7 @@ package io.davit.app.up;
 
 import io.davit.app.cli.Logging;
 import io.davit.app.server.RunningServer;
+import io.davit.model.internal.FileTrees;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.pki.Pem;
 import io.davit.storage.embedded.NativeLibrary;
@@ -15,11 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -63,11 +62,7 @@ public final class TrainCommand implements Callable<Integer> {
             var _ = runningServer.awaitReady();
             exerciseApi(client);
         } finally {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            FileTrees.delete(directory);
         }
         return ExitCode.OK;
     }

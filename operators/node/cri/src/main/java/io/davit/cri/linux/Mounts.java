@@ -2,6 +2,7 @@ package io.davit.cri.linux;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.davit.model.internal.FileTrees;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -21,7 +22,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Mounts and unmounts with system calls, so that starting a pod does not fork a process per volume. */
 @SuppressWarnings("restricted")
@@ -114,11 +114,7 @@ public final class Mounts {
             callNative("unshare " + outermost, MOUNT, "", outermost.toString(), "", (1L << 18) | 16_384, "");
             callNative("unmount " + outermost, UMOUNT, outermost.toString(), MNT_DETACH_NOFOLLOW);
         }
-        try (Stream<Path> files = Files.walk(tree)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
+        FileTrees.delete(tree);
     }
 
     private static List<Path> findMountPointsUnder(Path tree) throws IOException {

@@ -1,5 +1,6 @@
 package io.davit.storage.embedded.bench;
 
+import io.davit.model.internal.FileTrees;
 import io.davit.storage.Outcome;
 import io.davit.storage.embedded.EmbeddedStore;
 import java.io.IOException;
@@ -9,12 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Stream;
 
 /**
  * Measures the embedded store's durable creates per second against two baselines that append and sync the same records
@@ -66,7 +65,7 @@ public final class StoreBench {
                 results.add(new Result(count, median(rates[0]), median(rates[1]), median(rates[2])));
             }
         } finally {
-            deleteRecursively(scratch);
+            FileTrees.delete(scratch);
         }
         return results;
     }
@@ -147,13 +146,5 @@ public final class StoreBench {
         double[] sorted = rates.clone();
         Arrays.sort(sorted);
         return sorted[sorted.length / 2];
-    }
-
-    private static void deleteRecursively(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }
