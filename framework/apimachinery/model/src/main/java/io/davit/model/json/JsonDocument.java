@@ -1,6 +1,7 @@
 package io.davit.model.json;
 
 import io.davit.model.error.ApiException;
+import io.davit.model.internal.JsonSyntax;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;

@@ -3,7 +3,6 @@ package io.davit.apiserver.endpoint;
 import io.davit.builtin.rules.GoJson;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 
@@ -42,7 +41,7 @@ record ContinueToken(long revision, String lastKey) {
         } catch (IllegalArgumentException e) {
             throw invalidTokenError("illegal base64 data at input byte " + firstInvalidOffset(token));
         }
-        String problem = GoJson.findJsonObjectError(new String(bytes, StandardCharsets.UTF_8));
+        String problem = GoJson.findJsonObjectError(bytes);
         if (!problem.isEmpty()) {
             throw invalidTokenError(problem);
         }

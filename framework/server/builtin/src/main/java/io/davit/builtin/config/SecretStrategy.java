@@ -77,7 +77,7 @@ final class SecretStrategy extends KindStrategy {
             fieldValidator.required(value);
             return;
         }
-        String problem = GoJson.findJsonObjectError(new String(DataRules.decodeBase64(value), StandardCharsets.UTF_8));
+        String problem = GoJson.findJsonObjectError(DataRules.decodeBase64(value));
         if (!problem.isEmpty()) {
             fieldValidator.errors().invalid(value.path(), "<secret contents redacted>", problem);
         }

@@ -13,6 +13,7 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -89,7 +90,7 @@ final class NodeStrategy extends KindStrategy {
             return;
         }
         FieldPath path = FieldPath.of("metadata", "annotations");
-        String problem = GoJson.findJsonObjectError(annotation.text());
+        String problem = GoJson.findJsonObjectError(annotation.text().getBytes(StandardCharsets.UTF_8));
         if (!problem.isEmpty()) {
             fieldValidator.errors().invalid(path.child("AvoidPods"), PREFER_AVOID_PODS_ANNOTATION, problem);
             return;

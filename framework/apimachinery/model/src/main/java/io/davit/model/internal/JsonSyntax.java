@@ -1,4 +1,4 @@
-package io.davit.model.json;
+package io.davit.model.internal;
 
 import java.util.BitSet;
 
@@ -6,11 +6,11 @@ import java.util.BitSet;
  * Describes JSON syntax errors with the messages of Go's {@code encoding/json}, such as {@code invalid character '}'
  * looking for beginning of object key string}.
  *
- * <p>It scans the input once, after a parser has rejected it, and keeps only a stack of bits.
+ * <p>It scans the input once, and keeps only a stack of bits.
  */
-final class JsonSyntax {
+public final class JsonSyntax {
 
-    static final String UNEXPECTED_END_MESSAGE = "unexpected end of JSON input";
+    public static final String UNEXPECTED_END_MESSAGE = "unexpected end of JSON input";
 
     private static final int MAX_DEPTH = 10_000;
 
@@ -22,7 +22,7 @@ final class JsonSyntax {
     }
 
     /** Returns the first syntax error in {@code input}, or {@code fallback} if there is none. */
-    static String findFirstError(byte[] input, String fallback) {
+    public static String findFirstError(byte[] input, String fallback) {
         try {
             new JsonSyntax(input).scanDocument();
             return fallback;
