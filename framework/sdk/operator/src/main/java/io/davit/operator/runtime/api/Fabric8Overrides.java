@@ -30,7 +30,7 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
     @Override
     public @Nullable Object findDeserializer(Annotated annotated) {
         if (isDuration(annotated)) {
-            return Durations.Fabric8Deserializer.class;
+            return DurationCodec.Fabric8Deserializer.class;
         }
         Object declared = super.findDeserializer(annotated);
         if (declared != KubernetesDeserializer.class) {
@@ -53,7 +53,7 @@ final class Fabric8Overrides extends JacksonAnnotationIntrospector {
 
     @Override
     public @Nullable Object findSerializer(Annotated annotated) {
-        return isDuration(annotated) ? Durations.Fabric8Serializer.class : super.findSerializer(annotated);
+        return isDuration(annotated) ? DurationCodec.Fabric8Serializer.class : super.findSerializer(annotated);
     }
 
     private static boolean isDuration(Annotated annotated) {

@@ -34,7 +34,7 @@ final class SchemaFormats extends BeanDeserializerModifier {
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
     private static final Map<Class<?>, Function<String, Optional<?>>> PARSERS_BY_TYPE = Map.of(
-            Duration.class, Durations::parse,
+            Duration.class, DurationCodec::parse,
             OffsetDateTime.class, SchemaFormats::parseDateTime,
             Instant.class, text -> parseDateTime(text).map(OffsetDateTime::toInstant),
             ZonedDateTime.class, text -> parseDateTime(text).map(OffsetDateTime::toZonedDateTime),

@@ -7,9 +7,10 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import io.davit.model.text.Durations;
+import io.davit.model.text.UnreadableException;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.text.ParseException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,14 +20,17 @@ import java.util.regex.Pattern;
 /**
  * Reads durations as Kubernetes users write them: {@code 1h30m}, {@code -1.5s}, {@code 2 days}.
  *
+ * <p>{@link Durations} resolves only the units, because it overflows after 292 years and skips unknown text, as the
+ * API server does.
+ *
  * @see <a href="https://pkg.go.dev/time#ParseDuration">Go's form</a>
  */
-final class Durations {
+final class DurationCodec {
 
     private static final Pattern COMPONENT_PATTERN =
             Pattern.compile("([0-9]{1,19}(?:\\.[0-9]{0,19})?|\\.[0-9]{1,19}) ?([A-Za-zµμ]{1,20}) ?");
 
-    private Durations() {}
+    private DurationCodec() {}
 
     /** Returns empty for any other format, such as ISO 8601. */
     static Optional<Duration> parse(String text) {
@@ -41,24 +45,13 @@ final class Durations {
                 if (!part.region(start, text.length()).lookingAt()) {
                     return Optional.empty();
                 }
-                sum = sum.plus(multiply(new BigDecimal(part.group(1)), parseUnit(part.group(2))));
+                sum = sum.plus(multiply(new BigDecimal(part.group(1)), Durations.parseFreely("1" + part.group(2))));
                 start = part.end();
             } while (start < text.length());
-        } catch (ParseException | ArithmeticException e) {
+        } catch (UnreadableException | ArithmeticException e) {
             return Optional.empty();
         }
         return Optional.of(text.startsWith("-") ? sum.negated() : sum);
-    }
-
-    /** Resolves a unit with fabric8's parser, which supports neither signs nor fractions. */
-    private static Duration parseUnit(String name) throws ParseException {
-        String canonical = switch (name) {
-            case "μs" -> "us";
-            case "hr" -> "h";
-            case "wk" -> "w";
-            default -> name.replaceFirst("^(nano|micro|milli|sec|min|hour|day|week).*", "$1");
-        };
-        return io.fabric8.kubernetes.api.model.Duration.parse("1" + canonical).getDuration();
     }
 
     private static Duration multiply(BigDecimal count, Duration unit) {
