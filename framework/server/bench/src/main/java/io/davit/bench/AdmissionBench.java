@@ -1,5 +1,7 @@
 package io.davit.bench;
 
+import static io.davit.model.internal.Benchmarks.median;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Measures the latency that an admission webhook adds to a create, beyond its own round trip. The webhook runs in a
@@ -87,9 +88,5 @@ public final class AdmissionBench {
                 median(
                         rounds,
                         round -> round.withWebhookMillis() - round.withoutWebhookMillis() - round.roundTripMillis()));
-    }
-
-    private static double median(List<Round> rounds, ToDoubleFunction<Round> metric) {
-        return SecurityBench.median(rounds.stream().mapToDouble(metric).toArray());
     }
 }

@@ -1,9 +1,10 @@
 package io.davit.bench;
 
+import static io.davit.model.internal.Benchmarks.median;
+
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -45,8 +46,8 @@ final class CelValidationBench {
             plain.add(measureCreateRate("Plain", clients, roundDuration));
             ruled.add(measureCreateRate("Ruled", clients, roundDuration));
         }
-        results.put(Measurement.CREATE_WITHOUT_CEL_RULES, median(plain));
-        results.put(Measurement.CREATE_WITH_CEL_RULES, median(ruled));
+        results.put(Measurement.CREATE_WITHOUT_CEL_RULES, median(plain, Double::doubleValue));
+        results.put(Measurement.CREATE_WITH_CEL_RULES, median(ruled, Double::doubleValue));
     }
 
     /** Returns the collection paths. */
@@ -96,11 +97,5 @@ final class CelValidationBench {
                 "!has(self.tags) || self.tags.all(key, key.size() < 64)",
                 "self.replicas < 2 || self.ports.exists(port, port == 443)");
         return "{\"rule\":\"%s\",\"message\":\"rule %d\"}".formatted(rules.get(number % rules.size()), number);
-    }
-
-    private static double median(List<Double> values) {
-        double[] sorted = values.stream().mapToDouble(Double::doubleValue).toArray();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
     }
 }

@@ -1,15 +1,15 @@
 package io.davit.bench;
 
+import static io.davit.model.internal.Benchmarks.median;
+
 import java.io.PrintStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Measures admission webhooks against a baseline that allows everything without parsing. The webhooks and their clients
@@ -93,11 +93,5 @@ public final class ReviewBench {
                 rate / baselineRate,
                 median(rounds, each -> each.percentileMillis(P50)),
                 median(rounds, each -> each.percentileMillis(P99)));
-    }
-
-    private static double median(List<LoadResult> rounds, ToDoubleFunction<LoadResult> metric) {
-        double[] values = rounds.stream().mapToDouble(metric).toArray();
-        Arrays.sort(values);
-        return values[values.length / 2];
     }
 }

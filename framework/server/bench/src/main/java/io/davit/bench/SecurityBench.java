@@ -1,11 +1,12 @@
 package io.davit.bench;
 
+import static io.davit.model.internal.Benchmarks.median;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -123,12 +124,6 @@ public final class SecurityBench {
             }
         }
         return results;
-    }
-
-    static double median(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
     }
 
     private String writeEncryptionConfig() throws IOException {

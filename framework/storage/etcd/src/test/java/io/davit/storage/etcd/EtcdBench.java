@@ -1,6 +1,7 @@
 package io.davit.storage.etcd;
 
 import com.google.protobuf.ByteString;
+import io.davit.model.internal.Benchmarks;
 import io.davit.storage.Outcome;
 import io.davit.storage.etcd.connection.Members;
 import io.etcd.jetcd.api.KVGrpc;
@@ -9,13 +10,9 @@ import io.grpc.InsecureChannelCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -32,7 +29,7 @@ final class EtcdBench {
 
     private EtcdBench() {}
 
-    public static void main(String... arguments) throws IOException, InterruptedException, ExecutionException {
+    public static void main(String... arguments) throws IOException {
         Path directory = Files.createTempDirectory(Path.of(arguments[0]), "etcd-bench-");
         try (LocalEtcd etcd = LocalEtcd.start(directory.resolve("data"), "--unsafe-no-fsync=false");
                 EtcdStore store = EtcdStore.open(EtcdOptions.at(etcd.url()));
@@ -41,7 +38,7 @@ final class EtcdBench {
         }
     }
 
-    private void run(EtcdStore store, Members rawClient) throws InterruptedException, ExecutionException {
+    private void run(EtcdStore store, Members rawClient) throws IOException {
         byte[] value = new byte[VALUE_BYTES];
         for (int round = 0; round < 2; round++) {
             for (int clients : new int[] {1, 16, 64}) {
@@ -84,30 +81,14 @@ final class EtcdBench {
                 storeRate / bare);
     }
 
-    private static double measureRequestsPerSecond(int clients, Runnable request)
-            throws InterruptedException, ExecutionException {
-        AtomicLong done = new AtomicLong();
-        long start = System.nanoTime();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<?>> running = new ArrayList<>();
-            for (int i = 0; i < clients; i++) {
-                running.add(threads.submit(() -> {
-                    while (System.nanoTime() - start < DURATION_NANOS) {
-                        request.run();
-                        done.incrementAndGet();
-                    }
-                }));
-            }
-            for (Future<?> each : running) {
-                each.get();
-            }
-        }
-        return done.get() * 1e9 / (System.nanoTime() - start);
+    private static double measureRequestsPerSecond(int clients, Runnable request) throws IOException {
+        return Benchmarks.measureRate(
+                Thread.ofVirtual(), clients, Duration.ofNanos(DURATION_NANOS), client -> request.run());
     }
 
     private static void require(boolean condition) {
         if (!condition) {
-            throw new IllegalStateException("etcd has answered otherwise than expected");
+            throw new IllegalStateException("unexpected response from etcd");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.bench.operator;
 
+import io.davit.model.internal.Benchmarks;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -7,7 +8,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -92,8 +92,7 @@ final class BenchmarkRound {
                 millis[i] = (System.nanoTime() - startTime) / 1e6;
             }
         }
-        Arrays.sort(millis);
-        return millis[LATENCY_SAMPLE_COUNT / 2];
+        return Benchmarks.median(millis);
     }
 
     private Parcel newParcel(int number, String address) {

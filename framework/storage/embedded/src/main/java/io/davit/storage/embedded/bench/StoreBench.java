@@ -1,5 +1,8 @@
 package io.davit.storage.embedded.bench;
 
+import static io.davit.model.internal.Benchmarks.median;
+
+import io.davit.model.internal.Benchmarks;
 import io.davit.model.internal.FileTrees;
 import io.davit.storage.Outcome;
 import io.davit.storage.embedded.EmbeddedStore;
@@ -9,11 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Measures the embedded store's durable creates per second against two baselines that append and sync the same records
@@ -106,45 +107,11 @@ public final class StoreBench {
 
     private static double measureWritesPerSecond(Operation operation, int writers, Duration duration)
             throws IOException {
-        LongAdder done = new LongAdder();
-        long start = System.nanoTime();
-        long end = start + duration.toNanos();
-        List<Thread> threads = new ArrayList<>();
-        List<Exception> failures = new ArrayList<>();
+        byte[][] values = new byte[writers][VALUE_BYTES];
         for (int i = 0; i < writers; i++) {
-            byte[] value = new byte[VALUE_BYTES];
-            new Random(i).nextBytes(value);
-            threads.add(Thread.ofPlatform().start(() -> {
-                try {
-                    while (System.nanoTime() < end) {
-                        operation.write(value);
-                        done.increment();
-                    }
-                } catch (IOException | RuntimeException e) {
-                    synchronized (failures) {
-                        failures.add(e);
-                    }
-                }
-            }));
+            new Random(i).nextBytes(values[i]);
         }
-        try {
-            for (Thread thread : threads) {
-                thread.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        synchronized (failures) {
-            if (!failures.isEmpty()) {
-                throw new IOException("a writer failed", failures.getFirst());
-            }
-        }
-        return done.sum() * 1e9 / (System.nanoTime() - start);
-    }
-
-    private static double median(double[] rates) {
-        double[] sorted = rates.clone();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
+        return Benchmarks.measureRate(
+                Thread.ofPlatform(), writers, duration, writer -> operation.write(values[writer]));
     }
 }

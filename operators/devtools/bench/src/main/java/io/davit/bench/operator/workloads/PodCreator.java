@@ -1,5 +1,6 @@
 package io.davit.bench.operator.workloads;
 
+import io.davit.model.internal.Benchmarks;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -13,14 +14,9 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -83,7 +79,7 @@ record PodCreator(String url, SSLSocketFactory socketFactory) {
     }
 
     /** Creates pods that are never scheduled, and returns how many were created per second. */
-    double measureCreateRate(String name, int count) throws InterruptedException {
+    double measureCreateRate(String name, int count) {
         long startTime = System.nanoTime();
         createPods(name, count, NONEXISTENT_SCHEDULER_NAME);
         return ratePerSecond(count, startTime);
@@ -118,22 +114,18 @@ record PodCreator(String url, SSLSocketFactory socketFactory) {
         return ready.size();
     }
 
-    private void createPods(String name, int count, String scheduler) throws InterruptedException {
+    private void createPods(String name, int count, String scheduler) {
         String rest = """
                 ","labels":{"of":"%s"}},"spec":{"schedulerName":"%s","containers":[{"name":"main","image":"main:1"}]}}""".formatted(name, scheduler);
         AtomicInteger next = new AtomicInteger();
-        Callable<Integer> client = () -> {
-            for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
-                post("{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{" + JSON_NAME_FIELD_PREFIX + name + "-"
-                        + number + rest);
-            }
-            return count;
-        };
-        try (ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY)) {
-            for (Future<Integer> each : threads.invokeAll(Collections.nCopies(CONCURRENCY, client))) {
-                each.get();
-            }
-        } catch (ExecutionException e) {
+        try {
+            Benchmarks.runClients(Thread.ofPlatform(), CONCURRENCY, client -> {
+                for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
+                    post("{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{" + JSON_NAME_FIELD_PREFIX + name + "-"
+                            + number + rest);
+                }
+            });
+        } catch (IOException e) {
             throw new IllegalStateException("a pod was not created: " + e.getCause(), e);
         }
     }
