@@ -14,7 +14,6 @@ import io.davit.registry.metrics.Metrics;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,7 +53,7 @@ final class MetricReference {
                 .distinct()
                 .map(metric -> List.of(
                         Markdown.code(metric.name()),
-                        metric.getClass().getSimpleName().toLowerCase(Locale.ROOT),
+                        metric.type(),
                         Markdown.escape(metric.help())
                                 + (metric.labelNames().isEmpty()
                                         ? ""

@@ -3,8 +3,8 @@ package io.davit.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.registry.metrics.FlowControlMetrics;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import java.time.Duration;
-import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -46,17 +46,17 @@ class HostApplicationIsolationTest {
     @Test
     void doesNotReconfigureLoggingOrMetrics() {
         LoggingSystem logging = LoggingSystem.get(HostApplicationIsolationTest.class.getClassLoader());
-        LongAdder seats = FlowControlMetrics.CURRENT_LIMIT_SEATS.withLabels("leader-election");
+        GaugeDataPoint seats = FlowControlMetrics.CURRENT_LIMIT_SEATS.withLabels("leader-election");
         TestApiServer.start().close();
         logging.setLogLevel("com.example", LogLevel.TRACE);
-        long before = seats.sum();
+        double before = seats.get();
 
         TestApiServer.start().close();
 
         assertThat(logging.getLoggerConfiguration("com.example"))
                 .extracting(LoggerConfiguration::getConfiguredLevel)
                 .isEqualTo(LogLevel.TRACE);
-        assertThat(seats.sum()).isEqualTo(before).isZero();
+        assertThat(seats.get()).isEqualTo(before).isZero();
     }
 
     private static int readinessStatus(TestApiServer server) throws Exception {

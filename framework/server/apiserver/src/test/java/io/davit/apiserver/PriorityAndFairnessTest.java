@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.await.Await;
 import io.davit.model.json.Json;
 import io.davit.registry.metrics.FlowControlMetrics;
-import io.davit.registry.metrics.Gauge;
+import io.davit.registry.metrics.Metric;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import java.io.InputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -130,10 +131,10 @@ class PriorityAndFairnessTest {
         awaitGaugeValue(FlowControlMetrics.EXECUTING_REQUESTS, level, expected);
     }
 
-    private static void awaitGaugeValue(Gauge gauge, String level, int expected) {
+    private static void awaitGaugeValue(Metric<GaugeDataPoint> gauge, String level, int expected) {
         Await.atMost(Duration.ofSeconds(10))
                 .untilAsserted(
-                        () -> assertThat(gauge.withLabels(level, level).sum()).isEqualTo(expected));
+                        () -> assertThat(gauge.withLabels(level, level).get()).isEqualTo(expected));
     }
 
     private static String getUid(String object) throws Exception {

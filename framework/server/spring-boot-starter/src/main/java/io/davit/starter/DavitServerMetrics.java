@@ -1,13 +1,14 @@
 package io.davit.starter;
 
-import io.davit.registry.metrics.Counter;
+import io.davit.registry.metrics.Metric;
 import io.davit.registry.metrics.Metrics;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import java.util.Map;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Adds the API server's main request metrics to the application's registry. The server's {@code /metrics} has the full
@@ -34,15 +35,15 @@ final class DavitServerMetrics implements MeterBinder {
                 .register(registry);
     }
 
-    private static double countByStatusClass(Counter requests, String digit) {
+    private static double countByStatusClass(Metric<CounterDataPoint> requests, String digit) {
         int code = requests.labelNames().indexOf("code");
         return requests.series().entrySet().stream()
                 .filter(cell -> cell.getKey().get(code).startsWith(digit))
-                .mapToLong(cell -> cell.getValue().sum())
+                .mapToDouble(cell -> cell.getValue().get())
                 .sum();
     }
 
-    private static double sum(Map<?, LongAdder> cells) {
-        return cells.values().stream().mapToLong(LongAdder::sum).sum();
+    private static double sum(Map<?, GaugeDataPoint> cells) {
+        return cells.values().stream().mapToDouble(GaugeDataPoint::get).sum();
     }
 }

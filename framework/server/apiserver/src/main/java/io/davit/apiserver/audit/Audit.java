@@ -78,7 +78,7 @@ public final class Audit implements AutoCloseable {
             return AuditContext.NONE;
         }
         RequestAuditConfig config = SensitiveRequests.capAuditLevel(policy.evaluate(user, request), request);
-        AuditMetrics.LEVEL_TOTAL.withLabels(config.level().toString()).increment();
+        AuditMetrics.LEVEL_TOTAL.withLabels(config.level().toString()).inc();
         if (config.level() == AuditLevel.NONE) {
             return AuditContext.NONE;
         }
@@ -93,7 +93,7 @@ public final class Audit implements AutoCloseable {
     }
 
     private void write(AuditEvent event) {
-        AuditMetrics.EVENTS_TOTAL.withLabels().increment();
+        AuditMetrics.EVENTS_TOTAL.withLabels().inc();
         backends.forEach(backend -> backend.enqueue(event));
     }
 

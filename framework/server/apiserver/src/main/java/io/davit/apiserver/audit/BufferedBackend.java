@@ -105,7 +105,7 @@ final class BufferedBackend implements AutoCloseable {
     }
 
     private void recordDropped(int events, String reason) {
-        AuditMetrics.ERRORS_TOTAL.withLabels(name).add(events);
+        AuditMetrics.ERRORS_TOTAL.withLabels(name).inc(events);
         long now = System.nanoTime();
         long before = lastWarningNanos.get();
         if (now - before >= WARNING_INTERVAL.toNanos() && lastWarningNanos.compareAndSet(before, now)) {

@@ -10,6 +10,7 @@ import io.davit.rbac.Rights;
 import io.davit.rbac.User;
 import io.davit.registry.metrics.Metrics;
 import io.davit.registry.rbac.nodes.NodeAuthorizer;
+import io.prometheus.metrics.model.snapshots.Unit;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.List;
@@ -69,7 +70,9 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
         } catch (UncheckedIOException e) {
             return onFailure(String.valueOf(e.getMessage()));
         } finally {
-            Metrics.AUTHORIZATION_WEBHOOK_DURATION.withLabels(name, result).observe(System.nanoTime() - startTime);
+            Metrics.AUTHORIZATION_WEBHOOK_DURATION
+                    .withLabels(name, result)
+                    .observe(Unit.nanosToSeconds(System.nanoTime() - startTime));
         }
         response = toAuthorizerResult(status);
         if (request.length() < MAX_CACHED_REVIEW_LENGTH) {

@@ -53,7 +53,7 @@ public final class Health {
         String problem = check.problem().get();
         Metrics.HEALTH_CHECKS
                 .withLabels(check.name(), problem.isEmpty() ? "success" : "error", endpoint.pathName())
-                .increment();
+                .inc();
         return problem;
     }
 

@@ -62,7 +62,7 @@ public final class Flow {
      */
     public @Nullable Seat tryAcquire(int width) {
         if (exempt) {
-            meters.dispatchedRequests.increment();
+            meters.dispatchedRequests.inc();
             return Seat.NONE;
         }
         return priorityLevel.tryAcquire(meters, width);

@@ -3,7 +3,6 @@ package io.davit.apiserver.flowcontrol;
 import io.davit.apiserver.request.RequestInfo;
 import io.davit.model.GroupVersionResource;
 import io.davit.registry.metrics.FlowControlMetrics;
-import io.davit.registry.metrics.Gauge;
 import io.davit.registry.request.Caller;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
@@ -15,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Implements API Priority and Fairness: classifies requests by the stored FlowSchemas, and divides seats among the
@@ -190,15 +188,15 @@ public final class FlowController implements AutoCloseable {
     private static void updateGauges(List<PriorityLevel> limitedLevels, List<SeatLimits> limits) {
         for (int i = 0; i < limits.size(); i++) {
             String name = limitedLevels.get(i).spec().name();
-            setGauge(FlowControlMetrics.NOMINAL_LIMIT_SEATS, name, limits.get(i).nominal());
-            setGauge(FlowControlMetrics.LOWER_LIMIT_SEATS, name, limits.get(i).min());
-            setGauge(FlowControlMetrics.UPPER_LIMIT_SEATS, name, limits.get(i).max());
+            FlowControlMetrics.NOMINAL_LIMIT_SEATS
+                    .withLabels(name)
+                    .set(limits.get(i).nominal());
+            FlowControlMetrics.LOWER_LIMIT_SEATS
+                    .withLabels(name)
+                    .set(limits.get(i).min());
+            FlowControlMetrics.UPPER_LIMIT_SEATS
+                    .withLabels(name)
+                    .set(limits.get(i).max());
         }
-    }
-
-    private static void setGauge(Gauge gauge, String level, int value) {
-        LongAdder cell = gauge.withLabels(level);
-        cell.reset();
-        cell.add(value);
     }
 }

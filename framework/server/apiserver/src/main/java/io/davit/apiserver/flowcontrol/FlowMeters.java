@@ -1,22 +1,24 @@
 package io.davit.apiserver.flowcontrol;
 
-import io.davit.registry.metrics.Distribution;
 import io.davit.registry.metrics.FlowControlMetrics;
-import java.util.concurrent.atomic.LongAdder;
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
+import io.prometheus.metrics.model.snapshots.Unit;
 
 /** The metrics of one FlowSchema in one priority level. */
 final class FlowMeters {
 
-    final LongAdder dispatchedRequests;
-    final LongAdder waitingRequests;
-    final Distribution waitDuration;
-    final Distribution rejectedWaitDuration;
+    final CounterDataPoint dispatchedRequests;
+    final GaugeDataPoint waitingRequests;
+    final DistributionDataPoint waitDuration;
+    final DistributionDataPoint rejectedWaitDuration;
 
     private final String priorityLevel;
     private final String flowSchema;
-    private final LongAdder executingRequests;
-    private final LongAdder executingSeats;
-    private final Distribution executionDuration;
+    private final GaugeDataPoint executingRequests;
+    private final GaugeDataPoint executingSeats;
+    private final DistributionDataPoint executionDuration;
 
     FlowMeters(String priorityLevel, String flowSchema) {
         this.priorityLevel = priorityLevel;
@@ -31,20 +33,20 @@ final class FlowMeters {
     }
 
     void recordStart(int width) {
-        dispatchedRequests.increment();
-        executingRequests.increment();
-        executingSeats.add(width);
+        dispatchedRequests.inc();
+        executingRequests.inc();
+        executingSeats.inc(width);
     }
 
     void recordFinish(int width, long nanos) {
-        executingRequests.decrement();
-        executingSeats.add(-width);
-        executionDuration.observe(nanos);
+        executingRequests.dec();
+        executingSeats.dec(width);
+        executionDuration.observe(Unit.nanosToSeconds(nanos));
     }
 
     void recordRejection(String reason) {
         FlowControlMetrics.REJECTED_REQUESTS
                 .withLabels(priorityLevel, flowSchema, reason)
-                .increment();
+                .inc();
     }
 }

@@ -1,6 +1,8 @@
 package io.davit.apiserver.flowcontrol;
 
 import io.davit.registry.metrics.FlowControlMetrics;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
+import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.MonoSink;
 
@@ -32,7 +33,7 @@ final class PriorityLevel {
     private final Map<Integer, Queue> queuesByIndex = new HashMap<>();
     private final TreeSet<Queue> nonEmptyQueues = new TreeSet<>(
             Comparator.comparingDouble((Queue queue) -> queue.virtualTime).thenComparingInt(queue -> queue.index));
-    private final LongAdder seatLimitGauge;
+    private final GaugeDataPoint seatLimitGauge;
 
     private PriorityLevelSpec spec;
     private int seatLimit;
@@ -148,8 +149,9 @@ final class PriorityLevel {
 
     private static void notifyDispatched(List<QueuedRequest> requests) {
         for (QueuedRequest queuedRequest : requests) {
-            queuedRequest.meters.waitingRequests.decrement();
-            queuedRequest.meters.waitDuration.observe(System.nanoTime() - queuedRequest.enqueueNanos);
+            queuedRequest.meters.waitingRequests.dec();
+            queuedRequest.meters.waitDuration.observe(
+                    Unit.nanosToSeconds(System.nanoTime() - queuedRequest.enqueueNanos));
             Seat seat = queuedRequest.seat;
             if (seat != null) {
                 queuedRequest.dispatch(seat);
@@ -187,7 +189,7 @@ final class PriorityLevel {
             nonEmptyQueues.add(shortest);
             seatsWaiting += width;
             peakDemand = Math.max(peakDemand, seatsInUse + seatsWaiting);
-            meters.waitingRequests.increment();
+            meters.waitingRequests.inc();
             // a seat may have been freed since the request last checked
             next = dispatchQueued();
         }
@@ -205,8 +207,9 @@ final class PriorityLevel {
             nonEmptyQueues.remove(queuedRequest.queue);
             addVirtualTime(queuedRequest.queue, 0);
         }
-        queuedRequest.meters.waitingRequests.decrement();
-        queuedRequest.meters.rejectedWaitDuration.observe(System.nanoTime() - queuedRequest.enqueueNanos);
+        queuedRequest.meters.waitingRequests.dec();
+        queuedRequest.meters.rejectedWaitDuration.observe(
+                Unit.nanosToSeconds(System.nanoTime() - queuedRequest.enqueueNanos));
         return true;
     }
 
@@ -226,7 +229,7 @@ final class PriorityLevel {
     void setSeatLimit(int newLimit) {
         List<QueuedRequest> next;
         synchronized (this) {
-            seatLimitGauge.add((long) newLimit - seatLimit);
+            seatLimitGauge.inc((double) newLimit - seatLimit);
             seatLimit = newLimit;
             next = dispatchQueued();
         }

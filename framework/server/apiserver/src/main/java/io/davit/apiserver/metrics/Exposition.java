@@ -4,6 +4,7 @@ import io.davit.apiserver.discovery.DocumentResponse;
 import io.davit.apiserver.discovery.Health;
 import io.davit.registry.metrics.AuditMetrics;
 import io.davit.registry.metrics.FlowControlMetrics;
+import io.davit.registry.metrics.Metric;
 import io.davit.registry.metrics.Metrics;
 import io.davit.registry.resource.Catalog;
 import io.prometheus.metrics.config.EscapingScheme;
@@ -46,9 +47,9 @@ public final class Exposition {
         PrometheusRegistry cached = registry;
         if (cached == null) {
             cached = new PrometheusRegistry();
-            cached.register(new ServerMetricsCollector(Metrics.ALL));
-            cached.register(new ServerMetricsCollector(AuditMetrics.ALL));
-            cached.register(new ServerMetricsCollector(FlowControlMetrics.ALL));
+            cached.register(Metric.collectorOf(Metrics.ALL));
+            cached.register(Metric.collectorOf(AuditMetrics.ALL));
+            cached.register(Metric.collectorOf(FlowControlMetrics.ALL));
             cached.register(new StoredObjectsCollector(catalog));
             ProcessMetrics.builder().register(cached);
             JvmMemoryMetrics.builder().register(cached);
@@ -76,7 +77,7 @@ public final class Exposition {
     private PrometheusRegistry newSliRegistry() {
         PrometheusRegistry results = new PrometheusRegistry();
         results.register(new HealthCheckCollector(health));
-        results.register(new ServerMetricsCollector(List.of(Metrics.HEALTH_CHECKS)));
+        results.register(Metric.collectorOf(List.of(Metrics.HEALTH_CHECKS)));
         return results;
     }
 }

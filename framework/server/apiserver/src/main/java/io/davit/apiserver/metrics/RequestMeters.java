@@ -2,13 +2,15 @@ package io.davit.apiserver.metrics;
 
 import io.davit.apiserver.request.RequestInfo;
 import io.davit.model.GroupVersionResource;
-import io.davit.registry.metrics.Distribution;
 import io.davit.registry.metrics.Metrics;
 import io.davit.registry.resource.ServedVersion;
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
+import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatusCode;
@@ -27,11 +29,11 @@ public final class RequestMeters {
     private static final Map<RequestLabels, RequestMeters> METERS_BY_LABELS = new ConcurrentHashMap<>();
 
     private final RequestLabels requestLabels;
-    private final Distribution duration;
-    private final @Nullable Distribution sliDuration;
-    private final @Nullable Distribution responseSizes;
-    private final LongAdder inFlightRequests;
-    private final Map<HttpStatusCode, LongAdder> countersByCode = new ConcurrentHashMap<>();
+    private final DistributionDataPoint duration;
+    private final @Nullable DistributionDataPoint sliDuration;
+    private final @Nullable DistributionDataPoint responseSizes;
+    private final GaugeDataPoint inFlightRequests;
+    private final Map<HttpStatusCode, CounterDataPoint> countersByCode = new ConcurrentHashMap<>();
 
     /**
      * The labels of a request.
@@ -130,26 +132,26 @@ public final class RequestMeters {
     }
 
     void recordStart() {
-        inFlightRequests.increment();
+        inFlightRequests.inc();
     }
 
     void recordFinish(@Nullable HttpStatusCode code, long nanos, long size) {
-        inFlightRequests.decrement();
+        inFlightRequests.dec();
         if (code == null) {
             return;
         }
-        LongAdder count = countersByCode.get(code);
-        (count == null ? counterFor(code) : count).increment();
-        duration.observe(nanos);
+        CounterDataPoint count = countersByCode.get(code);
+        (count == null ? counterFor(code) : count).inc();
+        duration.observe(Unit.nanosToSeconds(nanos));
         if (sliDuration != null) {
-            sliDuration.observe(nanos);
+            sliDuration.observe(Unit.nanosToSeconds(nanos));
         }
         if (responseSizes != null) {
-            responseSizes.observe(size);
+            responseSizes.observe((double) size);
         }
     }
 
-    private LongAdder counterFor(HttpStatusCode code) {
+    private CounterDataPoint counterFor(HttpStatusCode code) {
         return countersByCode.computeIfAbsent(
                 code,
                 any -> Metrics.REQUESTS.withLabels(
@@ -161,6 +163,6 @@ public final class RequestMeters {
         Metrics.TERMINATED_REQUESTS
                 .withLabels(RequestLabels.of(verb, request, request.groupVersionResource(), "")
                         .labelValues(code))
-                .increment();
+                .inc();
     }
 }

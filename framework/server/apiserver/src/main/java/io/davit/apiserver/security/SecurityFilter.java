@@ -21,9 +21,10 @@ import io.davit.rbac.RoleAuthorizer;
 import io.davit.registry.metrics.Metrics;
 import io.davit.registry.request.Caller;
 import io.davit.registry.request.Deadline;
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -47,10 +48,11 @@ public final class SecurityFilter implements WebFilter {
     static final Scheduler BLOCKING_SCHEDULER = Schedulers.fromExecutor(
             task -> Thread.ofVirtual().name("authenticate").start(task));
 
-    private static final LongAdder AUTHENTICATION_SUCCESSES = Metrics.AUTHENTICATION_ATTEMPTS.withLabels("success");
-    private static final LongAdder AUTHENTICATION_FAILURES = Metrics.AUTHENTICATION_ATTEMPTS.withLabels("failure");
-    private static final LongAdder ALLOWED_REQUESTS = Metrics.AUTHORIZATION_ATTEMPTS.withLabels("allowed");
-    private static final LongAdder DENIED_REQUESTS = Metrics.AUTHORIZATION_ATTEMPTS.withLabels("no-opinion");
+    private static final GaugeDataPoint AUTHENTICATION_SUCCESSES =
+            Metrics.AUTHENTICATION_ATTEMPTS.withLabels("success");
+    private static final GaugeDataPoint AUTHENTICATION_FAILURES = Metrics.AUTHENTICATION_ATTEMPTS.withLabels("failure");
+    private static final CounterDataPoint ALLOWED_REQUESTS = Metrics.AUTHORIZATION_ATTEMPTS.withLabels("allowed");
+    private static final CounterDataPoint DENIED_REQUESTS = Metrics.AUTHORIZATION_ATTEMPTS.withLabels("no-opinion");
 
     private final ConsistentReads consistentReads;
     private final UnionAuthenticator authenticator;
@@ -139,7 +141,7 @@ public final class SecurityFilter implements WebFilter {
 
     private Mono<Void> handleAuthenticationResult(
             ApiRequest request, @Nullable Identity identity, WebFilterChain chain) {
-        (identity == null ? AUTHENTICATION_FAILURES : AUTHENTICATION_SUCCESSES).increment();
+        (identity == null ? AUTHENTICATION_FAILURES : AUTHENTICATION_SUCCESSES).inc();
         if (identity == null) {
             return observeCompletion(request, rejectUnauthenticated(request));
         }
@@ -248,7 +250,7 @@ public final class SecurityFilter implements WebFilter {
         request.deadline().throwIfExpired();
         Action action = request.info().toAction();
         Decision decision = authorizer.decide(request.caller(), action);
-        (decision.allowed() ? ALLOWED_REQUESTS : DENIED_REQUESTS).increment();
+        (decision.allowed() ? ALLOWED_REQUESTS : DENIED_REQUESTS).inc();
         if (request.auditContext() != AuditContext.NONE) {
             request.auditContext().annotate("authorization.k8s.io/decision", decision.allowed() ? "allow" : "forbid");
             request.auditContext().annotate("authorization.k8s.io/reason", decision.reason());

@@ -2,9 +2,9 @@ package io.davit.apiserver.security;
 
 import io.davit.model.name.DistinguishedName;
 import io.davit.pki.PinnedCertificate;
-import io.davit.registry.metrics.Distribution;
 import io.davit.registry.metrics.Metrics;
 import io.davit.registry.request.Caller;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,8 @@ public final class X509Authenticator implements Authenticator {
 
     private static final String CREDENTIAL_ID_KEY = "authentication.kubernetes.io/credential-id";
 
-    private static final Distribution EXPIRATION_HISTOGRAM = Metrics.CLIENT_CERTIFICATE_EXPIRATION.withLabels();
+    private static final DistributionDataPoint EXPIRATION_HISTOGRAM =
+            Metrics.CLIENT_CERTIFICATE_EXPIRATION.withLabels();
 
     private final @Nullable Supplier<List<X509Certificate>> caCertificates;
 
@@ -46,7 +47,7 @@ public final class X509Authenticator implements Authenticator {
             return null;
         }
         long secondsLeft = connection.secondsUntilCertificateExpiry();
-        EXPIRATION_HISTOGRAM.observe(secondsLeft);
+        EXPIRATION_HISTOGRAM.observe((double) secondsLeft);
         // a connection may outlive its certificate
         return secondsLeft < 0 ? null : identity;
     }

@@ -13,6 +13,7 @@ import io.davit.registry.watchcache.CacheEvent;
 import io.davit.registry.watchcache.CacheWatcher;
 import io.davit.registry.watchcache.CachedObject;
 import io.davit.registry.watchcache.WatchCache;
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +28,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
@@ -70,7 +70,7 @@ public final class WatchStream {
     private final StartPosition startPosition;
     private final boolean allowBookmarks;
     private final Duration timeout;
-    private final LongAdder sentEventsCounter;
+    private final CounterDataPoint sentEventsCounter;
     private Runnable onInitialized = () -> {};
     private volatile WatchCache.@Nullable Snapshot initialState;
 
@@ -397,7 +397,7 @@ public final class WatchStream {
             try {
                 byte[] frame = readFrame();
                 if (frame != null) {
-                    sentEventsCounter.increment();
+                    sentEventsCounter.inc();
                 }
                 return frame;
             } catch (RuntimeException e) {

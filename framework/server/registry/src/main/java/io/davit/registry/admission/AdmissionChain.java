@@ -1,6 +1,7 @@
 package io.davit.registry.admission;
 
 import io.davit.registry.metrics.Metrics;
+import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -112,11 +113,11 @@ public final class AdmissionChain {
             if (plugin.isEmpty()) {
                 Metrics.ADMISSION_STEP_DURATION
                         .withLabels(operation, rejected, step)
-                        .observe(elapsed);
+                        .observe(Unit.nanosToSeconds(elapsed));
             } else {
                 Metrics.ADMISSION_PLUGIN_DURATION
                         .withLabels(plugin, operation, rejected, step)
-                        .observe(elapsed);
+                        .observe(Unit.nanosToSeconds(elapsed));
             }
         }
     }

@@ -1,57 +1,120 @@
 package io.davit.registry.metrics;
 
+import io.prometheus.metrics.config.PrometheusProperties;
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.registry.Collector;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
- * A metric family with one cell (time series) per combination of label values, kept for the life of the process.
+ * A Prometheus metric family with bounded cardinality: after {@link #MAX_SERIES} combinations of label values, further
+ * ones share a series whose labels are all {@code other}. Hot paths should keep a reference to their series.
  *
- * <p>Hot paths should keep a reference to their cell. Cardinality is capped at {@link #MAX_SERIES} cells; further
- * combinations share one cell whose labels are all {@code other}.
+ * @param <S> the type of a series
  */
-public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
+public final class Metric<S> {
 
     private static final int MAX_SERIES = 10_000;
 
     private final String name;
     private final String help;
     private final List<String> labelNames;
-    private final Map<List<String>, C> series = new ConcurrentHashMap<>();
+    private final Collector family;
+    private final Function<String[], S> seriesFactory;
+    private final Map<List<String>, S> series = new ConcurrentHashMap<>();
 
-    /**
-     * @param help a one-line description
-     */
-    Metric(String name, String help, String... labelNames) {
+    private Metric(String name, String help, String[] labels, Collector family, Function<String[], S> seriesFactory) {
         this.name = name;
         this.help = help;
-        this.labelNames = List.of(labelNames);
+        this.labelNames = List.of(labels);
+        this.family = family;
+        this.seriesFactory = seriesFactory;
     }
 
-    public final String name() {
+    static Metric<CounterDataPoint> counter(String name, String help, String... labels) {
+        Counter family = Counter.builder(defaultProperties())
+                .name(name)
+                .help(help)
+                .labelNames(labels)
+                .withoutExemplars()
+                .build();
+        return new Metric<>(name, help, labels, family, family::labelValues);
+    }
+
+    static Metric<GaugeDataPoint> gauge(String name, String help, String... labels) {
+        Gauge family = Gauge.builder(defaultProperties())
+                .name(name)
+                .help(help)
+                .labelNames(labels)
+                .withoutExemplars()
+                .build();
+        return new Metric<>(name, help, labels, family, family::labelValues);
+    }
+
+    static Metric<DistributionDataPoint> histogram(double[] bounds, String name, String help, String... labels) {
+        Histogram family = Histogram.builder(defaultProperties())
+                .name(name)
+                .help(help)
+                .labelNames(labels)
+                .classicOnly()
+                .classicUpperBounds(bounds)
+                .withoutExemplars()
+                .build();
+        return new Metric<>(name, help, labels, family, family::labelValues);
+    }
+
+    /** Ignores the {@code prometheus.properties} of an embedding application, which could change the buckets. */
+    private static PrometheusProperties defaultProperties() {
+        return PrometheusProperties.builder().build();
+    }
+
+    /** Exports each of the metrics once it has a series. */
+    public static MultiCollector collectorOf(List<Metric<?>> metrics) {
+        return () -> new MetricSnapshots(metrics.stream()
+                .filter(metric -> !metric.series.isEmpty())
+                .map(metric -> metric.family.collect())
+                .toList());
+    }
+
+    /** Returns {@code counter}, {@code gauge} or {@code histogram}. */
+    public String type() {
+        return family.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+    }
+
+    public String name() {
         return name;
     }
 
-    public final String help() {
+    public String help() {
         return help;
     }
 
-    public final List<String> labelNames() {
+    public List<String> labelNames() {
         return labelNames;
     }
 
-    /** Returns the cells by label values. */
-    public final Map<List<String>, C> series() {
+    /** Returns the series by label values. */
+    public Map<List<String>, S> series() {
         return Collections.unmodifiableMap(series);
     }
 
     /**
      * @param values the label values, in order
      */
-    public final C withLabels(String... values) {
+    public S withLabels(String... values) {
         List<String> key = List.of(values);
-        C existing = series.get(key);
+        S existing = series.get(key);
         if (existing != null) {
             return existing;
         }
@@ -59,8 +122,7 @@ public abstract sealed class Metric<C> permits Counter, Gauge, Histogram {
             throw new IllegalArgumentException(name + " has the labels " + labelNames + ", not " + key.size());
         }
         return series.computeIfAbsent(
-                series.size() < MAX_SERIES ? key : Collections.nCopies(labelNames.size(), "other"), any -> newSeries());
+                series.size() < MAX_SERIES ? key : Collections.nCopies(labelNames.size(), "other"),
+                labels -> seriesFactory.apply(labels.toArray(String[]::new)));
     }
-
-    abstract C newSeries();
 }

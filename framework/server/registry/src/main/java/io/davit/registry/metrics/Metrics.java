@@ -1,5 +1,8 @@
 package io.davit.registry.metrics;
 
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -38,75 +41,75 @@ public final class Metrics {
 
     private static final double[] SIZE_BUCKETS = {1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9};
 
-    public static final Counter REQUESTS = new Counter(
+    public static final Metric<CounterDataPoint> REQUESTS = Metric.counter(
             "apiserver_request_total",
             "Number of completed requests by verb, resource and HTTP status code.",
             requestLabels("dry_run", "code"));
 
-    public static final Histogram REQUEST_DURATION = Histogram.ofSeconds(
+    public static final Metric<DistributionDataPoint> REQUEST_DURATION = Metric.histogram(
             LATENCY_BUCKETS,
             "apiserver_request_duration_seconds",
             "Request latency, until the response is complete.",
             requestLabels("dry_run"));
 
-    public static final Histogram REQUEST_SLI_DURATION = Histogram.ofSeconds(
+    public static final Metric<DistributionDataPoint> REQUEST_SLI_DURATION = Metric.histogram(
             SLI_LATENCY_BUCKETS,
             "apiserver_request_sli_duration_seconds",
             "Request latency, excluding long-running requests.",
             requestLabels());
 
-    public static final Histogram RESPONSE_SIZES = Histogram.ofUnscaledValues(
+    public static final Metric<DistributionDataPoint> RESPONSE_SIZES = Metric.histogram(
             SIZE_BUCKETS,
             "apiserver_response_sizes",
             "Size of GET and LIST responses in bytes, before compression.",
             requestLabels());
 
-    public static final Gauge LONG_RUNNING_REQUESTS = new Gauge(
+    public static final Metric<GaugeDataPoint> LONG_RUNNING_REQUESTS = Metric.gauge(
             "apiserver_longrunning_requests",
             "Number of open long-running requests, such as watches.",
             requestLabels());
 
-    public static final Gauge INFLIGHT_REQUESTS = new Gauge(
+    public static final Metric<GaugeDataPoint> INFLIGHT_REQUESTS = Metric.gauge(
             "apiserver_current_inflight_requests",
             "Number of in-flight requests, excluding long-running requests.",
             "request_kind");
 
     /** Requests that were rejected or terminated by a server limit. */
-    public static final Counter TERMINATED_REQUESTS = new Counter(
+    public static final Metric<CounterDataPoint> TERMINATED_REQUESTS = Metric.counter(
             "apiserver_request_terminations_total",
             "Number of requests rejected or terminated by a server limit.",
             requestLabels("code"));
 
     /** Watches that were terminated because their clients fell behind. */
-    public static final Counter TERMINATED_WATCHERS = new Counter(
+    public static final Metric<CounterDataPoint> TERMINATED_WATCHERS = Metric.counter(
             "apiserver_terminated_watchers_total",
             "Number of watches terminated because their clients fell behind.",
             "group",
             "resource");
 
-    public static final Counter WATCH_EVENTS = new Counter(
+    public static final Metric<CounterDataPoint> WATCH_EVENTS = Metric.counter(
             "apiserver_watch_events_total", "Number of events sent to watch clients.", "group", "version", "resource");
 
     /** A gauge, because a counter would be exported with a {@code _total} suffix that upstream's name lacks. */
-    public static final Gauge AUTHENTICATION_ATTEMPTS =
-            new Gauge("authentication_attempts", "Number of authentication attempts by result.", "result");
+    public static final Metric<GaugeDataPoint> AUTHENTICATION_ATTEMPTS =
+            Metric.gauge("authentication_attempts", "Number of authentication attempts by result.", "result");
 
-    public static final Counter AUTHORIZATION_ATTEMPTS =
-            new Counter("authorization_attempts_total", "Number of authorization attempts by result.", "result");
+    public static final Metric<CounterDataPoint> AUTHORIZATION_ATTEMPTS =
+            Metric.counter("authorization_attempts_total", "Number of authorization attempts by result.", "result");
 
-    public static final Histogram AUTHORIZATION_WEBHOOK_DURATION = Histogram.ofSeconds(
+    public static final Metric<DistributionDataPoint> AUTHORIZATION_WEBHOOK_DURATION = Metric.histogram(
             WEBHOOK_LATENCY_BUCKETS,
             "apiserver_authorization_webhook_duration_seconds",
             "Latency of authorization webhook calls.",
             "name",
             "result");
 
-    public static final Histogram CLIENT_CERTIFICATE_EXPIRATION = Histogram.ofUnscaledValues(
+    public static final Metric<DistributionDataPoint> CLIENT_CERTIFICATE_EXPIRATION = Metric.histogram(
             EXPIRATION_BUCKETS,
             "apiserver_client_certificate_expiration_seconds",
             "Remaining lifetime of the client certificates that authenticate requests.");
 
-    public static final Histogram ADMISSION_STEP_DURATION = Histogram.ofSeconds(
+    public static final Metric<DistributionDataPoint> ADMISSION_STEP_DURATION = Metric.histogram(
             ADMISSION_LATENCY_BUCKETS,
             "apiserver_admission_step_admission_duration_seconds",
             "Latency of an admission phase, across all plugins.",
@@ -114,7 +117,7 @@ public final class Metrics {
             "rejected",
             "type");
 
-    public static final Histogram ADMISSION_PLUGIN_DURATION = Histogram.ofSeconds(
+    public static final Metric<DistributionDataPoint> ADMISSION_PLUGIN_DURATION = Metric.histogram(
             ADMISSION_LATENCY_BUCKETS,
             "apiserver_admission_controller_admission_duration_seconds",
             "Latency of an admission plugin.",
@@ -123,7 +126,7 @@ public final class Metrics {
             "rejected",
             "type");
 
-    public static final Histogram ADMISSION_WEBHOOK_DURATION = Histogram.ofSeconds(
+    public static final Metric<DistributionDataPoint> ADMISSION_WEBHOOK_DURATION = Metric.histogram(
             WEBHOOK_LATENCY_BUCKETS,
             "apiserver_admission_webhook_admission_duration_seconds",
             "Latency of admission webhook calls.",
@@ -133,7 +136,7 @@ public final class Metrics {
             "type");
 
     /** Named after etcd for all engines, because that is what dashboards query. */
-    public static final Histogram STORE_DURATION = Histogram.ofSeconds(
+    public static final Metric<DistributionDataPoint> STORE_DURATION = Metric.histogram(
             LATENCY_BUCKETS,
             "etcd_request_duration_seconds",
             "Latency of requests to the store.",
@@ -141,13 +144,13 @@ public final class Metrics {
             "group",
             "resource");
 
-    public static final Counter STORE_REQUESTS =
-            new Counter("etcd_requests_total", "Number of requests to the store.", "operation", "group", "resource");
+    public static final Metric<CounterDataPoint> STORE_REQUESTS =
+            Metric.counter("etcd_requests_total", "Number of requests to the store.", "operation", "group", "resource");
 
-    public static final Counter STORE_ERRORS = new Counter(
+    public static final Metric<CounterDataPoint> STORE_ERRORS = Metric.counter(
             "etcd_request_errors_total", "Number of failed requests to the store.", "operation", "group", "resource");
 
-    public static final Counter HEALTH_CHECKS = new Counter(
+    public static final Metric<CounterDataPoint> HEALTH_CHECKS = Metric.counter(
             "kubernetes_healthchecks_total", "Number of health check results by status.", "name", "status", "type");
 
     /** All metrics that are exported at {@code /metrics}. */

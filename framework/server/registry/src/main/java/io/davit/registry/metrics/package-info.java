@@ -1,4 +1,4 @@
-/** Lightweight metric types and the server's metrics. */
+/** The server's Prometheus metrics. */
 @NullMarked
 package io.davit.registry.metrics;
 

@@ -8,6 +8,7 @@ import io.davit.storage.Outcome;
 import io.davit.storage.Page;
 import io.davit.storage.Scan;
 import io.davit.storage.Store;
+import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,10 +33,10 @@ final class TimedStore extends ForwardingStore {
             done = true;
             return response;
         } finally {
-            Metrics.STORE_DURATION.withLabels(labels).observe(System.nanoTime() - startTime);
-            Metrics.STORE_REQUESTS.withLabels(labels).increment();
+            Metrics.STORE_DURATION.withLabels(labels).observe(Unit.nanosToSeconds(System.nanoTime() - startTime));
+            Metrics.STORE_REQUESTS.withLabels(labels).inc();
             if (!done) {
-                Metrics.STORE_ERRORS.withLabels(labels).increment();
+                Metrics.STORE_ERRORS.withLabels(labels).inc();
             }
         }
     }

@@ -111,7 +111,7 @@ final class StoreHistory {
         GroupResource resource = resource();
         Metrics.TERMINATED_REQUESTS
                 .withLabels("WATCH", resource.group(), "", resource.resource(), "", "", "apiserver", "410")
-                .increment();
+                .inc();
         LOG.log(
                 Level.WARNING,
                 "rejected a watch: not enough memory to replay the changes since its resourceVersion; the client can relist resource={0}",

@@ -286,7 +286,7 @@ public final class WatchCache implements AutoCloseable {
             GroupResource resource = history.resource();
             Metrics.TERMINATED_WATCHERS
                     .withLabels(resource.group(), resource.resource())
-                    .add(watches);
+                    .inc(watches);
             LOG.log(
                     Level.WARNING,
                     "terminated watches whose clients fell behind; they can resume resource={0} watches={1}",

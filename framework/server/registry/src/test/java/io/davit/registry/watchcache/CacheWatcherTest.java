@@ -10,6 +10,7 @@ import io.davit.storage.Store;
 import io.davit.storage.Subscription;
 import io.davit.storage.WatchListener;
 import io.davit.storage.memory.MemoryStore;
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,7 +123,7 @@ class CacheWatcherTest {
                 WatchCache cache = WatchCache.open(store, "/registry/things/", budget)) {
             CacheWatcher stopped = cache.watch(cache.revision(), () -> {});
             CacheWatcher reading = cache.watch(cache.revision(), () -> {});
-            long before = Metrics.TERMINATED_WATCHERS.total();
+            long before = terminatedWatchers();
 
             for (int i = 0; i < 50; i++) {
                 assertThat(store.compareAndSet("/registry/things/a", i == 0 ? 0 : store.revision(), largeObject()))
@@ -132,7 +133,7 @@ class CacheWatcherTest {
 
             assertThat(stopped.fellBehind()).isTrue();
             assertThat(reading.isTerminated()).isFalse();
-            assertThat(Metrics.TERMINATED_WATCHERS.total()).isEqualTo(before + 1);
+            assertThat(terminatedWatchers()).isEqualTo(before + 1);
         }
     }
 
@@ -192,5 +193,11 @@ class CacheWatcherTest {
         String text = "x".repeat(50_000);
         return ("{\"apiVersion\":\"v1\",\"kind\":\"Thing\",\"metadata\":{\"name\":\"a\"},\"text\":\"" + text + "\"}")
                 .getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static long terminatedWatchers() {
+        return Metrics.TERMINATED_WATCHERS.series().values().stream()
+                .mapToLong(CounterDataPoint::getLongValue)
+                .sum();
     }
 }

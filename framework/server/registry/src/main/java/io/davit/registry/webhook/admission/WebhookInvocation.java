@@ -9,6 +9,7 @@ import io.davit.registry.metrics.Metrics;
 import io.davit.registry.policy.VersionedAdmissionRequest;
 import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookClient;
+import io.prometheus.metrics.model.snapshots.Unit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +67,7 @@ record WebhookInvocation(AdmissionWebhook webhook, MatchedVersion matchedVersion
             Metrics.ADMISSION_WEBHOOK_DURATION
                     .withLabels(
                             webhook.name(), attributes.operation().name(), rejected, mutating ? "admit" : "validating")
-                    .observe(System.nanoTime() - startTime);
+                    .observe(Unit.nanosToSeconds(System.nanoTime() - startTime));
         }
     }
 
