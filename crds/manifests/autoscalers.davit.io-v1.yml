@@ -656,7 +656,7 @@ spec:
                     rule: 'has(self.url) || has(self.kafka) || has(self.custom) || has(self.prometheus) && !has(self.headers) && !has(self.secretRef)'
                   - message: kafka requires target.averageValue, and takes neither url nor headers
                     rule: '!has(self.kafka) || !has(self.url) && !has(self.headers) && has(self.target.averageValue)'
-                  - message: redis takes no headers
+                  - message: redis does not support headers
                     rule: '!has(self.redis) || !has(self.headers)'
                   - message: secretKeys requires secretRef
                     rule: '!has(self.secretKeys) || has(self.secretRef)'

@@ -126,7 +126,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               failure:
-                description: The cause, if the request was refused or failed permanently.
+                description: The cause, if the request was rejected or failed permanently.
                 properties:
                   message:
                     description: A human-readable description of the failure.

@@ -127,7 +127,7 @@ spec:
                     maxItems: 16
                     type: array
                   excludedResources:
-                    description: The resources and volumes to leave out, as in a Restore.
+                    description: The resources and volumes to exclude, as in a Restore.
                     items:
                       pattern: '\S'
                       type: string

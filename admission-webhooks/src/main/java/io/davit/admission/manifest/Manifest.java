@@ -28,7 +28,7 @@ public record Manifest(String file, int line, ObjectNode object) {
 
     /** Returns an exception that rejects this manifest. */
     public UnreadableManifestException toRejectionException(String reason) {
-        return new UnreadableManifestException(file + ":" + line, "is refused: " + reason);
+        return new UnreadableManifestException(file + ":" + line, "is rejected: " + reason);
     }
 
     /** Returns a title such as {@code Deployment web/api}; empty for an unreadable file. */

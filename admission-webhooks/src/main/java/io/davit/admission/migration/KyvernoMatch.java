@@ -139,7 +139,7 @@ final class KyvernoMatch {
         }
         if (matched.contains(VariableScope.DELETE_OPERATION)
                 && !rule.toString().contains(VariableScope.DELETE_OPERATION)) {
-            draft.addNote("names no operations, so it also checks deletions, as in Kyverno");
+            draft.addNote("specifies no operations, so it also checks deletions, as in Kyverno");
         }
         return List.copyOf(matched);
     }
@@ -179,7 +179,7 @@ final class KyvernoMatch {
         if (rule.toString().contains("DELETE") || !rule.path("validate").hasNonNull("cel")) {
             operations.add("DELETE");
         } else {
-            draft.addNote("names no operations, and matches " + String.join(", ", operations) + " but not DELETE");
+            draft.addNote("specifies no operations, and matches " + String.join(", ", operations) + " but not DELETE");
         }
         return operations;
     }

@@ -19,7 +19,7 @@ final class TextReport {
         long unchecked = checked.stream().filter(CheckedManifest::isUnchecked).count();
         long objects = checked.stream().filter(CheckedManifest::isInputObject).count();
         return text.append(objects == 1 ? "1 object" : objects + " objects")
-                .append(rejected == 0 ? ", none refused" : ", " + rejected + " refused")
+                .append(rejected == 0 ? ", none rejected" : ", " + rejected + " rejected")
                 .append(unchecked == 0 ? "" : ", " + unchecked + " not checked")
                 .append('\n')
                 .toString();

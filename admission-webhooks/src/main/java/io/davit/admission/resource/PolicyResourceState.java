@@ -68,7 +68,7 @@ final class PolicyResourceState {
             return Readiness.ACTIVE;
         } catch (UnreadableManifestException e) {
             return new Readiness(
-                    Reason.Invalid, e.reason().replaceFirst("^is refused: (\\S+ \"[^\"]*\" is invalid: )?", ""));
+                    Reason.Invalid, e.reason().replaceFirst("^is rejected: (\\S+ \"[^\"]*\" is invalid: )?", ""));
         } catch (ClusterReader.RequestFailedException e) {
             return new Readiness(
                     Reason.ObjectsUnavailable,

@@ -39,7 +39,7 @@ class ConfiguredPoliciesTest {
         return Stream.of(
                 Arguments.of(
                         Examples.REPLICA_LIMIT_POLICY.replace("int(params.data.most)", "int("),
-                        "own:1 is refused: ",
+                        "own:1 is rejected: ",
                         "spec.validations[0].expression"),
                 Arguments.of(
                         Examples.REPLICA_LIMIT_POLICY.replace("validations:", "validation:"),

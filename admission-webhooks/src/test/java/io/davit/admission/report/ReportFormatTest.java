@@ -34,7 +34,7 @@ class ReportFormatTest {
         assertThat(ReportFormat.TEXT.render(CHECKED_MANIFESTS)).isEqualTo("""
                 my apps/web.yaml:7: Pod shop/web: no <tag> \u0007 (tags)
                 my apps/web.yaml:7: warning: Pod shop/web: no owner (owner)
-                2 objects, 1 refused
+                2 objects, 1 rejected
                 """);
     }
 
@@ -58,7 +58,7 @@ class ReportFormatTest {
         for (ReportFormat format : ReportFormat.values()) {
             assertThat(format.render(skipped)).contains("values.yaml", "not checked: it is not a Kubernetes object");
         }
-        assertThat(ReportFormat.TEXT.render(skipped)).endsWith("1 object, none refused, 1 not checked\n");
+        assertThat(ReportFormat.TEXT.render(skipped)).endsWith("1 object, none rejected, 1 not checked\n");
         assertThat(ReportFormat.JSON.render(skipped)).contains("\"checked\" : false", "\"unchecked\" : 1");
         assertThat(ReportFormat.JUNIT.render(skipped)).contains("skipped=\"1\"", "<skipped message=");
         assertThat(ReportFormat.SARIF.render(skipped)).contains("unchecked-document");

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.kafka) || !has(self.url) && !has(self.headers) && has(self.target.averageValue)",
         message = "kafka requires target.averageValue, and takes neither url nor headers")
-@ValidationRule(value = "!has(self.redis) || !has(self.headers)", message = "redis takes no headers")
+@ValidationRule(value = "!has(self.redis) || !has(self.headers)", message = "redis does not support headers")
 @ValidationRule(value = "!has(self.secretKeys) || has(self.secretRef)", message = "secretKeys requires secretRef")
 public record Trigger(
         @NotNull

@@ -76,6 +76,6 @@ public class BackupRunDeletion extends CustomResource<BackupRunDeletion.Spec, Ba
             @JsonPropertyDescription("What the deletion left behind.") @Nullable
             List<String> warnings,
 
-            @JsonPropertyDescription("The cause, if the request was refused or failed permanently.") @Nullable
+            @JsonPropertyDescription("The cause, if the request was rejected or failed permanently.") @Nullable
             Failure failure) {}
 }

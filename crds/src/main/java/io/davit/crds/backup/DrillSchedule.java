@@ -40,7 +40,7 @@ public record DrillSchedule(
         @Nullable
         Map<String, String> storageClassMapping,
 
-        @JsonPropertyDescription("The resources and volumes to leave out, as in a Restore.") @Nullable
+        @JsonPropertyDescription("The resources and volumes to exclude, as in a Restore.") @Nullable
         List<@NotBlank String> excludedResources,
 
         @Positive

@@ -89,7 +89,7 @@ class ClusterTest {
         // a is lost with its data
         delete(tempDir.resolve("a"));
         String lost = listMembers("b").stream()
-                .filter(line -> line.contains("does not answer"))
+                .filter(line -> line.contains("unreachable"))
                 .map(line -> line.split(" ", 2)[0])
                 .findFirst()
                 .orElseThrow();

@@ -96,7 +96,7 @@ class Authority {
             var pem = new ByteArrayInputStream(text(pair, "tls.crt").getBytes(StandardCharsets.US_ASCII));
             return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem);
         } catch (CertificateException e) {
-            throw new IllegalStateException("tls.crt of Secret %s is no certificate".formatted(name(pair)), e);
+            throw new IllegalStateException("tls.crt of Secret %s is not a certificate".formatted(name(pair)), e);
         }
     }
 
@@ -105,7 +105,7 @@ class Authority {
         return switch (new PEMParser(new StringReader(text(pair, "tls.key"))).readObject()) {
             case PEMKeyPair keys -> converter.getPrivateKey(keys.getPrivateKeyInfo());
             case PrivateKeyInfo key -> converter.getPrivateKey(key);
-            case null, default -> throw new IOException("tls.key is no private key");
+            case null, default -> throw new IOException("tls.key is not a private key");
         };
     }
 

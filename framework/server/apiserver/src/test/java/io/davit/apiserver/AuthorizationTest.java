@@ -133,7 +133,7 @@ class AuthorizationTest {
     void returns500WhenWebhookIsUnavailable() throws Exception {
         assertThat(getAsAlice("/api/v1/namespaces/kube-public/secrets"))
                 .startsWith("500")
-                .contains("answered 503");
+                .contains("responded with 503");
     }
 
     @Test

@@ -250,7 +250,7 @@ public final class Bench {
     }
 
     private void measureBaseline(ServerProcess baselineServer, LoadTarget target, int objectBytes) {
-        progress.println("beside it");
+        progress.println("baseline");
         progress.println("  raw server");
         String object = "/bytes/" + objectBytes;
         ClosedLoopLoad.run(

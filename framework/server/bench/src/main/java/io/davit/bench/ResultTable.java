@@ -16,7 +16,7 @@ final class ResultTable {
                 "",
                 "Davit",
                 "",
-                "beside it",
+                "baseline",
                 "",
                 "ratio",
                 peer == null ? "" : "peer",

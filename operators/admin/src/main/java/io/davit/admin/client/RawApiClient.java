@@ -135,7 +135,7 @@ public final class RawApiClient implements AutoCloseable {
             return response.body();
         }
         try (InputStream rejection = response.body()) {
-            throw new ClientException(server() + " answered " + response.code() + ": "
+            throw new ClientException(server() + " responded with " + response.code() + ": "
                     + Json.parse(rejection.readAllBytes()).path("message").asString(""));
         } catch (IOException | ApiException e) {
             throw nonJsonResponseError(response.code());

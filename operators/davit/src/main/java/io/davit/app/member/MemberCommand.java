@@ -66,7 +66,7 @@ public final class MemberCommand implements Runnable {
             return "never started";
         }
         if (!directory.isReachable(member)) {
-            return "does not answer";
+            return "unreachable";
         }
         return member.learner() ? "joining" : "running";
     }

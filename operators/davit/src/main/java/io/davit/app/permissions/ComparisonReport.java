@@ -59,7 +59,7 @@ record ComparisonReport(ServiceAccount account, PermissionDiff permissionDiff, l
         String count = missing.rejectedCount() == 0
                 ? "allowed %,d times".formatted(max)
                 : missing.rejectedCount() == max
-                        ? "refused %,d times".formatted(max)
+                        ? "denied %,d times".formatted(max)
                         : "denied %,d of %,d times".formatted(missing.rejectedCount(), max);
         return location.isEmpty() ? count : count + " in " + location;
     }

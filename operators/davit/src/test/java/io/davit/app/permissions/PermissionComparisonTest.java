@@ -93,7 +93,7 @@ class PermissionComparisonTest {
                 shop/web-pages made 7 requests from 2026-12-01T10:00:00.000000Z to 2026-12-01T10:00:00.000000Z
 
                 Missing permissions: add these rules to allow the logged requests
-                - {apiGroups: [''], resources: [secrets], verbs: [get]}  # refused 2 times in shop
+                - {apiGroups: [''], resources: [secrets], verbs: [get]}  # denied 2 times in shop
 
                 Unused permissions: no request needed these
                 delete configmaps: %s:2  # WebPages.html

@@ -33,7 +33,7 @@ class PolicyCommandTest {
         assertThat(run("check", "--policy", "image-tags", tempDir.toString())).isEqualTo(1);
         assertThat(output.toString()).isEqualTo("""
                 %s:2: Pod web: each image must have a tag other than latest: violated by container web with image nginx:latest (image-tags)
-                1 object, 1 refused
+                1 object, 1 rejected
                 """.formatted(tempDir.resolve("web.yaml")));
     }
 
@@ -83,7 +83,7 @@ class PolicyCommandTest {
         write("web.yaml", POD_MANIFEST);
         write(".github/workflows/build.yml", "jobs: {}\n");
         assertThat(run("check", "-p", "none", tempDir.toString())).isZero();
-        assertThat(output.toString()).endsWith("2 objects, none refused, 1 not checked\n");
+        assertThat(output.toString()).endsWith("2 objects, none rejected, 1 not checked\n");
         assertThat(run("check", "-p", "none", "--strict", tempDir.toString())).isEqualTo(1);
         assertThat(run("check", "-p", "none", "--strict", "--exclude", ".github", tempDir.toString()))
                 .isZero();

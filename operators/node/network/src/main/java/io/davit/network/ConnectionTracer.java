@@ -446,7 +446,8 @@ final class ConnectionTracer {
             case ProxyDecision.Rejected ignored ->
                 addFailedStep(
                         "Endpoints",
-                        "refused: " + new MissingEndpointsDiagnoser(networkState).explain(frontend.service()));
+                        "connection refused: "
+                                + new MissingEndpointsDiagnoser(networkState).explain(frontend.service()));
             case ProxyDecision.Dropped dropped -> {
                 steps.add(new Step("Endpoints", Result.DROPS, "no response: " + dropped.reason()));
                 yield List.of();

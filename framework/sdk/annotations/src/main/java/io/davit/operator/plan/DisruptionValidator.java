@@ -55,7 +55,10 @@ record DisruptionValidator(Class<?> operatorClass, List<Step> steps, List<String
 
     private void validateUse(Step step, Input.Result input, Step observation) {
         if (step.role() == Role.CLEANUP) {
-            addError(step, " takes the observation '%s', which is not made for a deleted resource", observation.name());
+            addError(
+                    step,
+                    " takes the observation '%s', which is not available for a deleted resource",
+                    observation.name());
         } else if (step.role() == Role.DESIRED
                 && input.cardinality() == Shape.Cardinality.ONE
                 && !observation.isVoid()) {

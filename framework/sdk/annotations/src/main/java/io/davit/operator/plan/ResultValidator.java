@@ -149,9 +149,9 @@ final class ResultValidator {
         if (kind == GenericKubernetesResource.class) {
             addError(
                     step,
-                    ": GenericKubernetesResource names no kind; use an empty subclass of it with @Group and @Version");
+                    ": GenericKubernetesResource has no kind; use an empty subclass of it with @Group and @Version");
         } else if (HasMetadata.class.isAssignableFrom(kind) && !Modifier.isAbstract(kind.getModifiers())) {
-            addError(step, ": %s names no API version; annotate it with @Group and @Version", kind.getSimpleName());
+            addError(step, ": %s has no API version; annotate it with @Group and @Version", kind.getSimpleName());
         } else {
             addError(
                     step,

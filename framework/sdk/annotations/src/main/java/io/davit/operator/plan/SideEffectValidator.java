@@ -141,7 +141,7 @@ record SideEffectValidator(Class<?> operatorClass, Class<?> resourceType, List<S
         steps(Role.READY)
                 .filter(other -> other.inputStepNames().anyMatch(step.name()::equals))
                 .forEach(other ->
-                        addError(other, " cannot tell the runs of '%s' apart; remove it".formatted(step.name())));
+                        addError(other, " cannot distinguish the runs of '%s'; remove it".formatted(step.name())));
     }
 
     private boolean isBooleanField(String path) {

@@ -173,9 +173,9 @@ class OperatorErrorMessagesTest {
                 .containsExactlyInAnyOrder(
                         "Unsupported.rendered returns List<HasMetadata>, from which watches and RBAC rules cannot be derived; list the kinds with @Desired(kinds = …)",
                         "Unsupported.set returns Set; return one kind, such as ConfigMap, an Optional or a List of it",
-                        "Unsupported.unversioned: Unversioned names no API version; annotate it with @Group and @Version",
+                        "Unsupported.unversioned: Unversioned has no API version; annotate it with @Group and @Version",
                         "Unsupported.direct does not return a reference; return a Ref, an Optional or a List of Refs, or a Selection",
-                        "Unsupported.generic: GenericKubernetesResource names no kind; use an empty subclass of it with @Group and @Version",
+                        "Unsupported.generic: GenericKubernetesResource has no kind; use an empty subclass of it with @Group and @Version",
                         "Unsupported.partial is partial, so it needs the objects that it changes; take a @Related method that references the Ingress",
                         "Unsupported.once: once applies only to Jobs; to keep a generated value, take the method's previous result",
                         "Unsupported.podless has no pods to restart; move @RestartOnChange to the method that returns the Deployment, StatefulSet, DaemonSet, or Job with once = true",

@@ -58,7 +58,8 @@ public final class BreakingChanges {
                     name,
                     "changes its kind to %s, which the API server rejects"
                             .formatted(after.getSpec().getNames().getKind()),
-                    "say @Kind(\"%s\")".formatted(before.getSpec().getNames().getKind()));
+                    "annotate the class with @Kind(\"%s\")"
+                            .formatted(before.getSpec().getNames().getKind()));
         }
         before.getSpec().getVersions().forEach(version -> compareVersion(name, version, after));
         after.getSpec().getVersions().stream()

@@ -131,7 +131,8 @@ public final class Chart {
     static String readResource(String path) {
         try (InputStream in = Chart.class.getResourceAsStream(path)) {
             if (in == null) {
-                throw new IllegalStateException("no " + path + " beside " + Chart.class.getName());
+                throw new IllegalStateException(
+                        "resource " + path + " not found in the package of " + Chart.class.getName());
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

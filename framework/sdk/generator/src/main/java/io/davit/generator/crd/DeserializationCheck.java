@@ -65,7 +65,7 @@ final class DeserializationCheck {
             }
             diagnostics.error(
                     type.isAbstract()
-                            ? "%s: Jackson cannot tell which %s to create; add @JsonTypeInfo(use = NAME, property = \"type\") and @JsonSubTypes to it"
+                            ? "%s: Jackson cannot determine which %s to create; add @JsonTypeInfo(use = NAME, property = \"type\") and @JsonSubTypes to it"
                             : "%s: Jackson cannot create a %s; make it a record, or add a no-argument constructor or a @JsonCreator",
                     schemaPath,
                     name);
@@ -130,7 +130,7 @@ final class DeserializationCheck {
                 || hasDeserializer(field.getAnnotation(JsonDeserialize.class));
         if (parsed && !isConstrained(schema)) {
             diagnostics.warning(
-                    "%s: the API server cannot tell whether a value is a valid %s, so an invalid one stalls its resource; a @Pattern rejects it earlier",
+                    "%s: the API server cannot check whether a value is a valid %s, so an invalid one stalls its resource; a @Pattern rejects it earlier",
                     schemaPath, value.getRawClass().getSimpleName());
         }
     }

@@ -58,7 +58,7 @@ final class PolymorphicTypeReader {
                         each.getKey() == info.defaultImpl()))
                 .toList();
         if (variants.isEmpty()) {
-            diagnostics.error("%s: %s names no subtypes; list them with @JsonSubTypes", schemaPath, name);
+            diagnostics.error("%s: %s declares no subtypes; list them with @JsonSubTypes", schemaPath, name);
             return Schemas.any();
         }
         if (usesNames && info.include() == JsonTypeInfo.As.WRAPPER_OBJECT) {

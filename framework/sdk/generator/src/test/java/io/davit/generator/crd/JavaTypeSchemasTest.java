@@ -211,7 +211,7 @@ class JavaTypeSchemasTest {
 
         CrdGenerator.of(List.of(Thing.class), warnings::add);
 
-        assertThat(warnings).singleElement().asString().startsWith("Thing.spec.address: the API server cannot tell");
+        assertThat(warnings).singleElement().asString().startsWith("Thing.spec.address: the API server cannot check");
     }
 
     private static JsonNode specSchema(Class<?> kind) {

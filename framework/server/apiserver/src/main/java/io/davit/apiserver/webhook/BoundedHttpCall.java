@@ -31,7 +31,7 @@ public final class BoundedHttpCall {
         try {
             HttpResponse<Void> response = responseFuture.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (response.statusCode() != 200 && response.statusCode() != 201) {
-                throw new IOException(request.uri() + " answered " + response.statusCode());
+                throw new IOException(request.uri() + " responded with " + response.statusCode());
             }
             return body.toByteArray();
         } catch (TimeoutException e) {

@@ -28,7 +28,7 @@ final class PvcDiagnosis {
         List<StorageClass> classes = cluster.list(StorageClass.class);
         String name = claim.getSpec().getStorageClassName();
         if (name == null) {
-            return Optional.of("it names no storage class, and "
+            return Optional.of("it specifies no storage class, and "
                     + (classes.stream().anyMatch(PersistentVolumeController::isDefaultClass)
                             ? "the default one has not been set yet"
                             : "none is the default"));

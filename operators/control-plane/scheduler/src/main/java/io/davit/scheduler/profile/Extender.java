@@ -172,7 +172,7 @@ public final class Extender {
                     .build();
             HttpResponse<byte[]> response = httpClient.send(request, HttpResponse.BodyHandlers.ofByteArray());
             if (response.statusCode() != 200) {
-                throw new SchedulingException(describeEndpoint(verb) + " answered " + response.statusCode());
+                throw new SchedulingException(describeEndpoint(verb) + " responded with " + response.statusCode());
             }
             return JSON_MAPPER.readTree(response.body());
         } catch (JsonProcessingException e) {

@@ -147,7 +147,7 @@ class ExtenderTest {
         assertThat(schedule(clusterFixture.newPod("", ""), "filterVerb: filter"))
                 .isInstanceOfSatisfying(
                         Decision.Failed.class,
-                        created -> assertThat(created.message()).endsWith("/x/filter answered 500"));
+                        created -> assertThat(created.message()).endsWith("/x/filter responded with 500"));
         assertThat(schedule(clusterFixture.newPod("", ""), "filterVerb: filter, ignorable: true"))
                 .isInstanceOf(Decision.NodeSelected.class);
     }

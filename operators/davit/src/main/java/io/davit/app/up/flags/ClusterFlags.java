@@ -144,7 +144,7 @@ public final class ClusterFlags {
                 out.println(joinInstructions(new MemberDirectory(data).createJoinCredentials(kubeconfig)));
             } catch (RuntimeException e) { // the server keeps running, whatever the failure
                 out.println("No other server can join yet (" + CommandException.describe(e)
-                        + "): ./davit member add tries again");
+                        + "): retry with ./davit member add");
             }
             out.flush();
         }

@@ -235,7 +235,8 @@ final class RunningPod implements AutoCloseable {
     }
 
     private StartResult createContainer(Pod pod, Container container, int attempt, CriClient.Image image) {
-        SandboxSummary current = Objects.requireNonNull(currentSandbox, "the agent asks for the sandbox first");
+        SandboxSummary current =
+                Objects.requireNonNull(currentSandbox, "the sandbox must be created before its containers");
         CriConfigFactory configs = new CriConfigFactory(pod, nodeContext);
         String id;
         try {

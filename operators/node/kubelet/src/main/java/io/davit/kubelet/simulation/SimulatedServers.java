@@ -63,7 +63,7 @@ final class SimulatedServers {
         }
         String page = ContainerBehavior.findAnnotation(pod, container, RESPONSE_BODY_ANNOTATION)
                 .map(text -> text.endsWith("\n") ? text : text + "\n")
-                .orElseGet(() -> "%s in pod %s answers %s%n"
+                .orElseGet(() -> "%s in pod %s serves %s%n"
                         .formatted(container.getImage(), pod.getMetadata().getName(), path));
         PodContainers.findStatus(pod, container.getName())
                 .ifPresent(status -> appendAccessLog(status.getContainerID(), "GET " + path + " 200"));

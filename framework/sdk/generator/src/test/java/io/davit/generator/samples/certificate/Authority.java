@@ -49,7 +49,7 @@ interface Authority {
             var pem = new ByteArrayInputStream(text(pair, "tls.crt").getBytes(StandardCharsets.UTF_8));
             return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem);
         } catch (CertificateException e) {
-            throw new IllegalStateException("tls.crt is no certificate", e);
+            throw new IllegalStateException("tls.crt is not a certificate", e);
         }
     }
 }

@@ -31,7 +31,7 @@ class CronJobs {
         if (!CronExpression.isValidExpression("0 " + cron.getSpec().schedule()))
             throw new Stalled(
                     "InvalidSchedule",
-                    "spec.schedule: '%s' is no cron expression"
+                    "spec.schedule: '%s' is not a cron expression"
                             .formatted(cron.getSpec().schedule()));
     }
 

@@ -65,7 +65,7 @@ public final class SchedulingBench {
             Pod pod = pods.createPod(placed);
             if (cluster.schedule(pod).isEmpty()) {
                 throw new IllegalStateException(
-                        "there is room for " + pod.getMetadata().getName());
+                        "no node has capacity for " + pod.getMetadata().getName());
             }
             cluster.removePod(pod);
             placed++;
