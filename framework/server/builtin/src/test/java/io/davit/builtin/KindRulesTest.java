@@ -189,8 +189,11 @@ class KindRulesTest {
     void policyBindingRejectsDuplicateAndConflictingActions() {
         assertThat(createErrors(
                         strategy("admissionregistration.k8s.io", "v1", "validatingadmissionpolicybindings"),
-                        parseObject("{'spec':{'policyName':'p','validationActions':['Warn','Warn']}}")))
-                .containsExactly("spec.validationActions[1]: Duplicate value: \"Warn\"");
+                        parseObject("{'spec':{'policyName':'p','validationActions':['Warn','Warn','Deny']}}")))
+                .containsExactly(
+                        "spec.validationActions[1]: Duplicate value: \"Warn\"",
+                        "spec.validationActions: Invalid value: [\"Warn\",\"Warn\",\"Deny\"]: must not contain both Deny and Warn"
+                                + " (repeating the same validation failure information in the API response and headers serves no purpose)");
     }
 
     @Test

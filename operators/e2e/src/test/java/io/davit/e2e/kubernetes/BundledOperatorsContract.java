@@ -279,8 +279,13 @@ abstract class BundledOperatorsContract {
     @Test
     @Order(90)
     void reportsNoFailedHpaConditions() throws Exception {
-        assertThat(node.get("horizontalpodautoscalers --all-namespaces").toString())
-                .doesNotContain("\"reason\":\"Failed");
+        // The chart's canary HPA has no conditions until a controller has evaluated it.
+        eventually(() -> assertThat(
+                        node.get("horizontalpodautoscalers --all-namespaces").path("items"))
+                .isNotEmpty()
+                .allSatisfy(hpa -> assertThat(hpa.at("/status/conditions").findValuesAsString("reason"))
+                        .contains("SucceededGetScale")
+                        .noneMatch(reason -> reason.startsWith("Failed"))));
     }
 
     void runBackup(String name) throws IOException, InterruptedException {

@@ -13,7 +13,8 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -84,13 +85,19 @@ class NamespacesTest {
                 .serverSideApply();
     }
 
-    private static Map<String, String> copiedDataIn(String namespace) {
-        ConfigMap copy = server.client()
+    private static @Nullable ConfigMap copyIn(String namespace) {
+        return server.client()
                 .configMaps()
                 .inNamespace(namespace)
                 .withName("hello")
                 .get();
-        return copy == null ? Map.of() : copy.getData();
+    }
+
+    private static boolean bothCopiesHave(String text) {
+        return Stream.of("kube-public", "kube-node-lease").allMatch(namespace -> {
+            ConfigMap copy = copyIn(namespace);
+            return copy != null && copy.getData().containsValue(text);
+        });
     }
 
     @Test
@@ -98,17 +105,15 @@ class NamespacesTest {
         applyLetter("default", "kube-public", "kube-node-lease");
         applyLetter("kube-system", "kube-system");
         writeConfigMap("Ahoy");
-        TestServer.await(
-                "the letter has come", () -> copiedDataIn("kube-public").containsValue("Ahoy"));
+        TestServer.await("both copies are created", () -> bothCopiesHave("Ahoy"));
 
         writeConfigMap("Moin");
-        TestServer.await(
-                "the new text has come", () -> copiedDataIn("kube-public").containsValue("Moin"));
+        TestServer.await("both copies are updated", () -> bothCopiesHave("Moin"));
 
         applyLetter("default", "kube-public");
-        TestServer.await(
-                "one copy is gone", () -> copiedDataIn("kube-node-lease").isEmpty());
-        TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
-        assertThat(copiedDataIn("kube-system")).isEmpty();
+        TestServer.await("one copy is pruned", () -> copyIn("kube-node-lease") == null);
+        TestServer.await("idle", application.getBean(Operators.class)::isIdle);
+        assertThat(copyIn("kube-public")).isNotNull();
+        assertThat(copyIn("kube-system")).isNull();
     }
 }

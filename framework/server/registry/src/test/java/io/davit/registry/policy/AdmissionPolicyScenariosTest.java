@@ -272,15 +272,18 @@ class AdmissionPolicyScenariosTest {
 
     @Test
     void policiesSeeTheStoredResourceVersionOnUnconditionalUpdates() {
-        createConfigMap("a", "{x: z}");
+        String stored = Meta.of(createConfigMap("a", "{x: z}")).resourceVersion();
         createPolicy("ValidatingAdmissionPolicy", "version", CONFIG_MAP_MATCH_CONSTRAINTS + """
                 validations:
-                - expression: "oldObject == null || object.metadata.resourceVersion == oldObject.metadata.resourceVersion"
+                - expression: "false"
+                  messageExpression: "'saw version ' + object.metadata.resourceVersion"
                 """);
         bindValidatingPolicy("version", "Deny");
-        localRegistry.put(
-                localRegistry.target("v1/configmaps", "default", "a"),
-                "{'apiVersion':'v1','kind':'ConfigMap','metadata':{'name':'a'},'data':{'x':'y'}}");
+
+        assertThatThrownBy(() -> localRegistry.put(
+                        localRegistry.target("v1/configmaps", "default", "a"),
+                        "{'apiVersion':'v1','kind':'ConfigMap','metadata':{'name':'a'},'data':{'x':'y'}}"))
+                .hasMessageEndingWith("saw version " + stored);
     }
 
     @Test

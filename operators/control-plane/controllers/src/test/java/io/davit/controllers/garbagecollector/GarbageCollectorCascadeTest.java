@@ -120,6 +120,11 @@ class GarbageCollectorCascadeTest {
         }
     }
 
+    private static void setFinalizers(ReplicaSet set, List<String> finalizers) {
+        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", Map.of("finalizers", finalizers)));
+        client.resource(set).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    }
+
     private record DeletionWatcher(CountDownLatch deleted) implements Watcher<Deployment> {
 
         @Override
@@ -148,8 +153,14 @@ class GarbageCollectorCascadeTest {
     @Test
     void backgroundDeletionRemovesTheOwnerFirst() throws Exception {
         OwnerChain chain = OwnerChain.createOwnerChain("background");
+        // In a foreground deletion, this would block the Deployment.
+        setFinalizers(chain.set(), List.of("example.com/hold"));
 
-        deleteDeploymentAndWait("background", "Background");
+        client.raw(DEPLOYMENTS_PATH + "/background", "DELETE", Map.of("propagationPolicy", "Background"));
+
+        assertThat(client.resource(chain.deployment()).get()).isNull();
+        client.resource(chain.set()).waitUntilCondition(ReplicaSet::isMarkedForDeletion, 30, TimeUnit.SECONDS);
+        setFinalizers(chain.set(), List.of());
 
         client.resource(chain.set()).waitUntilCondition(Objects::isNull, 30, TimeUnit.SECONDS);
         client.resource(chain.pod()).waitUntilCondition(Objects::isNull, 30, TimeUnit.SECONDS);
