@@ -10,8 +10,6 @@ import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.gc.CollectionResult;
 import io.davit.repository.gc.PackCollector;
-import io.davit.repository.index.IndexReader;
-import io.davit.repository.pack.BlockReader;
 import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.run.ClusterSelection;
 import io.davit.repository.run.DamageAssessor;
@@ -19,6 +17,7 @@ import io.davit.repository.run.DefaultRunReader;
 import io.davit.repository.run.IntegrityChecker;
 import io.davit.repository.run.Manifest;
 import io.davit.repository.run.Origin;
+import io.davit.repository.run.PackRepairer;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunCatalog;
 import io.davit.repository.run.RunId;
@@ -254,11 +253,9 @@ public final class Repository implements AutoCloseable {
     }
 
     public RunReader openRun(RunId id) {
-        Manifest manifest = catalog.readManifest(requireStorageId(id));
-        return new DefaultRunReader(
-                manifest.run(),
-                new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.indexRoot()),
-                volumeRepositories());
+        RunStorageId storageId = requireStorageId(id);
+        Manifest manifest = catalog.readManifest(storageId);
+        return new DefaultRunReader(manifest.run(), packRepairer(storageId).open(manifest), volumeRepositories());
     }
 
     /** Records the result of verifying a run. */
@@ -364,7 +361,7 @@ public final class Repository implements AutoCloseable {
         return new VolumeRepositories(blobStore, derivedKeys);
     }
 
-    /** Repairs damaged volumes. Runs that remain damaged lose their verification, and those that are whole regain it. */
+    /** Repairs damaged runs. Those that remain damaged lose their verification, and those that are whole regain it. */
     public void assessDamage() {
         damageAssessor().assess("");
     }
@@ -375,7 +372,11 @@ public final class Repository implements AutoCloseable {
     }
 
     private DamageAssessor damageAssessor() {
-        return new DamageAssessor(blobStore, catalog, volumeRepositories(), this::openRun, clock);
+        return new DamageAssessor(blobStore, catalog, volumeRepositories(), this::openRun, this::packRepairer, clock);
+    }
+
+    private PackRepairer packRepairer(RunStorageId run) {
+        return new PackRepairer(blobStore, derivedKeys, catalog, run);
     }
 
     /**

@@ -42,7 +42,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Begins a run: finds out what is known already, in the order that {@code Collection} relies on. */
+/** Begins a run: finds the reusable chunks, in the order that {@code PackCollector} relies on. */
 final class RunInitializer {
 
     private final BlobStore blobStore;
@@ -210,7 +210,7 @@ final class RunInitializer {
                         });
             }
         } catch (RepositoryException e) {
-            if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+            if (!e.isDataLoss()) {
                 throw e;
             }
         }

@@ -43,4 +43,9 @@ public final class RepositoryException extends RuntimeException {
     public Reason reason() {
         return reason;
     }
+
+    /** Returns whether a file is corrupt or missing, as opposed to inaccessible. */
+    public boolean isDataLoss() {
+        return reason == Reason.Damaged || reason == Reason.Missing;
+    }
 }

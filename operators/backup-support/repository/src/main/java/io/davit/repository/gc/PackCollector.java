@@ -11,6 +11,7 @@ import io.davit.repository.restic.StoredVolume;
 import io.davit.repository.restic.VolumeGarbageFinder;
 import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.run.Manifest;
+import io.davit.repository.run.PackRepairer;
 import io.davit.repository.run.RunCatalog;
 import io.davit.repository.run.RunStorageId;
 import io.davit.repository.run.WriterMarker;
@@ -68,6 +69,7 @@ public final class PackCollector {
 
     private final List<BlobInfo> packs;
     private final List<BlobInfo> verificationFiles;
+    private final List<BlobInfo> repairFiles;
 
     /** The results of earlier collections, by file name. */
     private final Map<String, UnreferencedPacks> previousGcResults;
@@ -102,6 +104,7 @@ public final class PackCollector {
                 .toList();
         VolumeGarbageFinder garbage = repositories.newGarbageFinder();
         this.verificationFiles = blobStore.list(RunStorageId.VERIFICATIONS_FOLDER);
+        this.repairFiles = blobStore.list(PackRepairer.FOLDER);
         this.previousGcResults = loadPreviousGcResults();
         this.heartbeatsByWriter = listWriterHeartbeats();
         List<BlobInfo> manifests = blobStore.list(RunStorageId.MANIFESTS_FOLDER);
@@ -132,6 +135,12 @@ public final class PackCollector {
                 .filter(file -> !finishedStorageIds.contains(RunStorageId.fromFileName(file.name()))
                         && !catalog.indicatesLostRun(file.name()))
                 .forEach(orphan -> blobStore.delete(orphan.name()));
+        delete(repairFiles.stream()
+                .map(BlobInfo::name)
+                .filter(file -> PackRepairer.packFileOf(file)
+                        .filter(pack -> !referencedFiles.contains(pack))
+                        .isPresent())
+                .collect(Collectors.toSet()));
         Set<String> deleted = sweepMarkedPacks();
         blobStore.list(BlockReader.CORRUPT_MARKER_FOLDER).stream()
                 .filter(file -> packNames().noneMatch(BlockReader.packFileForCorruptMarker(file.name())::equals))

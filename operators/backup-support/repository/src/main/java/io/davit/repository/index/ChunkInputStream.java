@@ -1,8 +1,11 @@
 package io.davit.repository.index;
 
+import io.davit.repository.chunk.ContentHash;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.pack.BlockReader;
+import io.davit.repository.pack.ChunkFallback;
 import io.davit.repository.pack.ChunkLocation;
+import io.davit.repository.pack.StoredChunk;
 import io.davit.repository.transfer.HeapBudget;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -24,7 +27,8 @@ final class ChunkInputStream extends InputStream {
 
     private final DeltaListReader listReader;
     private final BlockReader blockReader;
-    private final Deque<ChunkLocation> upcomingChunks = new ArrayDeque<>();
+    private final ChunkFallback fallback;
+    private final Deque<StoredChunk> upcomingChunks = new ArrayDeque<>();
     private final Map<ChunkLocation.Block, BlockRead> readsByBlock = new HashMap<>();
     private int requestedBytes;
     private ByteArrayInputStream currentChunk = new ByteArrayInputStream(new byte[0]);
@@ -42,9 +46,10 @@ final class ChunkInputStream extends InputStream {
         }
     }
 
-    ChunkInputStream(InputStream listReader, BlockReader blockReader) {
+    ChunkInputStream(InputStream listReader, BlockReader blockReader, ChunkFallback fallback) {
         this.listReader = new DeltaListReader(listReader);
         this.blockReader = blockReader;
+        this.fallback = fallback;
     }
 
     @Override
@@ -73,10 +78,10 @@ final class ChunkInputStream extends InputStream {
                 && requestedBytes < MAX_READ_AHEAD_BYTES
                 && upcomingChunks.size() < MAX_READ_AHEAD_CHUNKS
                 && !listReader.isAtEnd()) {
-            listReader.readHash();
+            ContentHash hash = listReader.readHash();
             ChunkLocation next = listReader.readLocation();
             readsByBlock.computeIfAbsent(next.block(), _ -> startBlockRead(next)).pendingChunkCount++;
-            upcomingChunks.add(next);
+            upcomingChunks.add(new StoredChunk(hash, next));
         }
     }
 
@@ -88,13 +93,18 @@ final class ChunkInputStream extends InputStream {
         return request;
     }
 
-    private ByteArrayInputStream awaitChunk(ChunkLocation next) {
+    private ByteArrayInputStream awaitChunk(StoredChunk chunk) {
+        ChunkLocation next = chunk.location();
         BlockRead request = Objects.requireNonNull(readsByBlock.get(next.block()));
         if (--request.pendingChunkCount == 0) {
             readsByBlock.remove(next.block());
             requestedBytes -= request.bytes;
         }
-        return new ByteArrayInputStream(await(request.content), next.position(), next.size());
+        try {
+            return new ByteArrayInputStream(await(request.content), next.position(), next.size());
+        } catch (RepositoryException e) {
+            return new ByteArrayInputStream(fallback.recover(chunk, e));
+        }
     }
 
     private static byte[] await(CompletableFuture<byte[]> content) {

@@ -1,8 +1,11 @@
 package io.davit.repository.index;
 
 import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.error.RepositoryException;
 import io.davit.repository.pack.BlockReader;
+import io.davit.repository.pack.ChunkFallback;
 import io.davit.repository.pack.ChunkLocation;
+import io.davit.repository.pack.StoredChunk;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -17,10 +20,16 @@ public final class IndexReader {
 
     private final BlockReader blockReader;
     private final IndexWriter.Root root;
+    private final ChunkFallback fallback;
 
     public IndexReader(BlockReader blockReader, IndexWriter.Root root) {
+        this(blockReader, root, (_, _) -> Optional.empty());
+    }
+
+    public IndexReader(BlockReader blockReader, IndexWriter.Root root, ChunkFallback fallback) {
         this.blockReader = blockReader;
         this.root = root;
+        this.fallback = fallback;
     }
 
     /** Returns all entries, sorted by path. */
@@ -54,14 +63,27 @@ public final class IndexReader {
     }
 
     public InputStream open(IndexEntry indexEntry) {
-        return openContent(blockReader.read(indexEntry.content().location()), indexEntry.depth());
+        ChunkLocation top = indexEntry.content().location();
+        // The hash of an entry identifies a chunk only if that is its entire content.
+        return openContent(
+                indexEntry.depth() == 0 ? read(new StoredChunk(indexEntry.hash(), top)) : blockReader.read(top),
+                indexEntry.depth());
+    }
+
+    /** Reads a chunk, or an intact copy of it. */
+    public byte[] read(StoredChunk chunk) {
+        try {
+            return blockReader.read(chunk.location());
+        } catch (RepositoryException e) {
+            return fallback.recover(chunk, e);
+        }
     }
 
     /** Streams the content that is the given number of levels below a chunk list. */
     private InputStream openContent(byte[] list, int levels) {
         InputStream content = new ByteArrayInputStream(list);
         for (int level = 0; level < levels; level++) {
-            content = new ChunkInputStream(content, blockReader);
+            content = new ChunkInputStream(content, blockReader, fallback);
         }
         return content;
     }

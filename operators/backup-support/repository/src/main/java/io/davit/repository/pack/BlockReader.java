@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,7 @@ public final class BlockReader {
             return size() > 1000;
         }
     };
+    private final Map<Block, RepositoryException> lostBlocks = new ConcurrentHashMap<>();
     private long cachedBytes;
 
     public BlockReader(BlobStore blobStore, DerivedKeys derivedKeys) {
@@ -66,20 +68,39 @@ public final class BlockReader {
 
     /** Starts reading the entire block that holds a chunk. The caller must not modify the result. */
     public CompletableFuture<byte[]> readBlockAsync(ChunkLocation chunk) {
-        return concurrency() == 1
-                ? CompletableFuture.completedFuture(readBlock(chunk))
-                : CompletableFuture.supplyAsync(() -> readBlock(chunk), Thread::startVirtualThread);
+        return CompletableFuture.supplyAsync(
+                () -> readBlock(chunk), concurrency() == 1 ? Runnable::run : Thread::startVirtualThread);
+    }
+
+    /** Returns whether this reader has found the chunk's block to be corrupt or missing. */
+    public boolean isLost(ChunkLocation chunk) {
+        return lostBlocks.containsKey(chunk.block());
     }
 
     private byte[] readBlock(ChunkLocation chunk) {
         byte[] content = getCached(chunk.block());
         if (content == null) {
-            content = loadBlock(chunk);
+            content = loadUnlessLost(chunk);
             if (content.length <= MAX_CACHED_BLOCK_SIZE) {
                 putCached(chunk.block(), content);
             }
         }
         return content;
+    }
+
+    private byte[] loadUnlessLost(ChunkLocation chunk) {
+        RepositoryException loss = lostBlocks.get(chunk.block());
+        if (loss != null) {
+            throw new RepositoryException(loss.reason(), String.valueOf(loss.getMessage()), loss.getCause());
+        }
+        try {
+            return loadBlock(chunk);
+        } catch (RepositoryException e) {
+            if (e.isDataLoss()) {
+                lostBlocks.put(chunk.block(), e);
+            }
+            throw e;
+        }
     }
 
     private byte[] loadBlock(ChunkLocation chunk) {
@@ -110,7 +131,7 @@ public final class BlockReader {
         return new RepositoryException(
                 Reason.Damaged,
                 blobStore + "/" + file + " is damaged: " + problem
-                        + "; the runs that need it cannot be restored unless the file is recovered, so take a new backup",
+                        + "; recover the file from a replica, or take a new backup",
                 cause);
     }
 

@@ -30,8 +30,7 @@ public final class ChunkIndex {
 
     private int size;
 
-    @Nullable
-    ChunkLocation find(ContentHash hash) {
+    public @Nullable ChunkLocation find(ContentHash hash) {
         int at = findSlot(hash.word0(), hash.word1(), hash.word2()) * LOCATION_WORDS;
         return locations[at] == 0
                 ? null

@@ -249,7 +249,7 @@ final class ResticRepository {
             return Optional.of(
                     VolumeInventory.fromJson(new EncryptedDocuments(blobStore, derivedKeys).read(toBlobName(file))));
         } catch (RepositoryException e) {
-            if (e.reason() != Reason.Missing && e.reason() != Reason.Damaged) {
+            if (!e.isDataLoss()) {
                 throw e;
             }
             return Optional.empty();

@@ -2,7 +2,6 @@ package io.davit.repository.run;
 
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.error.RepositoryException;
-import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.index.Entry;
 import io.davit.repository.restic.StoredVolume;
 import io.davit.repository.restic.VolumeBackup;
@@ -29,6 +28,7 @@ public final class DamageAssessor {
     private final RunCatalog catalog;
     private final VolumeRepositories volumes;
     private final Function<RunId, RunReader> runOpener;
+    private final Function<RunStorageId, PackRepairer> repairers;
     private final InstantSource clock;
 
     public DamageAssessor(
@@ -36,11 +36,13 @@ public final class DamageAssessor {
             RunCatalog catalog,
             VolumeRepositories volumes,
             Function<RunId, RunReader> runOpener,
+            Function<RunStorageId, PackRepairer> repairers,
             InstantSource clock) {
         this.blobStore = blobStore;
         this.catalog = catalog;
         this.volumes = volumes;
         this.runOpener = runOpener;
+        this.repairers = repairers;
         this.clock = clock;
     }
 
@@ -51,11 +53,12 @@ public final class DamageAssessor {
         List<StoredVolume> damaged = findings.stream()
                 .flatMap(each -> each.volumes().keySet().stream())
                 .toList();
-        if (volumes.repair(
+        boolean volumesChanged = volumes.repair(
                 damaged,
                 catalog.list(prefix).readableRuns().stream()
                         .flatMap(DamageAssessor::backupsOf)
-                        .toList())) {
+                        .toList());
+        if (repairPacks(findings) || volumesChanged) {
             findings = checker.checkRuns(prefix);
         }
         Map<RunId, Verification> recorded = new HashMap<>();
@@ -74,6 +77,23 @@ public final class DamageAssessor {
                 }
             }
         }
+    }
+
+    /** Returns whether the entries of any run have become whole. */
+    private boolean repairPacks(List<Finding> findings) {
+        Map<String, List<RunStorageId>> damagedBySeries = findings.stream()
+                .filter(finding -> !finding.entries().isEmpty())
+                .map(Finding::storageId)
+                .collect(Collectors.groupingBy(RunStorageId::seriesPrefix));
+        boolean repaired = false;
+        for (List<RunStorageId> runs : damagedBySeries.values()) {
+            PackListing packs = new PackListing(blobStore);
+            PackRepairer repairer = repairers.apply(runs.getFirst());
+            for (RunStorageId run : runs) {
+                repaired |= repairer.repair(run, packs);
+            }
+        }
+        return repaired;
     }
 
     private static Stream<VolumeBackup> backupsOf(Run run) {
@@ -115,7 +135,7 @@ public final class DamageAssessor {
                 readEntries(id);
             }
         } catch (RepositoryException e) {
-            if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+            if (!e.isDataLoss()) {
                 throw e;
             }
             return new Verification(before.time(), false, 0, String.valueOf(e.getMessage()));

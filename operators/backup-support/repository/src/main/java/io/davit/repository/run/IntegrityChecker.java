@@ -3,9 +3,7 @@ package io.davit.repository.run;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.BlobStore.BlobInfo;
 import io.davit.repository.error.RepositoryException;
-import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.pack.PackId;
-import io.davit.repository.pack.PackUsage;
 import io.davit.repository.restic.StoredVolume;
 import io.davit.repository.restic.VolumeRepositories;
 import io.davit.repository.transfer.Parallel;
@@ -32,14 +30,7 @@ public final class IntegrityChecker {
 
     public List<RepositoryException> findCorruption() {
         List<RepositoryException> problems = new ArrayList<>(catalog.list("").problems());
-        // The order matters, because runs may be committed concurrently.
-        List<RunStorageId> storageIds = catalog.listStorageIds("");
-        Map<String, Long> packs = listPackSizes(blobStore);
-        Map<StoredVolume, RepositoryException> damaged = findCorruptVolumes("");
-        Parallel.map(blobStore.concurrency(), storageIds, storageId -> check(storageId, packs, damaged)).stream()
-                .flatMap(Optional::stream)
-                .flatMap(Finding::problems)
-                .forEach(problems::add);
+        checkRuns("").stream().flatMap(Finding::problems).forEach(problems::add);
         return problems;
     }
 
@@ -57,8 +48,12 @@ public final class IntegrityChecker {
 
     /** Checks each readable run whose storage ID has this prefix. */
     List<Finding> checkRuns(String prefix) {
+        // The order matters, because runs may be committed concurrently.
         List<RunStorageId> storageIds = catalog.listStorageIds(prefix);
-        Map<String, Long> packs = storageIds.isEmpty() ? Map.of() : listPackSizes(blobStore);
+        if (storageIds.isEmpty()) {
+            return List.of();
+        }
+        PackListing packs = new PackListing(blobStore);
         Map<StoredVolume, RepositoryException> damaged = findCorruptVolumes(prefix);
         return Parallel.map(blobStore.concurrency(), storageIds, storageId -> check(storageId, packs, damaged)).stream()
                 .flatMap(Optional::stream)
@@ -72,16 +67,16 @@ public final class IntegrityChecker {
     }
 
     private Optional<Finding> check(
-            RunStorageId storageId, Map<String, Long> packs, Map<StoredVolume, RepositoryException> damaged) {
-        List<RepositoryException> problems = new ArrayList<>();
+            RunStorageId storageId, PackListing packs, Map<StoredVolume, RepositoryException> damaged) {
         try {
             Manifest manifest = catalog.readManifest(storageId);
-            manifest.packs().forEach((id, pack) -> checkPack(manifest.run().id(), id, pack, packs, problems));
+            List<RepositoryException> problems =
+                    List.copyOf(packs.findDamaged(storageId, manifest).values());
             Map<StoredVolume, RepositoryException> volumes = new LinkedHashMap<>();
             manifest.run().volumes().forEach(volume -> volumes.computeIfAbsent(volume, damaged::get));
             return Optional.of(new Finding(storageId, manifest.run().id(), problems, volumes));
         } catch (RepositoryException e) {
-            if (e.reason() != Reason.Missing && e.reason() != Reason.Damaged) {
+            if (!e.isDataLoss()) {
                 throw e;
             }
             return Optional.empty();
@@ -90,20 +85,5 @@ public final class IntegrityChecker {
 
     public static Map<String, Long> listPackSizes(BlobStore blobStore) {
         return blobStore.list(PackId.FOLDER).stream().collect(Collectors.toMap(BlobInfo::name, BlobInfo::size));
-    }
-
-    private void checkPack(
-            RunId run, PackId id, PackUsage pack, Map<String, Long> packs, List<RepositoryException> problems) {
-        String file = id.fileName();
-        Long size = packs.get(file);
-        if (size == null || size != pack.storedBytes()) {
-            problems.add(new RepositoryException(
-                    size == null ? Reason.Missing : Reason.Damaged,
-                    blobStore + "/" + file
-                            + (size == null
-                                    ? " is missing"
-                                    : " has " + size + " bytes instead of " + pack.storedBytes())
-                            + ", and run " + run + " needs it; recover it from a replica, or take a new backup"));
-        }
     }
 }

@@ -158,7 +158,7 @@ public final class RunCatalog {
             }
             return Optional.empty();
         } catch (RepositoryException e) {
-            if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+            if (!e.isDataLoss()) {
                 throw e;
             }
             // A lost manifest is detectable only by the verification records that it leaves behind.
@@ -188,7 +188,7 @@ public final class RunCatalog {
                 return Optional.of(Instant.parse(json.path(json.has(STARTED_FIELD) ? STARTED_FIELD : "time")
                         .asString()));
             } catch (RepositoryException e) {
-                if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+                if (!e.isDataLoss()) {
                     throw e;
                 }
             }

@@ -48,6 +48,11 @@ public record RunStorageId(String name) {
         return VERIFICATIONS_FOLDER + name + SUFFIX_SEPARATOR;
     }
 
+    /** Returns the name prefix that all storage IDs of its namespace share. */
+    String namespacePrefix() {
+        return name.substring(0, name.indexOf('-') + 1);
+    }
+
     /** Returns the name prefix that all storage IDs of its series share. */
     public String seriesPrefix() {
         return name.substring(0, name.indexOf('-', name.indexOf('-') + 1) + 1);
