@@ -149,7 +149,9 @@ final class MemberVolume implements AutoCloseable {
 
     /** Replaces the volume's contents with a member's data directory. */
     void write(Path data) throws IOException {
-        requireCapacity(data);
+        if (exists("member")) {
+            requireCapacity(data);
+        }
         runScript("rm -f " + STARTED_MARKER_PREFIX + "* && touch " + startedMarkerFile + " && rm -rf member");
         try (Stream<Path> found = Files.walk(data)) {
             for (Path file : found.filter(Files::isRegularFile).toList()) {
@@ -164,10 +166,12 @@ final class MemberVolume implements AutoCloseable {
     private void requireCapacity(Path data) throws IOException {
         try (Stream<Path> files = Files.walk(data)) {
             long lacking = DiskSpace.shortfall(
-                            this::runScript,
-                            "member",
-                            files.mapToLong(file -> file.toFile().length()).sum())
-                    .orElse(0);
+                    this::runScript,
+                    "member",
+                    files.mapToLong(file -> file.toFile().length()).sum(),
+                    client.persistentVolumeClaims()
+                            .inNamespace(helperPod.container().namespace())
+                            .withName(pvcName)::require);
             if (lacking > 0) {
                 throw new BackupException(
                         "NoSpace",

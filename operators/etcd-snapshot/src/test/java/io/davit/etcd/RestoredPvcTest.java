@@ -28,6 +28,7 @@ import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -45,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
-/** When data are written into the claim of a member, and when they are not. */
+/** The conditions under which a restore writes to a member's PVC. */
 @Tag("slow")
 @OperatorTest
 class RestoredPvcTest {
@@ -124,6 +125,25 @@ class RestoredPvcTest {
                     .isInstanceOf(EtcdException.class)
                     .hasMessageContaining("has already restored PVC " + PVC_NAME);
         }
+    }
+
+    @Test
+    void keepsTheDataOfAPvcThatIsTooSmall(TestCluster cluster, KubernetesClient client) throws Exception {
+        EtcdRestore.Member member = new EtcdRestore.Member("etcd-2", MEMBER.peerURLs(), PVC_NAME, "small");
+        Path database = Files.writeString(
+                Files.createDirectory(folder.resolve("member")).resolve("db"), "old");
+        try (MemberVolume volume = MemberVolume.open(client, DataMover.DEFAULT, newRestore(cluster), member);
+                RandomAccessFile sparse = new RandomAccessFile(database.toFile(), "rw")) {
+            volume.write(folder);
+            sparse.setLength(2L << 30);
+
+            assertThatThrownBy(() -> volume.write(folder)).hasMessageContaining("MiB too small");
+        }
+
+        EtcdRestore other = newRestore(cluster);
+        other.getMetadata().setUid("other");
+        assertThatThrownBy(() -> MemberVolume.open(client, DataMover.DEFAULT, other, member))
+                .hasMessageContaining("already contains etcd data");
     }
 
     @Test

@@ -11,13 +11,11 @@ import io.davit.locations.command.VolumeFiles;
 import io.davit.repository.run.Run;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Looks into the volume of a PVC, and writes the files of a backup if it may. Thread-safe. */
@@ -161,14 +159,7 @@ final class VolumeFiller {
     }
 
     private static void requireCapacity(PersistentVolumeClaim pvc, VolumeFiles files, long bytes) throws IOException {
-        Map<String, Quantity> declared = VolumeBinding.isBound(pvc)
-                ? pvc.getStatus().getCapacity()
-                : pvc.getSpec().getResources().getRequests();
-        long lacking = files.shortfall(bytes)
-                .orElseGet(() -> bytes
-                        - declared.getOrDefault("storage", new Quantity("0"))
-                                .getNumericalAmount()
-                                .longValue());
+        long lacking = files.shortfall(bytes, pvc);
         if (lacking > 0) {
             throw new IOException(
                     "the existing files were kept, because the volume is %d MiB too small: expand the PVC, or empty it yourself if the files are sparse or compressed"

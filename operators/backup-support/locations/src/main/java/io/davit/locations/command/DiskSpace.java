@@ -1,7 +1,10 @@
 package io.davit.locations.command;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
-import java.util.OptionalLong;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,21 +22,33 @@ public final class DiskSpace {
     private DiskSpace() {}
 
     /**
-     * Returns how many bytes would be lacking if a directory's content were replaced; empty if the image cannot tell.
+     * Returns how many bytes would be lacking if a directory's content were replaced.
      *
      * @param directory a path that needs no quoting
+     * @param pvc supplies the capacity if the image has no {@code df}
      */
-    public static OptionalLong shortfall(Shell shell, String directory, long requiredBytes) throws IOException {
+    public static long shortfall(Shell shell, String directory, long requiredBytes, Supplier<PersistentVolumeClaim> pvc)
+            throws IOException {
         Matcher available = AVAILABLE.matcher(shell.run("df -Pk . 2> /dev/null || true"));
         if (!available.find()) {
-            return OptionalLong.empty();
+            return Math.max(0, requiredBytes - declaredCapacity(pvc.get()));
         }
         long lacking = requiredBytes - Long.parseLong(available.group(1)) * 1024;
         if (lacking <= 0) {
-            return OptionalLong.of(0);
+            return 0;
         }
         // The used space that df reports may belong to other volumes on the same file system.
         Matcher used = USED.matcher(shell.run("du -skx " + directory + " 2> /dev/null || true"));
-        return OptionalLong.of(Math.max(0, lacking - (used.find() ? Long.parseLong(used.group(1)) * 1024 : 0)));
+        return Math.max(0, lacking - (used.find() ? Long.parseLong(used.group(1)) * 1024 : 0));
+    }
+
+    private static long declaredCapacity(PersistentVolumeClaim pvc) {
+        Map<String, Quantity> declared =
+                pvc.getStatus() == null || pvc.getStatus().getCapacity().isEmpty()
+                        ? pvc.getSpec().getResources().getRequests()
+                        : pvc.getStatus().getCapacity();
+        return declared.getOrDefault("storage", new Quantity("0"))
+                .getNumericalAmount()
+                .longValue();
     }
 }

@@ -4,6 +4,7 @@ import io.davit.locations.BackupException;
 import io.davit.locations.ConnectionLostException;
 import io.davit.locations.Disruptions;
 import io.davit.repository.restic.ResticRepositoryView;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -152,8 +153,8 @@ public final class VolumeFiles implements AutoCloseable {
     }
 
     /** See {@link DiskSpace#shortfall}. */
-    public OptionalLong shortfall(long requiredBytes) throws IOException {
-        return DiskSpace.shortfall(this::runScript, ".", requiredBytes);
+    public long shortfall(long requiredBytes, PersistentVolumeClaim pvc) throws IOException {
+        return DiskSpace.shortfall(this::runScript, ".", requiredBytes, () -> pvc);
     }
 
     /** Deletes everything but {@code lost+found}. */
