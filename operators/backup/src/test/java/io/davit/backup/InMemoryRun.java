@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,6 +26,7 @@ public final class InMemoryRun implements RunWriter, RunReader {
 
     private final Map<String, byte[]> contentsByPath = new ConcurrentSkipListMap<>();
     private ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+    private Consumer<Entry> openListener = _ -> {};
 
     @Override
     public RunId id() {
@@ -50,6 +52,10 @@ public final class InMemoryRun implements RunWriter, RunReader {
 
     public byte[] get(String path) {
         return Objects.requireNonNull(contentsByPath.get(path), path);
+    }
+
+    void onOpen(Consumer<Entry> listener) {
+        openListener = listener;
     }
 
     public Stream<String> paths() {
@@ -104,6 +110,7 @@ public final class InMemoryRun implements RunWriter, RunReader {
 
     @Override
     public InputStream open(Entry entry) {
+        openListener.accept(entry);
         return new ByteArrayInputStream(read(entry));
     }
 

@@ -3,6 +3,7 @@ package io.davit.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.RunWarnings;
@@ -38,6 +39,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -156,13 +159,17 @@ class VolumeFilesTest {
     }
 
     private List<String> restore(InMemoryRun run, String fields) {
+        return restore(run, fields, DataMover.DEFAULT);
+    }
+
+    private List<String> restore(InMemoryRun run, String fields, DataMover mover) {
         Restore restore = new KubernetesJson().serialization().unmarshal("""
                 apiVersion: davit.io/v1
                 kind: Restore
                 metadata: {name: back, namespace: default}
                 spec: {backup: nightly, conflictPolicy: Skip, %s}
                 """.formatted(fields), Restore.class);
-        return Objects.requireNonNull(new ClusterRestorer(client, api)
+        return Objects.requireNonNull(new ClusterRestorer(client, api, mover)
                         .restore(restore, run, any -> {})
                         .changes())
                 .stream()
@@ -380,6 +387,33 @@ class VolumeFilesTest {
         assertThat(restore(run, "")).singleElement().asString().startsWith("Restored");
         startPod();
         assertThat(execInApp("cat /data/file")).isEqualTo("old");
+    }
+
+    @Test
+    void restoresVolumesInParallel() throws IOException {
+        startApp("ReadWriteOnce");
+        stopPod();
+        cluster.awaitReady(cluster.apply("""
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: logs}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}
+                """));
+        InMemoryRun run = backUp(volumeSource(), BackupFixtures.volumeSource(namespace, "logs"));
+        Set<String> opened = ConcurrentHashMap.newKeySet();
+        run.onOpen(archive -> {
+            opened.add(archive.path());
+            Await.atMost(TIMEOUT).alias("both volumes are being restored").until(() -> opened.size() == 2);
+        });
+        DataMover defaults = DataMover.DEFAULT;
+
+        assertThat(restore(
+                        run,
+                        "conflictPolicies: {volumes: Recreate}",
+                        new DataMover(null, List.of(), defaults.resources(), defaults.template(), null, 2)))
+                .hasSize(2)
+                .allMatch(change -> change.startsWith("Restored"));
+        assertThat(opened).hasSize(2);
     }
 
     @Test
