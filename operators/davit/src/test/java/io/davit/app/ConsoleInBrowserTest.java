@@ -224,6 +224,25 @@ class ConsoleInBrowserTest {
     }
 
     @Test
+    void limitsTheExpansionOfYamlAliases() {
+        JsonNode found = browser.executeScript("""
+                return import('./model/yaml.js').then(({ fromYaml }) => [
+                  'a: &a [1], b: *a',
+                  'a: &a {c: 1}, b: {<<: *a}',
+                  `a: &a ${'x'.repeat(10000)}, b: {[${'*a, '.repeat(1000)}]: 1}`,
+                  'a0: &a0 x, ' + Array.from({ length: 40 }, (_, i) => `a${i + 1}: &a${i + 1} [*a${i}, *a${i}]`),
+                ].map(fields => {
+                  try { return JSON.stringify(fromYaml(`{metadata: {}, ${fields}}`).b); } catch (error) { return error.message; }
+                }));
+                """);
+
+        String rejected = "The aliases in the YAML expand to too much data.";
+        assertThat(found.values())
+                .map(JsonNode::asString)
+                .containsExactly("[1]", "{\"<<\":{\"c\":1}}", rejected, rejected);
+    }
+
+    @Test
     void editsPreserveUntouchedFields() {
         JsonNode found = browser.executeScript("""
                 return Promise.all([import('./model/changes.js'), import('./model/yaml.js')]).then(([c, y]) => {

@@ -356,6 +356,7 @@ export const t = {
     owners: names => (names.length ? `managed by ${names.join(', ')}` : ''),
     syntax: (line, reason) => `Line ${line}: ${reason}`,
     noObject: 'The YAML must be a single object with metadata.',
+    tooManyAliases: 'The aliases in the YAML expand to too much data.',
   },
 
   review: {

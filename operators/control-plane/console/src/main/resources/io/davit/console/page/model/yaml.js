@@ -10,8 +10,20 @@ const SCHEMA = CORE_SCHEMA.extend({
   implicit: [new Type(types.int.tag, { ...types.int.options, construct: text => (/^0[0-7]+$/.test(text) ? parseInt(text, 8) : types.int.construct(text)) })],
 });
 
+/** The API server accepts no larger request. */
+const MAX_ALIASED_LENGTH = 3 << 20;
+
+/** Returns a parser listener that limits what aliases expand to. js-yaml does not, so a few lines could freeze the page. */
+function aliasLimit() {
+  let length = 0;
+  return (event, { kind, result }) => {
+    if (event === 'close' && kind === null) length += JSON.stringify(result).length;
+    if (length > MAX_ALIASED_LENGTH) throw new Error(t.editor.tooManyAliases);
+  };
+}
+
 export function fromYaml(text) {
-  const value = load(text.replace(/^\uFEFF/, ''), { schema: SCHEMA });
+  const value = load(text.replace(/^\uFEFF/, ''), { schema: SCHEMA, listener: aliasLimit() });
   if (!isMap(value) || !isMap(value.metadata)) throw new Error(t.editor.noObject);
   return value;
 }
