@@ -20,6 +20,12 @@
     annotations:
       summary: The schedule {{ $labels.namespace }}/{{ $labels.schedule }} is invalid or has an unusable location.
       description: kubectl describe etcdsnapshotschedules -n {{ $labels.namespace }} {{ $labels.schedule }} shows the cause.
+  - alert: EtcdSnapshotStoreChanged
+    expr: max by (namespace, schedule) (davit_etcd_store_changed) > 0
+    labels: {severity: warning}
+    annotations:
+      summary: The etcd of {{ $labels.namespace }}/{{ $labels.schedule }} was replaced or has collapsed in size.
+      description: kubectl describe etcdsnapshotschedules -n {{ $labels.namespace }} {{ $labels.schedule }} names the snapshot with its earlier data, which may expire in a week.
   - alert: EtcdChangesNotKept
     expr: min by (namespace, schedule) (davit_etcd_changes_age_seconds) > 60
     for: 1m

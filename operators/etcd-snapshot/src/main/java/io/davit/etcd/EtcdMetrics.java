@@ -53,14 +53,20 @@ final class EtcdMetrics {
         private volatile @Nullable Instant lastRecordedTime;
         private volatile Duration overdue = Duration.ZERO;
         private volatile boolean blocked;
+        private volatile boolean storeChanged;
         private volatile Optional<StorageStatus> storage = Optional.empty();
     }
 
     void updateGauges(
-            EtcdSnapshotSchedule schedule, EtcdSnapshotSchedule.Status status, Duration overdue, boolean blocked) {
+            EtcdSnapshotSchedule schedule,
+            EtcdSnapshotSchedule.Status status,
+            Duration overdue,
+            boolean blocked,
+            boolean storeChanged) {
         ScheduleGauges gauges = gaugesFor(schedule);
         gauges.overdue = overdue;
         gauges.blocked = blocked;
+        gauges.storeChanged = storeChanged;
         gauges.storage = Optional.ofNullable(status.storage());
         gauges.lastReconcileTime = clock.instant();
         gauges.lastVerifiedTime = status.lastVerifiedTime() == null
@@ -126,6 +132,12 @@ final class EtcdMetrics {
                 tags,
                 gauges,
                 each -> each.storage.map(StorageStatus::loss).isPresent() ? 1 : 0);
+        registerGauge(
+                "store.changed",
+                "1 if etcd was replaced or has collapsed in size in the last week",
+                tags,
+                gauges,
+                each -> each.storeChanged ? 1 : 0);
         return gauges;
     }
 

@@ -200,6 +200,17 @@ public final class EtcdSnapshotScheduleController {
         return storage(schedule, contents).flatMap(storage -> LossDetector.condition(schedule, storage));
     }
 
+    @Reported
+    Optional<Condition> storeChanged(EtcdSnapshotSchedule schedule, Optional<Contents> contents) {
+        return contents.map(Contents::storeWarning)
+                .map(warning -> new ConditionBuilder()
+                        .withType("StoreChanged")
+                        .withStatus("True")
+                        .withReason("ReplacedOrShrunk")
+                        .withMessage(warning)
+                        .build());
+    }
+
     /** Stalls a schedule that does not protect its data. Its snapshots continue. */
     @Reported
     Optional<Condition> health(
@@ -291,7 +302,8 @@ public final class EtcdSnapshotScheduleController {
                 schedule,
                 status,
                 demand.overdue(status.lastVerifiedTime(), now),
-                valid.isEmpty() || locationFailures.find(schedule).isPresent());
+                valid.isEmpty() || locationFailures.find(schedule).isPresent(),
+                contents.map(Contents::storeWarning).isPresent());
         return status;
     }
 

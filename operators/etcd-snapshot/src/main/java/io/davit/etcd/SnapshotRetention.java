@@ -6,6 +6,7 @@ import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.etcd.repository.SnapshotSeries;
+import io.davit.etcd.repository.StoreChange;
 import io.davit.locations.KeyedLock;
 import io.davit.locations.health.LossDetector;
 import io.davit.locations.location.LocationResolver;
@@ -82,8 +83,11 @@ final class SnapshotRetention {
                     schedule.getSpec().takeover(),
                     run -> objects.contains(SnapshotMetadata.of(run).objectUid()));
             List<Run> ownedSnapshots = ownership.ownedRuns();
+            List<StoreChange> changes = StoreChange.findRecent(ownedSnapshots, now);
             List<Run> expired = new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC)
-                    .expiredRuns(ownedSnapshots, now);
+                    .expiredRuns(ownedSnapshots, now).stream()
+                            .filter(run -> changes.stream().noneMatch(change -> change.retains(run)))
+                            .toList();
             pruneChangeLogs(repository, snapshotsWithUnsharedChangeLog(ownership), expired);
             for (Run run : expired) {
                 api.list(EtcdSnapshot.class, namespace)
@@ -109,9 +113,13 @@ final class SnapshotRetention {
      * What a location holds of one schedule.
      *
      * @param time when it was read
+     * @param storeWarning describes the latest {@link StoreChange}
      */
     record Contents(
-            Instant time, StorageStatus storage, @Nullable Instant lastVerifiedTime) {}
+            Instant time,
+            StorageStatus storage,
+            @Nullable Instant lastVerifiedTime,
+            @Nullable String storeWarning) {}
 
     Contents readContents(EtcdSnapshotSchedule schedule) {
         String namespace = schedule.getMetadata().getNamespace();
@@ -131,7 +139,11 @@ final class SnapshotRetention {
                                     : schedule.getStatus().storage(),
                             reading,
                             now),
-                    reading.lastVerifiedTime(clock.instant()).orElse(null));
+                    reading.lastVerifiedTime(clock.instant()).orElse(null),
+                    StoreChange.findRecent(reading.ownRuns(), now).stream()
+                            .findFirst()
+                            .map(StoreChange::warning)
+                            .orElse(null));
         }
     }
 

@@ -134,6 +134,20 @@ public final class EtcdDatabase implements Closeable {
         return current;
     }
 
+    /** Returns the size of the current values that have no lease. Compaction, defragmentation and expiry do not change it. */
+    public long permanentValueBytes() {
+        BitSet current = findLatestWritesAt(Long.MAX_VALUE);
+        long bytes = 0;
+        RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
+        for (int position = 0; revisionCursor.next(); position++) {
+            if (current.get(position)) {
+                KeyValue write = revisionCursor.read();
+                bytes += write.lease() == 0 ? write.valueSize() : 0;
+            }
+        }
+        return bytes;
+    }
+
     /** Returns the leases that were granted and not revoked, ordered by ID. */
     public List<Lease> leases() {
         List<Lease> leases = new ArrayList<>();

@@ -1,8 +1,8 @@
 package io.davit.backup.content;
 
+import io.davit.locations.health.SourceChanges;
 import io.davit.repository.restic.StoredVolume;
 import io.davit.repository.run.Run;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -17,11 +17,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class VolumeChanges {
 
-    /** How long the warning lasts, and the runs before and after the change are kept. */
-    private static final Duration NOTICE = Duration.ofDays(7);
-
-    private static final long MIN_COLLAPSE_BYTES = 1 << 20;
-    private static final int COLLAPSE_FACTOR = 4;
     private static final String CLAIMS_FIELD = "claims";
     private static final String UID_FIELD = "uid";
     private static final String BYTES_FIELD = "bytes";
@@ -52,7 +47,7 @@ public final class VolumeChanges {
                                     volume.qualifiedName(),
                                     change,
                                     previous,
-                                    now.plus(NOTICE).truncatedTo(ChronoUnit.MINUTES));
+                                    now.plus(SourceChanges.NOTICE).truncatedTo(ChronoUnit.MINUTES));
                     claim.put(WARNING_FIELD, warning).put(PREVIOUS_RUN_FIELD, previous);
                     RunWarnings.addToMetadata(metadata, warning);
                 });
@@ -69,16 +64,13 @@ public final class VolumeChanges {
                 .asLong(volume.findStoredVolume(previous)
                         .map(StoredVolume::bytes)
                         .orElse(0L));
-        long to = claim.path(BYTES_FIELD).asLong(from);
-        return from >= MIN_COLLAPSE_BYTES && to < from / COLLAPSE_FACTOR
-                ? Optional.of("shrank from %d to %d KiB".formatted(from >> 10, to >> 10))
-                : Optional.empty();
+        return SourceChanges.describeCollapse(from, claim.path(BYTES_FIELD).asLong(from));
     }
 
     /** Returns the changes of the last week. */
     public static List<Change> recent(List<Run> runs, Instant now) {
         return runs.stream()
-                .filter(run -> run.completed().plus(NOTICE).isAfter(now))
+                .filter(run -> run.completed().plus(SourceChanges.NOTICE).isAfter(now))
                 .flatMap(run -> run.metadata().path(CLAIMS_FIELD).properties().stream()
                         .filter(claim -> claim.getValue().has(WARNING_FIELD))
                         .map(claim -> new Change(

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 record EmbeddedStoreSnapshotter(EmbeddedStore store) implements EmbeddedStoreSource {
 
     private static final int PAGE_SIZE = 500;
+    private static final String EVENTS_PREFIX = "/registry/events/";
 
     @Override
     public void save(OutputStream out) throws IOException {
@@ -29,11 +30,11 @@ record EmbeddedStoreSnapshotter(EmbeddedStore store) implements EmbeddedStoreSou
     }
 
     @Override
-    public KeyValueHash readAndHash(InputStream saved, Path directory) throws IOException {
+    public EmbeddedStoreSource.Summary readAndHash(InputStream saved, Path directory) throws IOException {
         try {
             Archive.read(saved, directory);
             try (EmbeddedStore copy = EmbeddedStore.open(directory)) {
-                return new KeyValueHash(copy.revision(), 0, computeHash(copy));
+                return summarize(copy);
             }
         } catch (StoreException e) {
             throw new EtcdException(Reason.Damaged, String.valueOf(e.getMessage()), e);
@@ -42,8 +43,9 @@ record EmbeddedStoreSnapshotter(EmbeddedStore store) implements EmbeddedStoreSou
         }
     }
 
-    /** Returns a hash of all keys with their values and revisions. */
-    private static int computeHash(EmbeddedStore copy) {
+    /** The hash covers all keys with their values and revisions. */
+    private static EmbeddedStoreSource.Summary summarize(EmbeddedStore copy) {
+        long dataBytes = 0;
         CRC32C hash = new CRC32C();
         @Nullable String last = null;
         Page page;
@@ -55,9 +57,10 @@ record EmbeddedStoreSnapshotter(EmbeddedStore store) implements EmbeddedStoreSou
                         .putLong(entry.modRevision())
                         .flip());
                 hash.update(entry.value());
+                dataBytes += entry.key().startsWith(EVENTS_PREFIX) ? 0 : entry.value().length;
                 last = entry.key();
             }
         } while (page.more());
-        return (int) hash.getValue();
+        return new EmbeddedStoreSource.Summary(new KeyValueHash(copy.revision(), 0, (int) hash.getValue()), dataBytes);
     }
 }

@@ -2,7 +2,6 @@ package io.davit.etcd.repository;
 
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
-import io.davit.etcd.member.KeyValueHash;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.index.Entry;
@@ -54,11 +53,11 @@ public final class EmbeddedSnapshotRepository {
                 run.add(ARCHIVE_NAME, saved);
             }
             try (InputStream saved = Files.newInputStream(file)) {
-                KeyValueHash keyValueHash = store.readAndHash(saved, folder.resolve("store"));
+                EmbeddedStoreSource.Summary summary = store.readAndHash(saved, folder.resolve("store"));
                 return LatestSnapshot.save(
                         repository,
                         run.commit(SnapshotMetadata.forEmbeddedStore(
-                                        objectUid, run.id().name(), keyValueHash)
+                                        objectUid, run.id().name(), summary.hash(), summary.dataBytes())
                                 .toJson()));
             }
         }
@@ -71,6 +70,7 @@ public final class EmbeddedSnapshotRepository {
                 RunReader reader = repository.openRun(run.id());
                 InputStream saved = openArchive(reader)) {
             boolean same = store.readAndHash(saved, folder.resolve("store"))
+                    .hash()
                     .equals(SnapshotMetadata.of(run).reportedHash());
             return verificationResult(
                     same,

@@ -9,6 +9,9 @@ import java.nio.file.Path;
 /** The embedded store of an API server that runs without etcd. It can be saved only from within the same process. */
 public interface EmbeddedStoreSource {
 
+    /** @param dataBytes the size of the current objects, except Events, which expire */
+    record Summary(KeyValueHash hash, long dataBytes) {}
+
     /** Writes a consistent snapshot of the store, including its history. */
     void save(OutputStream out) throws IOException;
 
@@ -17,5 +20,5 @@ public interface EmbeddedStoreSource {
      *
      * @param directory a temporary directory that does not exist yet
      */
-    KeyValueHash readAndHash(InputStream saved, Path directory) throws IOException;
+    Summary readAndHash(InputStream saved, Path directory) throws IOException;
 }

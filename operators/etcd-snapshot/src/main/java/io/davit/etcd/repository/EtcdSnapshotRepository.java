@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Stores, verifies and restores the etcd snapshots in one repository, with their subsequent changes. */
@@ -62,6 +63,7 @@ public final class EtcdSnapshotRepository {
             KeyValueHash keyValueHash = verifyHash(member, file);
             progress.accept("storing the snapshot");
             try (RunWriter run = repository.beginRun(id);
+                    EtcdDatabase snapshot = EtcdDatabase.open(file);
                     InputStream content = Files.newInputStream(file)) {
                 run.add(SNAPSHOT_FILE, content);
                 return LatestSnapshot.save(
@@ -72,7 +74,8 @@ public final class EtcdSnapshotRepository {
                                         status.version(),
                                         status.clusterId(),
                                         history.orElse(run.id().name()),
-                                        keyValueHash)
+                                        keyValueHash,
+                                        OptionalLong.of(snapshot.permanentValueBytes()))
                                 .toJson()));
             }
         }

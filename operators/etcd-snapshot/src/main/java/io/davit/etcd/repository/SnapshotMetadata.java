@@ -3,6 +3,7 @@ package io.davit.etcd.repository;
 import io.davit.etcd.member.KeyValueHash;
 import io.davit.model.json.Json;
 import io.davit.repository.run.Run;
+import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -15,6 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param clusterId the etcd cluster ID
  * @param historyId the name of the change log that follows the snapshot; a restored etcd starts a new history
  * @param reportedHash the hash that etcd reported at the snapshot's revision
+ * @param dataBytes the size of the current data; empty if it was not recorded
  */
 public record SnapshotMetadata(
         String objectUid,
@@ -22,7 +24,8 @@ public record SnapshotMetadata(
         String version,
         long clusterId,
         String historyId,
-        KeyValueHash reportedHash) {
+        KeyValueHash reportedHash,
+        OptionalLong dataBytes) {
 
     private static final String METADATA_KEY = "etcd";
 
@@ -30,8 +33,10 @@ public record SnapshotMetadata(
     private static final String EMBEDDED_STORE_VERSION = "davit";
 
     /** Returns the metadata for a snapshot of an {@linkplain EmbeddedStoreSource embedded store}. */
-    static SnapshotMetadata forEmbeddedStore(String objectUid, String history, KeyValueHash reportedHash) {
-        return new SnapshotMetadata(objectUid, "", EMBEDDED_STORE_VERSION, 0, history, reportedHash);
+    static SnapshotMetadata forEmbeddedStore(
+            String objectUid, String history, KeyValueHash reportedHash, long dataBytes) {
+        return new SnapshotMetadata(
+                objectUid, "", EMBEDDED_STORE_VERSION, 0, history, reportedHash, OptionalLong.of(dataBytes));
     }
 
     /** Returns whether the snapshot is of an {@linkplain EmbeddedStoreSource embedded store} rather than of etcd. */
@@ -54,6 +59,7 @@ public record SnapshotMetadata(
                 .put("revision", reportedHash.revision())
                 .put("compactedRevision", reportedHash.compactedRevision())
                 .put("hash", reportedHash.hash());
+        dataBytes.ifPresent(bytes -> metadata.withObjectProperty(METADATA_KEY).put("dataBytes", bytes));
         return metadata;
     }
 
@@ -68,7 +74,8 @@ public record SnapshotMetadata(
                 new KeyValueHash(
                         metadata.path("revision").asLong(0),
                         metadata.path("compactedRevision").asLong(0),
-                        metadata.path("hash").asInt(0)));
+                        metadata.path("hash").asInt(0)),
+                metadata.path("dataBytes").longValueOpt());
     }
 
     /** Returns whether a run is a snapshot. The other runs in a repository are backups of objects. */

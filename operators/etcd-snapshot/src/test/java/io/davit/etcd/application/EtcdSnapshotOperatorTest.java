@@ -32,6 +32,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -300,6 +301,42 @@ class EtcdSnapshotOperatorTest {
                     .containsExactly("third", "second");
             assertThat(cluster.find(EtcdSnapshot.class, "second")).isPresent();
         }
+    }
+
+    @Test
+    void warnsAboutAReplacedEtcdAndKeepsItsLastSnapshot(
+            TestCluster cluster, KubernetesClient client, @Autowired MeterRegistry metrics) throws Exception {
+        List<EtcdSnapshot> taken = new ArrayList<>();
+        try (EtcdServer replacement = EtcdServer.start(Files.createDirectory(folder.resolve("replacement")))) {
+            for (EtcdServer source : List.of(etcd, etcd, replacement)) {
+                taken.add(cluster.awaitReady(cluster.apply(snapshotYaml("replaced-" + taken.size(), source.url())
+                        .replace("spec: {", "spec: {scheduleRef: {name: replaced}, "))));
+            }
+        }
+
+        EtcdSnapshotSchedule schedule = cluster.apply("""
+                apiVersion: davit.io/v1
+                kind: EtcdSnapshotSchedule
+                metadata: {name: replaced}
+                spec: {schedule: '0 3 * * *', suspend: true, keepChanges: false, retention: 1, etcd: {endpoints: ['%s']}}
+                """.formatted(etcd.url()));
+        cluster.awaitDeleted(taken.getFirst());
+        cluster.awaitIdle();
+
+        assertThat(cluster.find(EtcdSnapshot.class, "replaced-1")).isPresent();
+        assertThat(client.genericKubernetesResources("davit.io/v1", "EtcdSnapshotSchedule")
+                        .inNamespace(cluster.namespace())
+                        .withName("replaced")
+                        .get()
+                        .<Object>get("status", "conditions"))
+                .asString()
+                .contains("StoreChanged", "was replaced", "replaced-1");
+        assertThat(metrics.get("davit.etcd.store.changed")
+                        .tag("schedule", "replaced")
+                        .gauge()
+                        .value())
+                .isOne();
+        cluster.delete(schedule);
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.davit.repository.Repository;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.Verification;
@@ -22,6 +23,8 @@ import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -255,6 +258,57 @@ class EtcdSnapshotRepositoryTest {
                     .isEmpty();
             assertThat(changeLog.lastRevision()).contains(last);
         }
+    }
+
+    @Test
+    void noticesDeletedDataButNotExpiredOrCompactedData() throws Exception {
+        String value = "x".repeat(120_000);
+        String lease = etcd.runEtcdctl("lease", "grant", "3600").split(" ")[1];
+        for (int i = 0; i < 10; i++) {
+            put("overwritten", value);
+            etcd.runEtcdctl("put", "events/" + i, value, "--lease=" + lease);
+        }
+        takeVerifiedSnapshot(repository, "busy");
+        etcd.runEtcdctl("lease", "revoke", lease);
+        etcd.runEtcdctl("compact", "--physical", Long.toString(put("small", "1")));
+        etcd.runEtcdctl("defrag");
+        takeVerifiedSnapshot(repository, "compacted");
+        for (int i = 0; i < 10; i++) {
+            put("objects/" + i, value);
+        }
+        takeVerifiedSnapshot(repository, "full");
+        etcd.runEtcdctl("del", "--prefix", "objects/");
+        takeVerifiedSnapshot(repository, "emptied");
+
+        assertThat(StoreChange.findRecent(repository.runs(), Instant.now()))
+                .map(StoreChange::warning)
+                .singleElement()
+                .asString()
+                .startsWith("The store shrank from 1289 to 117 KiB. Snapshot full has");
+        assertThat(StoreChange.findRecent(repository.runs(), Instant.now().plus(Duration.ofDays(7))))
+                .isEmpty();
+    }
+
+    @Test
+    void doesNotChooseTheSnapshotOfARebuiltClusterUnlessItIsNamed() throws Exception {
+        takeVerifiedSnapshot(repository.forCluster(_ -> new Origin("lost", 1)), "with-data");
+        Repository rebuilt = repository.forCluster(_ -> new Origin("rebuilt", 1));
+        takeVerifiedSnapshot(rebuilt, "empty");
+        RecoveryPointResolver resolver = new RecoveryPointResolver(rebuilt, SERIES);
+
+        assertThatThrownBy(() -> resolver.find(new RecoveryTarget(null, null, null), Instant.now()))
+                .hasMessageContaining("with-data of the earlier cluster lost");
+        assertThat(resolver.find(new RecoveryTarget("empty", null, null), Instant.now())
+                        .run()
+                        .id()
+                        .name())
+                .isEqualTo("empty");
+    }
+
+    private void takeVerifiedSnapshot(Repository target, String name) throws IOException {
+        Run run = new EtcdSnapshotRepository(target, folder.resolve("scratch"), InstantSource.system())
+                .takeSnapshot(member, new RunId(SERIES, name), "test", _ -> {});
+        target.recordVerification(run.id(), snapshotRepository.verify(run));
     }
 
     @Test
