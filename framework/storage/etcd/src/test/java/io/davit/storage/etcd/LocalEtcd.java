@@ -222,6 +222,19 @@ public final class LocalEtcd implements AutoCloseable {
     /** Suspends the process. Its connections stay open, but it does not respond. */
     public void suspend() {
         sendSignal("STOP");
+        // Until one thread handles the signal, the others still serve requests.
+        Await.atMost(Duration.ofSeconds(30)).until(this::isStopped);
+    }
+
+    private boolean isStopped() throws IOException {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+            for (Path thread : threads.toList()) {
+                if (!Files.readString(thread.resolve("stat")).contains(") T ")) {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 
     public void resume() {
