@@ -46,6 +46,7 @@ class SchemaLimitsTest {
 
     @Test
     @Tag("slow")
+    @Timeout(180) // It spends the entire budget.
     void rejectsObjectThatExceedsValidationBudget() {
         StringBuilder alternatives = new StringBuilder();
         for (int i = 0; i < 2_000; i++) {
