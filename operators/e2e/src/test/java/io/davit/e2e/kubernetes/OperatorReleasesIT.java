@@ -51,7 +51,9 @@ class OperatorReleasesIT {
         String settings = node.get("configmap/eu").at("/metadata/uid").asString();
 
         addVersion();
-        assertThat(buildAndImportRelease(2)).doesNotContain("storefronts.example.com");
+        assertThat(buildAndImportRelease(2))
+                .containsOnlyOnce("storefronts.example.com")
+                .contains("make it the storage version in your next release");
         assertThat(runInProject("PATH=%s/bin:$PATH; %s || echo exit code $?"
                         .formatted(
                                 quote(System.getProperty("java.home")), guide.commandContaining("operator.preview"))))
