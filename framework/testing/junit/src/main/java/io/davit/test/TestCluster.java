@@ -110,6 +110,9 @@ public interface TestCluster {
     /**
      * Advances the clock and runs whatever becomes due in the operators and, if the cluster runs in this JVM, in the
      * API server, controllers and simulated nodes. The clock never goes back, and later tests share it.
+     *
+     * <p>A reconcile in progress schedules its requeue from the advanced time. To avoid that, call {@link #awaitIdle}
+     * first.
      */
     void advance(Duration by);
 

@@ -150,6 +150,7 @@ class MembersTest {
         cluster.awaitReason(apply(operator, 1, "db:1"), "Degraded");
         Quorum reverted = apply(operator, 2, "db:1");
         awaitUntil(() -> database.steps.contains("join a-1"));
+        cluster.awaitIdle();
         database.healthy = () -> true;
         cluster.advance(Duration.ofDays(1));
         cluster.awaitReady(reverted);
