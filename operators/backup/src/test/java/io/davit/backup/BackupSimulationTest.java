@@ -208,8 +208,11 @@ class BackupSimulationTest {
                 && !location.open()
                         .scrub(SampleLocation.SERIES, SimulatedBackup.SCRUB_DAYS)
                         .isEmpty()) {
+            // A scrub can find the same pack again just after the run that repairs it.
+            if (!scrubFoundDamage || run.isEmpty()) {
+                expected.add(DATA_LOST);
+            }
             scrubFoundDamage = true;
-            expected.add(DATA_LOST);
         }
         if (changed || midnight || run.isPresent()) {
             for (Run expired : shop.maintain()) {
