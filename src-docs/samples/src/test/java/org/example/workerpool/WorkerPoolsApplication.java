@@ -1,0 +1,6 @@
+package org.example.workerpool;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class WorkerPoolsApplication {}
