@@ -24,7 +24,7 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-operator</artifactId>
     </dependency>
-    <!-- the API server asks @Check methods and conversions -->
+    <!-- the API server calls @Check methods and conversions -->
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-webhook</artifactId>

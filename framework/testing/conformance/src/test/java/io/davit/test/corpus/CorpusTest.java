@@ -138,7 +138,7 @@ class CorpusTest {
         try {
             differences = Objects.requireNonNull(run.getValue().get().get(corpusCase.fileName()));
         } catch (ExecutionException e) {
-            differences = List.of(run.getKey().name() + " came to no end: " + e.getCause());
+            differences = List.of(run.getKey().name() + " did not finish: " + e.getCause());
         }
         verify(name, corpusCase.content().path("about").asString(""), differences);
     }

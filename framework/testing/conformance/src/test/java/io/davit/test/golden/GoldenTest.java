@@ -165,7 +165,7 @@ public class GoldenTest {
         try {
             problems.addAll(run.orElseThrow().get());
         } catch (ExecutionException e) {
-            problems.add(new Problem("", "came to no end: " + e.getCause()));
+            problems.add(new Problem("", "did not finish: " + e.getCause()));
         }
         PROBLEMS_BY_CASE.put(golden.name(), problems);
         reportUnexpectedPasses(golden, problems);

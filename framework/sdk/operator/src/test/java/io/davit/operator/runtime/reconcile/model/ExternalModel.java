@@ -205,7 +205,7 @@ final class ExternalModel extends Model<ExternalModel.Event> {
     }
 
     private void replace() {
-        // Without a proof in the status, the resource cannot be told from a new one.
+        // Without a proof in the status, the resource is indistinguishable from a new one.
         if (selected && !deleted && !keyMissing && proof.isPresent()) {
             annotation = StateRecord.empty();
             mark = "";

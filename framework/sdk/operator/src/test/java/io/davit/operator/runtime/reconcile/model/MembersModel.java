@@ -115,7 +115,7 @@ final class MembersModel extends Model<MembersModel.Event> implements ProcedureE
             case CRASH_SOON -> effectsUntilCrash++;
             case STALE_CACHE -> staleCache = true;
         }
-        // Nothing tells the operator about a window, a slot or an election.
+        // No event notifies the operator of a window, a slot or an election.
         if (!EnumSet.of(Event.RECONCILE, Event.TOGGLE_WINDOW, Event.TOGGLE_SLOT, Event.ELECT)
                 .contains(event)) {
             enqueue();
