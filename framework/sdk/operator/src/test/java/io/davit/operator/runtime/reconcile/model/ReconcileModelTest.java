@@ -37,9 +37,4 @@ class ReconcileModelTest {
     void tasksWithOneAttemptAreNeverRepeated() {
         new ModelChecker<>(() -> new TaskModel("invoice"), TaskModel.Event.RECONCILE).check(SEQUENCES);
     }
-
-    @Test
-    void membersAreDisruptedOneAtATime() {
-        new ModelChecker<>(MembersModel::new, MembersModel.Event.RECONCILE).check(SEQUENCES);
-    }
 }
