@@ -11,6 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** The manifests that install an operator with kubectl, and the kustomization that lists them. */
 public final class PlainManifests {
 
+    /** Deleting the Namespace would delete the keys that the operator has created in it, so GitOps tools must keep it. */
+    private static final String NAMESPACE = """
+            apiVersion: v1
+            kind: Namespace
+            metadata:
+              name: %s
+              annotations:
+                argocd.argoproj.io/sync-options: Prune=false,Delete=false
+                kustomize.toolkit.fluxcd.io/prune: disabled
+            """;
+
     private PlainManifests() {}
 
     /**
@@ -23,9 +34,7 @@ public final class PlainManifests {
         String target = namespace == null ? defaultNamespace(chart) : namespace;
         Map<String, String> files = new LinkedHashMap<>();
         if (namespace == null) {
-            files.put(
-                    "namespace.yaml",
-                    "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: " + Yaml.formatString(target) + "\n");
+            files.put("namespace.yaml", NAMESPACE.formatted(Yaml.formatString(target)));
         }
         for (ObjectNode object : RenderedObjects.prepareForInstall(
                 chart.render(target, List.of(values)).values())) {

@@ -486,6 +486,11 @@ class GenerationTest {
                 .contains("namespace: web-pages-system", "namespace: blue", "web-pages:stable", "name: web-pages-extra")
                 .contains("red: first\n  blue: BLUE\n")
                 .doesNotContain("helm.sh", "kind: ClusterRoleBinding");
+        assertThat(parseYaml(readProjectFile("manifests/namespace.yaml")).at("/metadata/annotations"))
+                .isEqualTo(parseYaml("""
+                        argocd.argoproj.io/sync-options: Prune=false,Delete=false
+                        kustomize.toolkit.fluxcd.io/prune: disabled
+                        """));
 
         settings.put("namespace", "shared");
         generate();
