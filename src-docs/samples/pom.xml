@@ -51,6 +51,11 @@
       <artifactId>postgresql</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- for RedisGroups -->
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+    </dependency>
     <!-- for Certificates -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -68,6 +73,37 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- A JVM has one test cluster, so the tests whose pods must run get another JVM. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>${excludedGroups},simulated-nodes</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>on-simulated-nodes</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>simulated-nodes</groups>
+              <systemPropertyVariables>
+                <davit.test.nodes>1</davit.test.nodes>
+                <davit.test.timeout>60s</davit.test.timeout>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <profile>
@@ -146,7 +182,7 @@
                     <include>**/*Test.java</include>
                   </includes>
                   <!-- Each fault needs a new application context there. This also overrides -Dgroups. -->
-                  <groups>!explore-faults</groups>
+                  <groups>!explore-faults &amp; !simulated-nodes</groups>
                   <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                   <argLine>${tests.jit} -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
                   <systemPropertyVariables>

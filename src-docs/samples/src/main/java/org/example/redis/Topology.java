@@ -1,4 +1,4 @@
-package io.davit.test.controllers.redis;
+package org.example.redis;
 
 import java.util.List;
 import java.util.Objects;

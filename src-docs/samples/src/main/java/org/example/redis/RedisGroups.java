@@ -1,4 +1,4 @@
-package io.davit.test.controllers.redis;
+package org.example.redis;
 
 import static io.davit.operator.Resources.labels;
 import static io.davit.operator.Resources.name;
@@ -13,6 +13,7 @@ import io.davit.operator.Operator;
 import io.davit.operator.Ready;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
+import io.davit.operator.Resources;
 import io.davit.operator.Selection;
 import io.davit.operator.Template;
 import io.davit.operator.Waiting;
@@ -20,6 +21,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -124,11 +126,17 @@ class RedisGroups {
     void release(RedisGroup group, Pod pod, List<Pod> pods, Topology topology, Service service, Disruption disruption) {
         String primary = selected(service);
         boolean isPrimary = name(pod).equals(primary);
-        if (!topology.isUp(name(pod)) && !(isPrimary && disruption.isRemoval())) {
+        // A server that the operator cannot reach may still serve clients, unless the kubelet cannot reach it either.
+        boolean isDown = !topology.isUp(name(pod)) && !Readiness.isPodReady(pod);
+        if (isDown && !(isPrimary && disruption.isRemoval())) {
             return;
         }
         List<String> replicas = topology.replicasOf(primary);
-        if (!topology.isPrimary(primary) || replicas.size() < Math.max(1, pods.size() - 1)) {
+        boolean othersInSync = pods.stream()
+                .map(Resources::name)
+                .filter(other -> !other.equals(name(pod)) && !other.equals(primary))
+                .allMatch(replicas::contains);
+        if (!topology.isPrimary(primary) || !othersInSync || (isPrimary && replicas.isEmpty())) {
             throw new Waiting("Degraded", "a server is down or is catching up");
         }
         if (isPrimary && disruption.othersEligible()) {

@@ -1,4 +1,4 @@
-package io.davit.test.controllers.redis;
+package org.example.redis;
 
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.kubernetes.api.model.Namespaced;

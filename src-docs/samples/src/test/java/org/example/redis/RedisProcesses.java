@@ -1,4 +1,4 @@
-package io.davit.test.controllers.redis;
+package org.example.redis;
 
 import static io.davit.operator.Resources.name;
 

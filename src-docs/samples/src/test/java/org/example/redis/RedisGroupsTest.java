@@ -1,4 +1,4 @@
-package io.davit.test.controllers.redis;
+package org.example.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +30,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 @Tag("e2e")
+@Tag("simulated-nodes")
 @OperatorTest(RedisGroups.class)
 class RedisGroupsTest {
     private static final RedisProcesses servers = new RedisProcesses();
@@ -91,6 +93,23 @@ class RedisGroupsTest {
                 .extracting(it -> it.getSpec().getContainers().getFirst().getImage())
                 .containsOnly("redis:7.2");
         assertThat(primary()).isEqualTo(pod(1));
+        assertAllHaveTheData(3);
+    }
+
+    @Test
+    void restartsNoServerWhileTheOperatorReachesNone() {
+        List<Pod> before = cluster.list(Pod.class);
+        before.forEach(it -> servers.hideFromOperator(it.getMetadata().getName()));
+        cluster.awaitReason(group(), "PrimaryDown");
+
+        apply("redis:7.2", 3);
+
+        eventually(() -> assertThat(cluster.awaitReason(group(), "PrimaryDown").getMessage())
+                .contains("waits to restart: a server is down or is catching up"));
+        assertThat(cluster.list(Pod.class)).isEqualTo(before);
+
+        before.forEach(it -> servers.recover(it.getMetadata().getName()));
+        cluster.awaitReady(group());
         assertAllHaveTheData(3);
     }
 
