@@ -155,6 +155,12 @@ public final class Applier {
         forget(object);
     }
 
+    /** Deletes an object that is still desired, so that it can be created again. */
+    public void deleteForReplacement(DesiredObject<?> desired, HasMetadata live, String cause) {
+        delete(live, desired.cache());
+        deletions.deleted(desired.resource(), live, cause);
+    }
+
     /** Discards the cached state of a deleted object. */
     public void forget(HasMetadata object) {
         historyByObject.remove(Kind.of(object).plural() + "/" + Key.of(object));

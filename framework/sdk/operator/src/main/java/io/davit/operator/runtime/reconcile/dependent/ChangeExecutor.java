@@ -17,7 +17,9 @@ import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -71,6 +73,7 @@ public record ChangeExecutor(Applier applier, Ownership ownership, DependentCach
                 yield Optional.of(
                         desired.isPreviousResult() ? desired.object() : apply(step, applier.plan(desired), writes));
             }
+            case Change.ReplacePod replacement -> Optional.of(replace(step, replacement, writes));
             case Change.KindMissing(Kind<?> kind)
             when step.desiredAnnotation().awaited() ->
                 throw new Waiting(
@@ -79,6 +82,20 @@ public record ChangeExecutor(Applier applier, Ownership ownership, DependentCach
                                 .formatted(kind.plural(), kind.apiVersion()));
             case Change.KindMissing ignored -> Optional.empty();
         };
+    }
+
+    private HasMetadata replace(Step step, Change.ReplacePod change, Consumer<Report> writes) {
+        Pod pod = change.live();
+        Waiting pending = new Waiting("Recreating", Kind.describe(pod) + " has ended, and is being recreated");
+        if (change.delay().isPositive()) {
+            throw pending.retryAfter(change.delay());
+        }
+        applier.deleteForReplacement(change.desired(), pod, "the kubelet has evicted or stopped it");
+        writes.accept(Report.of(new Action(step.name(), "deleted", Kind.describe(pod), List.of())));
+        if (change.desired().isPreviousResult()) {
+            throw pending.retryAfter(Duration.ZERO); // the method must say what the new pod looks like
+        }
+        return apply(step, applier.plan(change.desired()), writes);
     }
 
     private HasMetadata apply(Step step, ApplyPlan<?> plan, Consumer<Report> writes) {

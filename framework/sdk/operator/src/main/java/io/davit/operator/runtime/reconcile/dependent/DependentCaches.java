@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -66,6 +67,12 @@ public final class DependentCaches {
     @SuppressWarnings("unchecked")
     public <T extends HasMetadata> InformerCache<T> cacheFor(Class<T> type) {
         return (InformerCache<T>) Objects.requireNonNull(cachesByType.get(type), () -> "no watch of " + type);
+    }
+
+    /** Returns a dependent of any resource; empty also if the operator has no objects of its kind. */
+    public Optional<? extends HasMetadata> find(ObjectId id) {
+        InformerCache<?> cache = cachesByType.get(id.type());
+        return cache == null ? Optional.empty() : cache.get(id.key());
     }
 
     /** Returns the existing objects that the method created for the resource, sorted by name. */

@@ -5,6 +5,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.ComponentSettings;
+import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
@@ -14,7 +15,9 @@ import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,8 +96,25 @@ public record DesiredObjects(
     private List<Change> planChanges(
             Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims) throws Exception {
         return planner.call(arguments, scope, owner, claims).stream()
-                .map(planner::plan)
+                .map(desired -> planChange(desired, arguments, scope.now()))
                 .toList();
+    }
+
+    private Change planChange(DesiredObject<?> desired, Arguments arguments, Instant now) {
+        if (!desired.settings().recreate()) {
+            return planner.plan(desired);
+        }
+        if (desired.cache().get(desired.key()).orElse(null) instanceof Pod pod
+                && FinishedPods.hasFinished(pod)
+                && !pod.isMarkedForDeletion()
+                && metadata.isOwnedBy(pod, desired.resource())) {
+            return new Change.ReplacePod(pod, desired, FinishedPods.replacementDelay(pod, now));
+        }
+        // An immutable field may differ only because an input is unknown.
+        return planner.plan(
+                arguments.complete()
+                        ? desired
+                        : desired.withRecreation(false, desired.settings().cascade()));
     }
 
     private Report adoptOnly(Step step, List<Change> changes, HasMetadata owner) {
