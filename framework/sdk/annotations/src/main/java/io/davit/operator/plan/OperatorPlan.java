@@ -91,6 +91,11 @@ public record OperatorPlan(
                 .isPresent();
     }
 
+    /** Returns whether the operator observes a system or guards its members, and so must keep it running. */
+    public boolean managesRunningSystem() {
+        return has(Role.GUARD) || has(Role.OBSERVED);
+    }
+
     /** Returns whether a method takes an observation, directly or not. */
     public boolean dependsOnObservation(Step step) {
         return has(Role.OBSERVED)

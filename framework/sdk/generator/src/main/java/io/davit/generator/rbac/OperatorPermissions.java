@@ -8,6 +8,7 @@ import io.davit.operator.plan.Step;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +109,7 @@ final class OperatorPermissions {
             return;
         }
         add(Permission.forKind(Pod.class, "/eviction", reason, "create"));
+        add(Permission.forKind(PodDisruptionBudget.class, "", reason + ", rejected evictions", "list"));
         boolean ofStatefulSet = plan.guardsPodsOf(plan.step(guard.memberSource()));
         if (ofStatefulSet) {
             add(Permission.forKind(Pod.class, "", reason, "list", "watch", "delete"));

@@ -1,12 +1,14 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.external.ExternalState;
 import io.davit.operator.runtime.reconcile.task.TaskMethod;
 import java.util.Map;
 
 /**
- * What a resource's methods with side effects keep between reconciliations.
+ * What a resource's methods keep between reconciliations.
  *
  * @param tasks by method name
  */
-record MethodStates(ExternalState external, Map<String, TaskMethod> tasks) {}
+record MethodStates(
+        ExternalState external, Map<String, TaskMethod> tasks, MemberMemory members, LastAcceptedSpec acceptedSpec) {}

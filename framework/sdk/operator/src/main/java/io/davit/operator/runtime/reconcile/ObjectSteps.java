@@ -7,18 +7,21 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
 import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
+import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.disruption.Membership;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Runs the steps that determine Kubernetes objects. A reconciliation and an upgrade preview share them. */
 record ObjectSteps(
@@ -27,7 +30,7 @@ record ObjectSteps(
         RelatedObjects related,
         DesiredObjects desired,
         PartialObjects partial,
-        Supplier<Membership> memberships,
+        Function<MemberMemory, Membership> memberships,
         Pruner pruner) {
 
     /**
@@ -37,8 +40,8 @@ record ObjectSteps(
      */
     record Round(Map<String, String> claims, Membership membership) {}
 
-    Round begin() {
-        return new Round(new HashMap<>(), memberships.get());
+    Round begin(MemberMemory memory) {
+        return new Round(new HashMap<>(), memberships.apply(memory));
     }
 
     Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, Round round) throws Exception {
@@ -46,13 +49,26 @@ record ObjectSteps(
         return switch (step.role()) {
             case RELATED ->
                 related.resolve(arguments, invoker.callForValue(arguments, scope), invoker.qualifiedName(step));
-            case DESIRED ->
-                plan.isGuarded(step)
-                        ? round.membership().run(arguments, scope, owner, round.claims())
-                        : desired.run(arguments, scope, owner, round.claims());
+            case DESIRED -> runDesired(arguments, scope, owner, round);
             case PARTIAL -> partial.run(arguments, scope);
             default -> throw new IllegalArgumentException(step + " has no objects");
         };
+    }
+
+    /** A method that fails, as for an invalid value, has the same effect on others as a change that is rejected. */
+    private Outcome runDesired(Arguments arguments, StepScope scope, HasMetadata owner, Round round) {
+        Step step = arguments.step();
+        try {
+            return plan.isGuarded(step)
+                    ? round.membership().run(arguments, scope, owner, round.claims())
+                    : desired.run(arguments, scope, owner, round.claims());
+        } catch (Exception e) {
+            Failure failure = Failure.of(scope.resource(), step.name(), e);
+            List<? extends HasMetadata> live = desired.liveObjects(owner, step);
+            return failure.type() == Failure.Type.WAITING || live.isEmpty()
+                    ? failure.outcome()
+                    : new Outcome(new StepResult.HeldBack(failure.problem(), live), failure.report());
+        }
     }
 
     Report adoptExisting(HasMetadata owner) {

@@ -34,6 +34,7 @@ import io.davit.operator.runtime.reconcile.disruption.DisruptionSlots;
 import io.davit.operator.runtime.reconcile.disruption.GuardedObjects;
 import io.davit.operator.runtime.reconcile.disruption.Guards;
 import io.davit.operator.runtime.reconcile.disruption.MemberClient;
+import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.disruption.MemberRevisions;
 import io.davit.operator.runtime.reconcile.disruption.Membership;
 import io.davit.operator.runtime.reconcile.disruption.ObjectMembers;
@@ -291,15 +292,14 @@ final class OperatorFactory {
                         metadata),
                 memberPods == null
                         ? null
-                        : new StatefulSetMembers(
-                                planner, executor, applier, dependents, memberPods, memberClient, api));
+                        : new StatefulSetMembers(planner, executor, applier, dependents, memberPods, memberClient));
         return new ObjectSteps(
                 plan,
                 invoker,
                 related,
                 new DesiredObjects(plan, metadata, dependents, planner, executor),
                 new PartialObjects(plan, invoker, api, new PartialApplier(api, plan.name())),
-                () -> new Membership(plan, guarded, rosters, pruner.planner()),
+                memory -> new Membership(plan, guarded, resolver, rosters, pruner.planner(), memory),
                 pruner);
     }
 
@@ -313,7 +313,7 @@ final class OperatorFactory {
             slots.addIndex();
         }
         return new Procedures(
-                plan, rosters, slots, new Guards(resolver, invoker, boundedCalls, api), memberClient, deletions, calls);
+                plan, rosters, slots, new Guards(resolver, invoker, boundedCalls, api), memberClient, events, calls);
     }
 
     private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff, ObservationRegistry tracing) {
@@ -324,7 +324,7 @@ final class OperatorFactory {
         return resource -> {
             Map<String, TaskMethod> tasks = new LinkedHashMap<>();
             transitions.forEach((step, each) -> tasks.put(step.name(), new TaskMethod(step, each, taskCalls)));
-            return new MethodStates(external.create(resource), tasks);
+            return new MethodStates(external.create(resource), tasks, new MemberMemory(), new LastAcceptedSpec());
         };
     }
 

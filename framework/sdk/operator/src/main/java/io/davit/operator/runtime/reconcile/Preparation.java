@@ -10,6 +10,7 @@ import io.davit.operator.runtime.reconcile.finalization.DeletionPolicy;
 import io.davit.operator.runtime.reconcile.finalization.Finalizer;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Failure;
+import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.SpecChecks;
 import io.davit.operator.runtime.reconcile.step.Specs;
 import io.davit.operator.runtime.reconcile.step.StepScope;
@@ -17,12 +18,20 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What precedes the methods of a reconciliation: the stored state, the defaults, the checks and the finalizers. */
 record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, BackgroundWork backgroundWork) {
 
-    /** Returns the resource that the methods receive, after storing what must precede any work on it. */
-    SpecChecks.Verdict run(CurrentResource resource, ExternalState state, Instant now) {
+    /**
+     * @param resource what the methods receive; null if they must not run
+     * @param rejection has a problem if that is not the resource with its current spec
+     */
+    record Result(@Nullable HasMetadata resource, Report rejection) {}
+
+    /** Decides what the methods receive, after storing what must precede any work on the resource. */
+    Result run(CurrentResource resource, MethodStates states, Instant now) {
+        ExternalState state = states.external();
         HasMetadata defaulted;
         try {
             state.load(resource.get());
@@ -31,15 +40,15 @@ record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, Ba
                     && StateRules.mayHaveWork(state.store().state())) {
                 add(finalizer, resource, state); // a replacement has removed it, and its spec may be rejected
             }
-            SpecChecks.Verdict verdict = checks.evaluate(resource.get());
-            if (!(verdict instanceof SpecChecks.Accepted accepted)) {
-                return verdict;
+            switch (checks.evaluate(resource.get())) {
+                case SpecChecks.Accepted accepted -> defaulted = accepted.resource();
+                case SpecChecks.Rejected rejected -> {
+                    return new Result(withLastAcceptedSpec(resource.get(), states), rejected.report());
+                }
             }
-            defaulted = accepted.resource();
             storeState(defaulted, state, now);
         } catch (RuntimeException e) {
-            return new SpecChecks.Rejected(
-                    Failure.of(resource.get(), "state", e).report());
+            return new Result(null, Failure.of(resource.get(), "state", e).report());
         }
         if (plan.needsFinalizer()) {
             add(finalizer, resource, state);
@@ -47,12 +56,24 @@ record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, Ba
         if (plan.hasOrderedTeardown()) {
             add(finalizer.teardownFinalizer(), resource, state);
         }
+        if (plan.managesRunningSystem()) {
+            states.acceptedSpec().remember(resource.get());
+        }
         // The methods see the resourceVersion and the finalizers that were just written.
-        return new SpecChecks.Accepted(
+        return new Result(
                 defaulted instanceof CustomResource<?, ?> custom
                                 && plan.steps(Role.DEFAULTS).findAny().isPresent()
                         ? Specs.withSpec(resource.get(), custom.getSpec(), "defaults")
-                        : resource.get());
+                        : resource.get(),
+                Report.EMPTY);
+    }
+
+    /** The checks run again, because they may have rejected something other than the spec. */
+    private @Nullable HasMetadata withLastAcceptedSpec(HasMetadata rejected, MethodStates states) {
+        return states.acceptedSpec().applyTo(rejected).map(checks::evaluate).orElse(null)
+                        instanceof SpecChecks.Accepted accepted
+                ? accepted.resource()
+                : null;
     }
 
     private void storeState(HasMetadata resource, ExternalState state, Instant now) {

@@ -5,6 +5,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.preview.Finding;
+import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.external.ExternalStates;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage;
@@ -57,7 +58,7 @@ record PreviewReconciliation(
 
     private List<Finding> previewSteps(HasMetadata resource, Report adoptions) {
         StepScope scope = new StepScope(resource, clock.instant(), step -> objects.previousResult(resource, step));
-        ObjectSteps.Round round = objects.begin();
+        ObjectSteps.Round round = objects.begin(new MemberMemory());
         Observations observations = observer.begin(scope);
         List<Finding> findings = new ArrayList<>();
         Report report = adoptions;
@@ -82,7 +83,7 @@ record PreviewReconciliation(
                 }
             }
         }
-        findings.addAll(round.membership().preview(resource));
+        findings.addAll(round.membership().preview(scope));
         findings.addAll(toFindings(
                 report.and(observations.report()).and(objects.pruner().pruneEventually(resource, scope))));
         return findings;

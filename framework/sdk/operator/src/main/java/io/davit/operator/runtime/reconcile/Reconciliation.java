@@ -5,6 +5,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.disruption.Deadlocks;
 import io.davit.operator.runtime.reconcile.disruption.Procedures;
 import io.davit.operator.runtime.reconcile.observation.Observations;
 import io.davit.operator.runtime.reconcile.observation.Observer;
@@ -17,9 +18,9 @@ import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.ReadinessRules;
 import io.davit.operator.runtime.reconcile.step.Report;
-import io.davit.operator.runtime.reconcile.step.SpecChecks;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.davit.operator.runtime.reconcile.step.Waits;
 import io.davit.operator.runtime.reconcile.task.Tasks;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -60,6 +61,7 @@ record Reconciliation(
 
     /** @param reportConflicts whether a conflict is reported as a failure instead of restarting the reconciliation */
     Result run(CurrentResource resource, MethodStates states, Instant now, boolean reportConflicts) {
+        procedures.storePendingDeferral(resource, states.members());
         return new Run(resource, states, now, reportConflicts).run();
     }
 
@@ -71,7 +73,7 @@ record Reconciliation(
         private final boolean reportConflicts;
         private final Tasks tasks;
         private final Map<String, String> observedArguments = new LinkedHashMap<>();
-        private final ObjectSteps.Round round = objects.begin();
+        private final ObjectSteps.Round round;
         private Report report = Report.EMPTY;
 
         Run(CurrentResource resource, MethodStates states, Instant now, boolean reportConflicts) {
@@ -79,6 +81,7 @@ record Reconciliation(
             this.states = states;
             this.now = now;
             this.reportConflicts = reportConflicts;
+            this.round = objects.begin(states.members());
             this.tasks =
                     new Tasks(states.tasks(), resource.get(), states.external().guard()::requireNewWorkPermitted);
         }
@@ -93,73 +96,96 @@ record Reconciliation(
                         Severity.WAITING,
                         "Paused",
                         "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION)));
-                return writeStatus(newScope(resource.get()));
+                return writeStatus(newScope(resource.get(), true));
             }
-            SpecChecks.Verdict verdict = preparation.run(resource, states.external(), now);
-            if (verdict instanceof SpecChecks.Rejected rejected) {
-                add(rejected.report());
-            }
+            Preparation.Result prepared = preparation.run(resource, states, now);
+            add(prepared.rejection());
             attempt("adoption", () -> objects.adoptExisting(resource.get()));
-            return writeStatus(
-                    verdict instanceof SpecChecks.Accepted accepted
-                            ? runSteps(accepted.resource())
-                            : newScope(resource.get()));
-        }
-
-        private StepScope runSteps(HasMetadata defaulted) {
-            StepScope scope = newScope(defaulted);
-
-            Observations observations = observer.begin(scope);
-            for (Step step : plan.steps()) {
-                if (!step.role().takesMember()) {
-                    observations.refreshInputsOf(step);
-                }
-                Report result = switch (step.role()) {
-                    case RELATED, DESIRED, PARTIAL ->
-                        runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), round));
-                    case EXTERNAL ->
-                        runStep(step, scope, arguments -> states.external().run(arguments, scope));
-                    case REPORTED ->
-                        runStep(
-                                step,
-                                scope,
-                                arguments -> Outcome.of(new StepResult.Value(
-                                        invoker.callForValue(arguments, scope), arguments.complete())));
-                    case TASK ->
-                        add(
-                                step,
-                                scope,
-                                tasks.run(
-                                        step,
-                                        scope,
-                                        resolver,
-                                        () -> round.membership().findDisruption(step, resource.get())));
-                    case OBSERVED -> {
-                        observations.observe(step);
-                        yield Report.EMPTY;
-                    }
-
-                    default -> Report.EMPTY; // called by other steps
-                };
-                if (!result.actions().isEmpty() || (step.role() == Role.EXTERNAL && result.hasProblems())) {
-                    observations.invalidate();
-                }
+            if (!(prepared.resource() instanceof HasMetadata accepted)) {
+                return writeStatus(newScope(resource.get(), true));
             }
+            StepScope scope = newScope(accepted, !prepared.rejection().hasProblems());
+            Observations observations = observer.begin(scope);
+            runMethods(scope, observations);
             attempt("state", () -> {
                 states.external().copies().save(scope);
                 return Report.EMPTY;
             });
-            attempt(
-                    "members",
-                    () -> procedures.run(round.membership(), resource, scope, observations, tasks.isActive()));
+            if (plan.has(Role.GUARD)) {
+                attempt("members", () -> runProcedure(scope, observations));
+            }
             attempt("deletion", () -> objects.prune(resource.get(), scope, round));
             add(observations.report());
+            checkReadiness(scope);
+            return writeStatus(scope);
+        }
+
+        private void runMethods(StepScope scope, Observations observations) {
+            for (Step step : plan.steps()) {
+                if (!step.role().takesMember()) {
+                    observations.refreshInputsOf(step);
+                }
+                Report result = runMethod(step, scope, observations);
+                if (!result.actions().isEmpty() || (step.role() == Role.EXTERNAL && result.hasProblems())) {
+                    observations.invalidate();
+                }
+            }
+        }
+
+        private Report runMethod(Step step, StepScope scope, Observations observations) {
+            return switch (step.role()) {
+                case RELATED, DESIRED, PARTIAL -> runObjectStep(step, scope);
+                case EXTERNAL ->
+                    runStep(step, scope, arguments -> states.external().run(arguments, scope));
+                case REPORTED ->
+                    runStep(
+                            step,
+                            scope,
+                            arguments -> Outcome.of(new StepResult.Value(
+                                    invoker.callForValue(arguments, scope), arguments.complete())));
+                case TASK -> runTask(step, scope, () -> round.membership().findDisruption(step, resource.get()));
+                case OBSERVED -> {
+                    observations.observe(step);
+                    yield Report.EMPTY;
+                }
+                default -> Report.EMPTY; // called by other steps
+            };
+        }
+
+        private Report runObjectStep(Step step, StepScope scope) {
+            Report result = runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), round));
+            return plan.isGuarded(step) && scope.resultOf(step.name()) instanceof StepResult.Unknown
+                    ? result.and(attempt(step.name(), () -> round.membership().rollBack(step, scope, resource.get())))
+                    : result;
+        }
+
+        private Report runTask(Step task, StepScope scope, Supplier<Optional<Problem>> disruption) {
+            // A task records the spec that it has run for.
+            Problem rejectedSpec = new Problem(task.name(), Severity.WAITING, "Waiting", "waits for a valid spec");
+            return add(
+                    task,
+                    scope,
+                    tasks.run(
+                            task,
+                            scope,
+                            resolver,
+                            scope.hasCurrentSpec() ? disruption : () -> Optional.of(rejectedSpec)));
+        }
+
+        private Report runProcedure(StepScope scope, Observations observations) {
+            Deadlocks deadlocks = procedures.findDeadlocks(round.membership(), resource.get(), scope);
+            deadlocks.awaitedTasks().forEach(task -> runTask(task, scope, Optional::empty));
+            Waits waits = new Waits(plan, scope);
+            boolean taskUnderWay = tasks.isAnyUnderWay(task -> waits.hasInputBehindProcedure(plan.step(task)));
+            return procedures.run(round.membership(), resource, scope, observations, deadlocks, taskUnderWay);
+        }
+
+        private void checkReadiness(StepScope scope) {
             plan.steps(Role.READY)
                     .filter(step -> step.inputStepNames()
                             .anyMatch(source -> plan.step(source).role() == Role.OBSERVED))
                     .forEach(step -> runStep(step, scope, arguments -> readiness.checkObservation(arguments, scope)));
             add(readiness.check(scope));
-            return scope;
         }
 
         private Report runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
@@ -201,8 +227,8 @@ record Reconciliation(
             return new Result(write.updated(), observedArguments, report);
         }
 
-        private StepScope newScope(HasMetadata defaulted) {
-            return new StepScope(defaulted, now, step -> switch (step.role()) {
+        private StepScope newScope(HasMetadata defaulted, boolean currentSpec) {
+            return new StepScope(defaulted, currentSpec, now, step -> switch (step.role()) {
                 case EXTERNAL ->
                     states.external()
                             .latestResult(step, defaulted)
@@ -215,7 +241,7 @@ record Reconciliation(
             });
         }
 
-        private void attempt(String activity, Supplier<Report> action) {
+        private Report attempt(String activity, Supplier<Report> action) {
             Report result;
             try {
                 result = action.get();
@@ -223,6 +249,7 @@ record Reconciliation(
                 result = Failure.of(resource.get(), activity, e).report();
             }
             add(result);
+            return result;
         }
 
         private Report add(Step step, StepScope scope, Outcome outcome) {

@@ -45,7 +45,8 @@ final class ResourceState {
     /** Returns the state of the methods, which takes no memory for an operator without side effects. */
     synchronized MethodStates getOrCreateMethodStates(OperatorPlan plan, Supplier<MethodStates> factory) {
         MethodStates state = methodStates != null ? methodStates : factory.get();
-        if (plan.steps().stream().anyMatch(step -> step.role().hasSideEffects())) {
+        if (plan.managesRunningSystem()
+                || plan.steps().stream().anyMatch(step -> step.role().hasSideEffects())) {
             methodStates = state;
         }
         if (consumeTrigger()) {

@@ -2,55 +2,29 @@ package io.davit.test.controllers.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.await.Await;
-import io.davit.test.OperatorTest;
-import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
-@OperatorTest
-@Tag("slow")
-class MembersTest {
-    @Configuration(proxyBeanMethods = false)
-    @EnableAutoConfiguration
-    @Import({
-        QuorumOperators.Database.class,
-        QuorumOperators.OfStatefulSet.class,
-        QuorumOperators.OfPods.class,
-        QuorumOperators.OfWorkloads.class,
-        QuorumOperators.Stepwise.class,
-        QuorumOperators.Draining.class,
-        QuorumOperators.Autoscaled.class
-    })
-    static class Application {}
-
-    private static final String BAD_IMAGE = "registry.invalid/db:2";
-
+class MembersTest extends QuorumTests {
     private final QuorumOperators.Database database;
-    private KubernetesClient client;
-    private TestCluster cluster;
 
     @Autowired
     MembersTest(QuorumOperators.Database database) {
@@ -58,20 +32,8 @@ class MembersTest {
     }
 
     @BeforeEach
-    void reset(TestCluster testCluster, KubernetesClient administrator) {
-        client = administrator;
-        cluster = testCluster;
+    void reset() {
         database.reset();
-    }
-
-    @AfterEach
-    void deleteResources() {
-        for (Class<? extends HasMetadata> kind :
-                List.of(Quorum.class, StatefulSet.class, Pod.class, PersistentVolumeClaim.class)) {
-            List<? extends HasMetadata> objects = cluster.list(kind);
-            objects.forEach(object -> client.resource(object).delete());
-            objects.forEach(cluster::awaitDeleted);
-        }
     }
 
     @ParameterizedTest
@@ -200,10 +162,82 @@ class MembersTest {
 
         Quorum quorum = apply("set", 1, "db:1");
         cluster.awaitReason(quorum, "DisruptionBudget");
+        awaitUntil(() -> cluster.awaitReason(quorum, "DisruptionBudget")
+                .getMessage()
+                .contains("can never allow the eviction of a-1: it requires 2 healthy pods, and there are 2 in all"));
         assertThat(steps()).isEmpty();
 
         cluster.delete(budget);
         cluster.awaitReady(quorum);
+    }
+
+    @Test
+    void reportsBudgetThatCannotCountItsPods() {
+        create("pods", 2);
+        PodDisruptionBudget budget = cluster.apply("""
+                apiVersion: policy/v1
+                kind: PodDisruptionBudget
+                metadata: {name: all}
+                spec: {maxUnavailable: 1, selector: {}}
+                """);
+        cluster.await(
+                PodDisruptionBudget.class,
+                "all",
+                it -> !it.getStatus().getConditions().isEmpty());
+
+        Quorum quorum = apply("pods", 2, "db:2");
+
+        assertThat(cluster.awaitReason(quorum, "DisruptionBudget").getMessage())
+                .contains("can never allow the eviction", "scale subresource", "set minAvailable to a number");
+        cluster.delete(budget);
+        cluster.awaitReady(quorum);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set", "pods"})
+    void memberWithNewVolumeJoinsAgain(String operator) {
+        Quorum quorum = create(operator, 2);
+        cluster.delete(cluster.get(Pod.class, "a-0"));
+        request("davit.io/paused", "true");
+        cluster.awaitReason(quorum, "Paused");
+        PersistentVolumeClaim lost = cluster.list(PersistentVolumeClaim.class).getLast();
+        cluster.delete(lost);
+        awaitUntil(() -> {
+            cluster.find(Pod.class, "a-1").ifPresent(cluster::delete);
+            return !uids(PersistentVolumeClaim.class)
+                    .contains(lost.getMetadata().getUid());
+        });
+
+        request("davit.io/paused", "false");
+
+        cluster.awaitReady(quorum);
+        assertThat(steps()).containsExactly("join a-1");
+        awaitWarning("VolumeReplaced", "a-1 has come back with a new PVC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void ignoresRequestThatWasRestoredWithTheResource(boolean withMemberState) {
+        Quorum original = create("set", 2);
+        List<String> volumes = uids(PersistentVolumeClaim.class);
+        Quorum restored = Quorum.of("set", "a", 2, "db:1");
+        restored.getMetadata().setAnnotations(new HashMap<>(Map.of("davit.io/replace", "a-0")));
+        if (withMemberState) {
+            restored.getMetadata()
+                    .getAnnotations()
+                    .put(
+                            "set/member-state",
+                            original.getMetadata().getAnnotations().get("set/member-state"));
+        }
+        cluster.delete(original);
+        awaitUntil(() -> cluster.list(Pod.class).isEmpty());
+
+        Quorum ready = cluster.awaitReady(cluster.apply(restored));
+
+        assertThat(ready.getMetadata().getAnnotations()).doesNotContainKey("davit.io/replace");
+        assertThat(steps()).containsExactlyInAnyOrder("join a-0", "join a-1");
+        assertThat(uids(PersistentVolumeClaim.class)).hasSize(2).isEqualTo(volumes);
+        awaitWarning("RequestIgnored", "davit.io/replace=a-0");
     }
 
     @Test
@@ -349,41 +383,10 @@ class MembersTest {
         return quorum;
     }
 
-    private Quorum apply(String operator, int replicas, String image) {
-        return cluster.apply(Quorum.of(operator, "a", replicas, image));
-    }
-
-    private void request(String annotation, String member) {
-        client.resource(cluster.get(Quorum.class, "a"))
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}}".formatted(annotation, member));
-    }
-
     /** Returns the steps since the last call, without the repetitions that a conflict causes. */
     private List<String> steps() {
         List<String> steps = database.steps.stream().distinct().toList();
         database.steps.clear();
         return steps;
-    }
-
-    private List<String> images() {
-        return cluster.list(Pod.class).stream()
-                .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
-                .toList();
-    }
-
-    private List<String> uids(Class<? extends HasMetadata> kind) {
-        return cluster.list(kind).stream()
-                .map(each -> each.getMetadata().getUid())
-                .toList();
-    }
-
-    private void awaitMessage(Quorum quorum, String part) {
-        awaitUntil(() -> cluster.awaitReason(quorum, "Progressing").getMessage().contains(part));
-    }
-
-    private static void awaitUntil(BooleanSupplier condition) {
-        Await.atMost(Duration.ofSeconds(30)).until(condition::getAsBoolean);
     }
 }

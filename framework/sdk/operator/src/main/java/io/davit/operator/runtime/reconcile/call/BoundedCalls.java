@@ -6,6 +6,7 @@ import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -38,7 +39,7 @@ public final class BoundedCalls {
         Step step = arguments.step();
         Id id = new Id(arguments.resource().getMetadata().getUid(), step.name());
         Instant now = clock.instant();
-        if (now.isBefore(pausedUntil.getOrDefault(id, now)) || work.isRunning(Key.of(arguments.resource()), step)) {
+        if (isPaused(arguments.resource(), step)) {
             return timedOut(step);
         }
         Duration timeout = step.timeout().orElseThrow();
@@ -55,6 +56,12 @@ public final class BoundedCalls {
             case CallState.Failed failed -> new Result(null, failed.failure(), failed.next());
             default -> throw new NotLeadingException();
         };
+    }
+
+    /** Returns whether the method would not be called now, because an earlier call timed out. */
+    public boolean isPaused(HasMetadata resource, Step step) {
+        Instant end = pausedUntil.get(new Id(resource.getMetadata().getUid(), step.name()));
+        return (end != null && clock.instant().isBefore(end)) || work.isRunning(Key.of(resource), step);
     }
 
     private static Result timedOut(Step step) {

@@ -7,7 +7,9 @@ import io.davit.operator.runtime.reconcile.disruption.Roster.Phase;
 import io.davit.operator.runtime.reconcile.disruption.Roster.Request;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,7 @@ final class DisruptionPlanner {
             Entry before = stored.entries().get(member.id());
             Entry after = before == null
                     ? (member.is(Trait.PROVISIONED) ? admitted(member) : null)
-                    : synchronize(before, member, stored);
+                    : synchronize(withCurrentStorage(before, member), member, stored);
             roster = Objects.equals(before, after) ? roster : roster.with(member, after);
             // An unused bypass must not apply to a later disruption.
             if (roster.isRequested(Request.BYPASS, member)
@@ -57,9 +59,11 @@ final class DisruptionPlanner {
 
     private static @Nullable Entry synchronize(Entry entry, Member member, Roster roster) {
         return switch (entry.phase()) {
-            case JOINING -> member.is(Trait.NEEDS_JOIN) ? entry : admitted(member);
+            case JOINING -> entry.withPhase(firstPhase(member));
             case DEFERRED ->
-                member.is(Trait.DESIRED) && !roster.isRequested(Request.REPLACE, member) ? admitted(member) : entry;
+                member.is(Trait.DESIRED) && !member.is(Trait.UNPLANNED) && !roster.isRequested(Request.REPLACE, member)
+                        ? entry.withPhase(firstPhase(member))
+                        : entry;
             case REMOVED ->
                 member.health() == Health.MISSING && !member.is(Trait.PROVISIONED) && !member.is(Trait.VOLUMES_LEFT)
                         ? null
@@ -69,8 +73,25 @@ final class DisruptionPlanner {
         };
     }
 
+    private static Entry withCurrentStorage(Entry entry, Member member) {
+        if (entry.phase().isLeaving()) {
+            return entry;
+        }
+        return (hasNewVolume(entry, member) ? entry.withPhase(firstPhase(member)) : entry)
+                .withStorage(member.storage());
+    }
+
+    /** Returns whether a member has lost its data without being replaced, which makes it a new one. */
+    static boolean hasNewVolume(Entry entry, Member member) {
+        return !entry.phase().isLeaving() && member.storage().replaces(entry.storage());
+    }
+
     static Entry admitted(Member member) {
-        return Entry.of(member.is(Trait.NEEDS_JOIN) ? Phase.JOINING : Phase.ACTIVE);
+        return new Entry(firstPhase(member), List.of(), "", member.storage());
+    }
+
+    private static Phase firstPhase(Member member) {
+        return member.is(Trait.NEEDS_JOIN) ? Phase.JOINING : Phase.ACTIVE;
     }
 
     /** Returns the steps that a member needs, whether or not they are safe now. */
@@ -114,15 +135,25 @@ final class DisruptionPlanner {
         return !entry.incarnation().isEmpty() && entry.incarnation().equals(member.incarnation());
     }
 
-    /** @param busy whether a task, or a call that acts on an observation, is running */
-    Plan plan(boolean busy) {
+    /** Returns those of the revisions with which all members of their group are ready. */
+    Map<String, String> findSettled(Map<String, String> revisions) {
+        Map<String, String> settled = new HashMap<>(revisions);
+        for (Member member : members) {
+            if (!isUpToDate(roster, member) || member.health() != Health.READY || member.is(Trait.UNCERTAIN)) {
+                settled.remove(member.id().group());
+            }
+        }
+        return settled;
+    }
+
+    Plan plan(Circumstances circumstances) {
         List<Offer> offers = new ArrayList<>();
         List<Blocked> blocked = new ArrayList<>();
         for (Member member : members) {
             for (Offer.Type type : neededSteps(roster, member)) {
                 Offer step = new Offer(type, member, roster.isRequested(Request.BYPASS, member));
                 if (isPossible(step)) {
-                    Optional<String> obstacle = step.bypass() ? Optional.empty() : findObstacle(step, busy);
+                    Optional<String> obstacle = step.bypass() ? Optional.empty() : findObstacle(step, circumstances);
                     obstacle.ifPresentOrElse(cause -> blocked.add(new Blocked(step, cause)), () -> offers.add(step));
                 }
             }
@@ -150,19 +181,38 @@ final class DisruptionPlanner {
         };
     }
 
-    private Optional<String> findObstacle(Offer step, boolean busy) {
+    private Optional<String> findObstacle(Offer step, Circumstances circumstances) {
         Member member = step.member();
+        boolean begun = roster.phaseOf(member.id()) instanceof Phase phase && phase.hasBegun();
+        if (!begun && needsDesiredState(step)) {
+            return Optional.of("its desired state is not known yet");
+        }
         if (step.type() == Offer.Type.JOIN || (step.type() == Offer.Type.RESTART && member.isDown())) {
             return Optional.empty();
         }
-        boolean begun = roster.phaseOf(member.id()) instanceof Phase phase && phase.hasBegun();
-        if (step.type() != Offer.Type.ADMIT && !begun && (busy || member.is(Trait.UNCERTAIN))) {
-            return Optional.of(busy ? "a task or an external call is running" : "its desired state is not known yet");
+        if (step.type() != Offer.Type.ADMIT && !begun && circumstances.busy()) {
+            return Optional.of("a task or an external call is running");
         }
+        return findOtherMember(step, begun, circumstances.deadlocks());
+    }
+
+    /** Returns whether a step must wait because it may be unwanted. The repair of a member that is down never is. */
+    private static boolean needsDesiredState(Offer step) {
+        Member member = step.member();
+        return switch (step.type()) {
+            case ADMIT, JOIN -> false;
+            case REMOVE -> member.is(Trait.UNCERTAIN);
+            case RESTART, REPLACE -> member.is(member.isDown() ? Trait.NOT_RECREATABLE : Trait.UNCERTAIN);
+        };
+    }
+
+    /** Finds another member for which a step must wait. */
+    private Optional<String> findOtherMember(Offer step, boolean begun, Deadlocks deadlocks) {
+        Member member = step.member();
         boolean needsOthers = step.lowersAvailability() || step.type() == Offer.Type.ADMIT;
         for (Member other : unsettled) {
             Phase phase = roster.entryOf(other).phase();
-            if (other.id().equals(member.id())) {
+            if (other.id().equals(member.id()) || deadlocks.waitsFor(other.id(), member.id())) {
                 continue;
             }
             if (phase.isReleased() || (phase.hasBegun() && !begun)) {
@@ -182,6 +232,7 @@ final class DisruptionPlanner {
                         && roster.last() instanceof Roster.LastDisruption last
                         && last.slotSince() != null
                         && !last.member().equals(member.id())
+                        && !deadlocks.waitsFor(last.member(), member.id())
                         && !hasRecovered()
                 ? Optional.of(last.member().name() + " is not ready")
                 : Optional.empty();

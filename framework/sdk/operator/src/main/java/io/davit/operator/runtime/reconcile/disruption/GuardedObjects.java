@@ -1,41 +1,63 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
+import io.davit.operator.runtime.reconcile.disruption.Member.Trait;
 import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Calls a guarded {@code @Desired} method, and returns its members. */
+/** Calls guarded {@code @Desired} methods, and reads their members. */
 public record GuardedObjects(
         OperatorPlan plan,
         ChangePlanner planner,
         ObjectMembers objects,
         @Nullable StatefulSetMembers statefulSets) {
 
-    MemberGroup call(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims)
+    DesiredMembers call(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims)
             throws Exception {
-        Step step = arguments.step();
         List<DesiredObject<?>> desired = planner.call(arguments, scope, owner, claims);
         if (desired.size() > Roster.MAX_MEMBERS) {
             throw new InvalidResultException("%s has a guard, which supports at most %d members"
                     .formatted(desired.getFirst().methodName(), Roster.MAX_MEMBERS));
         }
-        Set<Member.Trait> traits = EnumSet.noneOf(Member.Trait.class);
-        Member.Trait.NEEDS_JOIN.addIf(plan.findMemberStep(Role.JOIN, step).isPresent(), traits);
-        Member.Trait.UNCERTAIN.addIf(!arguments.complete(), traits);
-        return plan.guardsPodsOf(step)
-                ? Objects.requireNonNull(statefulSets).group(arguments, desired, traits, scope.now())
-                : objects.group(arguments, desired, traits, scope);
+        MemberForm form = formOf(arguments.step());
+        Map<Key, DesiredMembers.Item> items = new LinkedHashMap<>();
+        desired.forEach(each -> items.put(each.key(), new DesiredMembers.Item(each, form.stamp(each))));
+        return new DesiredMembers(arguments, items, false);
+    }
+
+    Outcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {
+        return formOf(arguments.step()).apply(arguments, desired.items().values(), roster);
+    }
+
+    MemberGroup read(Step step, StepScope scope, Roster roster, DesiredMembers desired, MemberMemory memory) {
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        Trait.NEEDS_JOIN.addIf(plan.findMemberStep(Role.JOIN, step).isPresent(), traits);
+        Trait.UNCERTAIN.addIf(!desired.isComplete(), traits);
+        Trait.UNPLANNED.addIf(!desired.isKnown(), traits);
+        return formOf(step).read(new MemberForm.Query(step, scope, roster, desired, traits, memory));
+    }
+
+    Optional<String> revisionOf(DesiredMembers desired) {
+        return desired.revision(planner.api(), plan.name());
+    }
+
+    private MemberForm formOf(Step step) {
+        return plan.guardsPodsOf(step) ? Objects.requireNonNull(statefulSets) : objects;
     }
 }

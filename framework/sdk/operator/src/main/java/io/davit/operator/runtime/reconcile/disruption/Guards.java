@@ -11,35 +11,62 @@ import io.davit.operator.runtime.reconcile.observation.Observations;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
+import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Resolution;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Calls {@code @BeforeDisruption} and {@code @Join} methods. */
 public record Guards(ArgumentResolver resolver, MethodInvoker invoker, BoundedCalls calls, ApiClient api) {
 
-    Verdict call(Step step, HasMetadata member, Disruption disruption, StepScope scope, Observations observations) {
-        observations.refreshInputsOf(step);
-        Resolution resolution;
-        try {
-            resolution = resolver.resolve(step, scope);
-        } catch (Exception e) {
-            return new Verdict(
-                    Verdict.Type.DEFERRED,
-                    Failure.of(scope.resource(), step.name(), e).report());
+    /** The arguments of a call, or why there can be none. */
+    private record Prepared(@Nullable Arguments arguments, Report obstacle) {}
+
+    /** Returns why the method could not be called now, if that is so. */
+    Optional<Verdict> findObstacle(Step step, StepScope scope, Gates gates) {
+        Prepared prepared = prepare(step, scope, gates);
+        if (prepared.arguments() == null) {
+            return Optional.of(new Verdict(Verdict.Type.DEFERRED, prepared.obstacle()));
         }
-        return switch (resolution) {
-            case Resolution.Blocked blocked -> new Verdict(Verdict.Type.DEFERRED, Report.of(blocked.cause()));
-            case Arguments arguments -> {
-                // Even a method that declines may have acted.
-                observations.invalidate();
-                yield call(arguments
-                        .with(Input.MemberInput.class, DeepCopy.copy(api, member))
-                        .with(Input.DisruptionInput.class, disruption));
-            }
-        };
+        return calls.isPaused(scope.resource(), step)
+                ? Optional.of(
+                        new Verdict(Verdict.Type.HUNG, Failure.timeout(step).report()))
+                : Optional.empty();
+    }
+
+    Verdict call(
+            Step step,
+            HasMetadata member,
+            Disruption disruption,
+            StepScope scope,
+            Gates gates,
+            Observations observations) {
+        observations.refreshInputsOf(step);
+        Prepared prepared = prepare(step, scope, gates);
+        if (!(prepared.arguments() instanceof Arguments arguments)) {
+            return new Verdict(Verdict.Type.DEFERRED, prepared.obstacle());
+        }
+        // Even a method that declines may have acted.
+        observations.invalidate();
+        return call(arguments
+                .with(Input.MemberInput.class, DeepCopy.copy(api, member))
+                .with(Input.DisruptionInput.class, disruption));
+    }
+
+    private Prepared prepare(Step step, StepScope scope, Gates gates) {
+        try {
+            return switch (resolver.resolve(step, scope, gates)) {
+                case Arguments arguments -> new Prepared(arguments, Report.EMPTY);
+                case Resolution.Blocked blocked -> new Prepared(null, Report.of(blocked.cause()));
+            };
+        } catch (Exception e) {
+            return new Prepared(
+                    null, Failure.of(scope.resource(), step.name(), e).report());
+        }
     }
 
     private Verdict call(Arguments arguments) {

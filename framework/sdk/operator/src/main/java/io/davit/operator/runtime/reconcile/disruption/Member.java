@@ -7,8 +7,9 @@ import java.util.Set;
  * A snapshot of a member that exists, is desired, or is in the {@link Roster}.
  *
  * @param incarnation changes when the member is restarted
+ * @param storage the PVCs that it is known to use
  */
-public record Member(Id id, Health health, Set<Trait> traits, String incarnation) {
+public record Member(Id id, Health health, Set<Trait> traits, String incarnation, Storage storage) {
 
     /** @param group the kind and the component name of the member's method, which survive a rename of that method */
     public record Id(String group, Key key) {
@@ -38,6 +39,10 @@ public record Member(Id id, Health health, Set<Trait> traits, String incarnation
         OUTDATED,
         /** An input of its method is unknown, so it may only seem undesired or outdated. */
         UNCERTAIN,
+        /** Its method has not returned. It counts as desired, but that cancels no removal. */
+        UNPLANNED,
+        /** It is a pod that would not come back now, because only its method can create it. */
+        NOT_RECREATABLE,
         /** The order of ordinals does not permit its removal or admission yet. */
         OUT_OF_TURN,
         /** Its method has a {@code @Join} method. */

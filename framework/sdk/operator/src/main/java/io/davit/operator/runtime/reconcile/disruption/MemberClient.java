@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.disruption;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Step;
@@ -16,14 +17,15 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** The requests that act on members. None of them shortens a pod's grace period. */
 public record MemberClient(String operatorName, ApiClient api, DeletionLog log) {
@@ -42,8 +44,31 @@ public record MemberClient(String operatorName, ApiClient api, DeletionLog log) 
         log.remember(object);
     }
 
+    /**
+     * Evicts a pod in a dry run.
+     *
+     * @throws Waiting if a PodDisruptionBudget forbids it for now
+     * @throws Stalled if the budget must be changed first
+     */
+    void rehearseEviction(Pod pod) {
+        try {
+            evict(pod, true);
+        } catch (Waiting e) {
+            throw BudgetDiagnosis.explain(pod, listBudgets(pod.getMetadata().getNamespace()));
+        }
+    }
+
+    private List<PodDisruptionBudget> listBudgets(String namespace) {
+        try {
+            return api.list(Kind.of(PodDisruptionBudget.class), Set.of(namespace))
+                    .toList();
+        } catch (KubernetesClientException e) {
+            return List.of(); // the RBAC rules of earlier releases do not permit it
+        }
+    }
+
     /** @throws Waiting if a PodDisruptionBudget forbids it */
-    void evict(Pod pod, boolean dryRun) {
+    private void evict(Pod pod, boolean dryRun) {
         Key key = Key.of(pod);
         ObjectNode eviction = JsonNodeFactory.instance
                 .objectNode()
@@ -62,12 +87,7 @@ public record MemberClient(String operatorName, ApiClient api, DeletionLog log) 
         } catch (KubernetesClientException e) {
             throw switch (e.getCode()) {
                 case 404, 409 -> new StaleObjectException(Kind.describe(pod));
-                case 429 ->
-                    new Waiting(
-                                    "DisruptionBudget",
-                                    "a PodDisruptionBudget does not allow the eviction of %s (see kubectl get pdb -n %s)"
-                                            .formatted(key.name(), key.namespace()))
-                            .retryAfter(Objects.requireNonNull(Procedure.POLL.delay()));
+                case 429 -> BudgetDiagnosis.exhausted(pod);
                 default -> e;
             };
         }

@@ -1,19 +1,15 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Optional;
 
-/** The members of one guarded method in one reconciliation. */
+/** A snapshot of the members of one guarded method, and the actions on them. */
 interface MemberGroup {
 
-    /** Applies those of the method's changes that disrupt nothing, and creates what the roster permits. */
-    Outcome apply(Roster roster);
-
-    /** Takes a snapshot from the caches, to which the other methods then refer. */
-    List<Member> snapshot(Roster roster);
+    List<Member> members();
 
     /** See {@link ProcedureEffects#isCurrent}. */
     boolean isCurrent();

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
+import io.davit.operator.runtime.reconcile.dependent.FinishedPods;
 import io.davit.operator.runtime.status.Readiness;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,21 +19,13 @@ final class MemberHealth {
         if (object.isMarkedForDeletion()) {
             return Member.Health.TERMINATING;
         }
-        if (object instanceof Pod pod && hasFinished(pod)) {
+        if (object instanceof Pod pod && FinishedPods.hasFinished(pod)) {
             return Member.Health.FAILED;
         }
         if (ready && !isScalingDown(object)) {
             return Member.Health.READY;
         }
         return hasReadyPod(object) ? Member.Health.DEGRADED : Member.Health.DOWN;
-    }
-
-    /** Returns whether a pod that should run forever has ended, as after a node-pressure eviction or a node shutdown. */
-    static boolean hasFinished(Pod pod) {
-        return "Always".equals(pod.getSpec().getRestartPolicy())
-                && pod.getStatus() != null
-                && ("Failed".equals(pod.getStatus().getPhase())
-                        || "Succeeded".equals(pod.getStatus().getPhase()));
     }
 
     static boolean isReadySince(Pod pod, Instant time) {

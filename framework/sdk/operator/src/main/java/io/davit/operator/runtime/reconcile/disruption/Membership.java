@@ -4,11 +4,15 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.reconcile.dependent.DeletionPlanner;
 import io.davit.operator.runtime.reconcile.dependent.ObjectId;
+import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.Problem;
@@ -17,6 +21,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,36 +30,94 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The guarded methods of a resource in one reconciliation or preview. */
 public final class Membership {
+    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+
     private final OperatorPlan plan;
     private final GuardedObjects guarded;
+    private final ArgumentResolver resolver;
     private final RosterAnnotation rosters;
     private final DeletionPlanner deletions;
-    private final Map<Step, MemberGroup> groups = new LinkedHashMap<>();
+    private final MemberMemory memory;
+    private final Map<Step, DesiredMembers> desiredByMethod = new LinkedHashMap<>();
+    private final Set<Step> called = new HashSet<>();
 
-    public Membership(OperatorPlan plan, GuardedObjects guarded, RosterAnnotation rosters, DeletionPlanner deletions) {
+    public Membership(
+            OperatorPlan plan,
+            GuardedObjects guarded,
+            ArgumentResolver resolver,
+            RosterAnnotation rosters,
+            DeletionPlanner deletions,
+            MemberMemory memory) {
         this.plan = plan;
         this.guarded = guarded;
+        this.resolver = resolver;
         this.rosters = rosters;
         this.deletions = deletions;
+        this.memory = memory;
     }
 
     /** Runs the step of a guarded method. Its disruptions are left to the end of the reconciliation. */
     public Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims)
             throws Exception {
         Roster roster = rosters.read(owner);
-        MemberGroup group = guarded.call(arguments, scope, owner, claims);
-        Outcome outcome = group.apply(roster);
-        groups.put(arguments.step(), group);
+        if (arguments.heldBy() == null) {
+            called.add(arguments.step());
+        }
+        Outcome outcome = apply(arguments, guarded.call(arguments, scope, owner, claims), roster);
         if (!(outcome.result() instanceof StepResult.Objects result)) {
             return outcome;
         }
-        List<Member> members = group.snapshot(roster);
+        List<Member> members = read(arguments.step(), scope, roster).members();
         Problem progress = Procedure.findProgress(DisruptionPlanner.synchronize(roster, members), members)
                 .orElse(null);
         return new Outcome(new StepResult.Objects(result.objects(), result.complete(), progress), outcome.report());
+    }
+
+    /**
+     * Lets a rollback through while its method waits. What the method waits for may need all members, so a member that
+     * is not ready may return to the revision that all of them were last ready with. The others stay as they are.
+     */
+    public Report rollBack(Step step, StepScope scope, HasMetadata owner) {
+        Roster roster = rosters.read(owner);
+        String group = RosterAnnotation.groupOf(step);
+        if (called.contains(step)
+                || !roster.settled().containsKey(group)
+                || read(step, scope, roster).members().stream()
+                        .allMatch(each -> each.health() == Member.Health.READY)) {
+            return Report.EMPTY;
+        }
+        DesiredMembers desired = callWithoutGates(step, scope, owner);
+        return desired.arguments() instanceof Arguments arguments
+                        && roster.isSettledAt(group, guarded.revisionOf(desired))
+                ? apply(arguments, desired, roster).report()
+                : Report.EMPTY;
+    }
+
+    private DesiredMembers callWithoutGates(Step step, StepScope scope, HasMetadata owner) {
+        try {
+            return resolver.resolve(step, scope, Gates.WAIVED) instanceof Arguments arguments
+                    ? guarded.call(new Arguments(step, arguments.values(), false), scope, owner, new HashMap<>())
+                    : DesiredMembers.UNKNOWN;
+        } catch (NotLeadingException e) {
+            throw e;
+        } catch (Exception e) {
+            LOG.debug(
+                    "{} cannot be called before its inputs are ready: {}",
+                    step.name(),
+                    e.getClass().getName());
+            return DesiredMembers.UNKNOWN;
+        }
+    }
+
+    private Outcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {
+        Outcome outcome = guarded.apply(arguments, desired, roster);
+        desiredByMethod.put(arguments.step(), desired.withOutcome(outcome));
+        return outcome;
     }
 
     /** Returns why a task may not start, if a member is being disrupted. */
@@ -92,13 +156,15 @@ public final class Membership {
     }
 
     /** Returns the steps that the members need, without calling a guard. */
-    public List<Finding> preview(HasMetadata owner) {
+    public List<Finding> preview(StepScope scope) {
         List<Finding> findings = new ArrayList<>();
-        if (groups.isEmpty()) {
+        if (desiredByMethod.isEmpty()) {
             return findings;
         }
-        Roster stored = rosters.read(owner);
-        List<Member> members = snapshot(stored);
+        Roster stored = rosters.read(scope.resource());
+        List<Member> members = desiredByMethod.keySet().stream()
+                .flatMap(step -> read(step, scope, stored).members().stream())
+                .toList();
         Roster roster = DisruptionPlanner.synchronize(stored, members);
         for (Member member : members) {
             for (Offer.Type step : DisruptionPlanner.neededSteps(roster, member)) {
@@ -115,13 +181,46 @@ public final class Membership {
         return findings;
     }
 
-    Map<Step, MemberGroup> groups() {
+    /**
+     * Reads the members of all guarded methods. The first members of a method are admitted together, so they are left
+     * out until it has returned.
+     */
+    Map<Step, MemberGroup> readAll(StepScope scope, Roster roster) {
+        Map<Step, MemberGroup> groups = new LinkedHashMap<>();
+        plan.steps(Role.DESIRED)
+                .filter(plan::isGuarded)
+                .filter(step -> desiredOf(step).isKnown() || !roster.isBootstrapping(RosterAnnotation.groupOf(step)))
+                .forEach(step -> groups.put(step, read(step, scope, roster)));
         return groups;
     }
 
-    List<Member> snapshot(Roster roster) {
-        return groups.values().stream()
-                .flatMap(group -> group.snapshot(roster).stream())
-                .toList();
+    /** Returns the desired revision of each group whose method has returned. */
+    Map<String, String> revisions() {
+        Map<String, String> revisions = new HashMap<>();
+        desiredByMethod.forEach((step, desired) -> guarded.revisionOf(desired)
+                .ifPresent(revision -> revisions.put(RosterAnnotation.groupOf(step), revision)));
+        return revisions;
+    }
+
+    /** Returns whether the method asks for the revision that all of its members were last ready with. */
+    boolean isAtSettledRevision(Step step, Roster roster) {
+        return roster.isSettledAt(RosterAnnotation.groupOf(step), guarded.revisionOf(desiredOf(step)));
+    }
+
+    /** Returns whether the members cannot change until the method gets further. */
+    boolean isWaiting(Step step) {
+        return !desiredOf(step).permitsUpdates();
+    }
+
+    MemberMemory memory() {
+        return memory;
+    }
+
+    private MemberGroup read(Step step, StepScope scope, Roster roster) {
+        return guarded.read(step, scope, roster, desiredOf(step), memory);
+    }
+
+    private DesiredMembers desiredOf(Step step) {
+        return desiredByMethod.getOrDefault(step, DesiredMembers.UNKNOWN);
     }
 }

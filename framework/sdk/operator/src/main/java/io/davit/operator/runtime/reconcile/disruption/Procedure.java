@@ -11,6 +11,7 @@ import io.davit.operator.runtime.status.Problem.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -42,23 +43,20 @@ public final class Procedure {
         this.now = now;
     }
 
-    /**
-     * Reports a problem until all members are up to date.
-     *
-     * @param busy whether a task, or a call that acts on an observation, is running
-     */
-    public Report run(boolean busy) {
+    /** Reports a problem until all members are up to date. */
+    public Report run(Circumstances circumstances) {
         Roster synced = DisruptionPlanner.synchronize(roster, members);
         Report progress = findProgress(synced, members).map(Report::of).orElse(Report.EMPTY);
         DisruptionPlanner planner = new DisruptionPlanner(synced, members);
-        DisruptionPlanner.Plan plan = planner.plan(busy);
+        DisruptionPlanner.Plan plan = planner.plan(circumstances);
         List<Member> repairs =
                 members.stream().filter(member -> needsRepair(synced, member)).toList();
         boolean recovered = synced.last() != null && planner.hasRecovered();
+        Map<String, String> settled = planner.findSettled(circumstances.revisions());
         Report waiting =
                 plan.blocked().isEmpty() ? Report.EMPTY : blocked(plan.blocked().getFirst());
         if (synced.equals(roster) && repairs.isEmpty() && plan.offers().isEmpty() && !recovered) {
-            return waiting.and(progress);
+            return waiting.and(progress).and(settle(settled));
         }
         if (!effects.isCurrent()) {
             // The last disruption may be what the cache has not seen.
@@ -68,6 +66,10 @@ public final class Procedure {
                             : Report.of(problem("Progressing", "waits for the state of the members")));
         }
         if (!synced.equals(roster)) {
+            members.stream()
+                    .filter(member -> roster.entries().get(member.id()) instanceof Entry entry
+                            && DisruptionPlanner.hasNewVolume(entry, member))
+                    .forEach(effects::reportNewVolume);
             // The snapshot of the members is based on the former roster.
             store(synced);
             return progress.and(Requeue.IMMEDIATELY);
@@ -81,12 +83,21 @@ public final class Procedure {
         }
         Attempt attempt = tryOffers(plan.offers());
         if (!attempt.ends() && recovered) {
-            store(roster.withLast(null));
+            store(roster.withLast(null).withSettled(settled));
             report = report.and(Requeue.IMMEDIATELY); // tasks may start
         }
         return report.and(attempt.report())
                 .and(attempt.ends() ? Report.EMPTY : waiting)
                 .and(progress);
+    }
+
+    private Report settle(Map<String, String> revisions) {
+        Roster next = roster.withSettled(revisions);
+        if (!next.equals(roster) && !effects.isCurrent()) {
+            return STALE;
+        }
+        store(next);
+        return Report.EMPTY;
     }
 
     /** Describes how far the procedure is; empty if all members are up to date. */
@@ -140,12 +151,7 @@ public final class Procedure {
     private Attempt join(Offer offer) {
         Verdict verdict = consult(offer, false);
         return verdict.type() == Verdict.Type.PERMITTED
-                ? advance(
-                        offer,
-                        new Entry(
-                                Phase.ACTIVE,
-                                List.of(),
-                                roster.entryOf(offer.member()).incarnation()))
+                ? advance(offer, roster.entryOf(offer.member()).withPhase(Phase.ACTIVE))
                 : declined(offer, verdict);
     }
 
@@ -166,6 +172,12 @@ public final class Procedure {
         if (rehearsal.hasProblems()) {
             return new Attempt(false, rehearsal);
         }
+        // A removal must not be recorded as begun for a guard that cannot even be called.
+        if (offer.isRemoval()
+                && !offer.bypass()
+                && effects.findGuardObstacle(offer).orElse(null) instanceof Verdict verdict) {
+            return declined(offer, verdict);
+        }
         return offer.isRemoval() ? remove(offer, othersEligible, begun) : restart(offer, othersEligible);
     }
 
@@ -181,7 +193,7 @@ public final class Procedure {
         store(
                 roster.isRequested(Request.RESTART, member)
                         ? next.consume(Request.RESTART, member)
-                                .with(member, new Entry(entry.phase(), entry.volumes(), member.incarnation()))
+                                .with(member, entry.withIncarnation(member.incarnation()))
                         : next);
         return new Attempt(true, effects.disrupt(offer));
     }
@@ -191,20 +203,16 @@ public final class Procedure {
         boolean replace = offer.type() == Offer.Type.REPLACE;
         Roster before = roster;
         if (!begun) {
-            store(withDisruption(offer)
-                    .with(member, new Entry(replace ? Phase.REPLACING : Phase.REMOVING, effects.volumesOf(offer), "")));
+            Phase phase = replace ? Phase.REPLACING : Phase.REMOVING;
+            store(withDisruption(offer).with(member, new Entry(phase, effects.volumesOf(offer), "", Storage.UNKNOWN)));
         }
         Verdict verdict = consult(offer, othersEligible);
         if (verdict.type() == Verdict.Type.DEFERRED && !begun) {
-            store(
-                    before.phaseOf(member.id()) == Phase.JOINING
-                            ? before
-                            : before.with(
-                                    member,
-                                    new Entry(
-                                            Phase.DEFERRED,
-                                            List.of(),
-                                            before.entryOf(member).incarnation())));
+            Entry entry = before.entryOf(member);
+            Roster deferred =
+                    entry.phase() == Phase.JOINING ? before : before.with(member, entry.withPhase(Phase.DEFERRED));
+            effects.storeDeferral(deferred);
+            roster = deferred;
             return declined(offer, verdict);
         }
         if (verdict.type() != Verdict.Type.PERMITTED) {
@@ -213,8 +221,9 @@ public final class Procedure {
                     declined(offer, verdict).report());
         }
         Report report = effects.disrupt(offer);
-        Entry released = new Entry(
-                replace ? Phase.REPLACED : Phase.REMOVED, roster.entryOf(member).volumes(), member.incarnation());
+        Entry released = roster.entryOf(member)
+                .withPhase(replace ? Phase.REPLACED : Phase.REMOVED)
+                .withIncarnation(member.incarnation());
         store(roster.with(member, released)
                 .consume(Request.BYPASS, member)
                 .consume(Request.REPLACE, member)

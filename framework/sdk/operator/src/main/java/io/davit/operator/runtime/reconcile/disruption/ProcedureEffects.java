@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.disruption;
 
 import io.davit.operator.runtime.reconcile.step.Report;
 import java.util.List;
+import java.util.Optional;
 
 /** What a {@link Procedure} reads from and does to the cluster and the managed system. Any of these may fail. */
 public interface ProcedureEffects {
@@ -28,11 +29,17 @@ public interface ProcedureEffects {
     /** Stores the roster, unless the resource has changed since it was read. */
     void store(Roster roster);
 
+    /** Stores the roster that takes back the start of a removal. If that fails, a later reconciliation stores it first. */
+    void storeDeferral(Roster roster);
+
     /** Returns whether the resource may be among those that are disrupted at once. */
     boolean acquireSlot();
 
     /** Reports a problem if a dry run of the disruption fails, as for a PodDisruptionBudget. */
     Report rehearse(Offer offer);
+
+    /** Returns why the guard could not be called now, if that is so. */
+    Optional<Verdict> findGuardObstacle(Offer offer);
 
     /** Calls the guard or the {@code @Join} method with a fresh observation. */
     Verdict consult(Offer offer, boolean othersEligible);
@@ -45,4 +52,7 @@ public interface ProcedureEffects {
 
     /** Brings a member's objects in line with its entry: provisions it, replaces a failed pod, or deletes what remains of it. */
     Report repair(Member member, Roster.Entry entry);
+
+    /** Warns that a member has come back without its data. */
+    void reportNewVolume(Member member);
 }

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +17,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param last the latest disruption, until that member is ready or gone and no other follows
  * @param requests the name of the member in each of an administrator's annotations
+ * @param settled for each group, the revision that all of its members were last ready with
  */
 public record Roster(
-        Map<Member.Id, Entry> entries, @Nullable LastDisruption last, Map<Request, String> requests) {
+        Map<Member.Id, Entry> entries,
+        @Nullable LastDisruption last,
+        Map<Request, String> requests,
+        Map<String, String> settled) {
+
+    static final Roster EMPTY = new Roster(Map.of(), null, Map.of(), Map.of());
 
     /** So many entries fit into an annotation. */
     static final int MAX_MEMBERS = 500;
@@ -42,6 +50,10 @@ public record Roster(
         public boolean isReleased() {
             return this == REMOVED || this == REPLACED;
         }
+
+        boolean isLeaving() {
+            return hasBegun() || isReleased();
+        }
     }
 
     /** An annotation with which an administrator names a member. The operator removes it when it has acted on it. */
@@ -60,10 +72,20 @@ public record Roster(
     /**
      * @param volumes the UIDs of the PVCs that are deleted with the member
      * @param incarnation one that must end, or empty
+     * @param storage the PVCs with which the member has joined
      */
-    public record Entry(Phase phase, List<String> volumes, String incarnation) {
-        static Entry of(Phase phase) {
-            return new Entry(phase, List.of(), "");
+    public record Entry(Phase phase, List<String> volumes, String incarnation, Storage storage) {
+
+        Entry withPhase(Phase next) {
+            return new Entry(next, volumes, incarnation, storage);
+        }
+
+        Entry withIncarnation(String ending) {
+            return new Entry(phase, volumes, ending, storage);
+        }
+
+        Entry withStorage(Storage current) {
+            return new Entry(phase, volumes, incarnation, storage.updatedWith(current));
         }
     }
 
@@ -97,9 +119,29 @@ public record Roster(
     /** Returns whether a disruption has begun and not ended. */
     public boolean isDisrupted() {
         return last != null
-                || entries.values().stream()
-                        .anyMatch(entry ->
-                                entry.phase().hasBegun() || entry.phase().isReleased());
+                || entries.values().stream().anyMatch(entry -> entry.phase().isLeaving());
+    }
+
+    boolean isDisrupted(String group) {
+        return (last != null && last.member().group().equals(group)) || hasLeavingMember(group);
+    }
+
+    boolean hasLeavingMember(String group) {
+        return phasesOf(group).anyMatch(Phase::isLeaving);
+    }
+
+    boolean hasJoiningMember(String group) {
+        return phasesOf(group).anyMatch(phase -> phase == Phase.JOINING);
+    }
+
+    private Stream<Phase> phasesOf(String group) {
+        return entries.entrySet().stream()
+                .filter(each -> each.getKey().group().equals(group))
+                .map(each -> each.getValue().phase());
+    }
+
+    boolean isSettledAt(String group, Optional<String> revision) {
+        return revision.isPresent() && revision.get().equals(settled.get(group));
     }
 
     boolean isRequested(Request request, Member member) {
@@ -110,16 +152,26 @@ public record Roster(
     Roster with(Member member, @Nullable Entry entry) {
         Map<Member.Id, Entry> changed = new LinkedHashMap<>(entries);
         changed.compute(member.id(), (id, before) -> entry);
-        return new Roster(changed, last, requests);
+        return new Roster(changed, last, requests, settled);
     }
 
     Roster withLast(@Nullable LastDisruption disruption) {
-        return new Roster(entries, disruption, requests);
+        return new Roster(entries, disruption, requests, settled);
+    }
+
+    Roster withRequests(Map<Request, String> current) {
+        return new Roster(entries, last, current, settled);
+    }
+
+    Roster withSettled(Map<String, String> revisions) {
+        Map<String, String> changed = new TreeMap<>(settled);
+        changed.putAll(revisions);
+        return new Roster(entries, last, requests, changed);
     }
 
     /** Removes a request if it names this member. */
     Roster consume(Request request, Member member) {
         Map<Request, String> remaining = new HashMap<>(requests);
-        return remaining.remove(request, member.id().name()) ? new Roster(entries, last, remaining) : this;
+        return remaining.remove(request, member.id().name()) ? withRequests(remaining) : this;
     }
 }

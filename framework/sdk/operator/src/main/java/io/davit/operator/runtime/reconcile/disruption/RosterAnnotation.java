@@ -21,16 +21,18 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Stores the {@link Roster} as JSON in the annotation {@code <operator>/member-state}. It includes the resource's UID, so
- * that a copied or restored resource does not continue the removals of the original.
+ * that a copied or restored resource neither continues the removals of the original, nor acts on the requests that
+ * were made for it.
  */
 public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<HasMetadata> resources) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -43,14 +45,10 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
 
     /** @throws Stalled if the annotation is malformed */
     Roster read(HasMetadata resource) {
-        Map<Roster.Request, String> requests = new HashMap<>();
-        for (Roster.Request request : Roster.Request.values()) {
-            Annotations.get(resource, request.annotation).ifPresent(name -> requests.put(request, name.strip()));
-        }
         try {
-            JsonNode json = MAPPER.readTree(Annotations.get(resource, key()).orElse("{}"));
+            JsonNode json = MAPPER.readTree(text(resource));
             if (!json.path("uid").asText().equals(resource.getMetadata().getUid())) {
-                return new Roster(Map.of(), null, requests);
+                return Roster.EMPTY;
             }
             Set<String> groups = plan.steps(Role.DESIRED)
                     .filter(plan::isGuarded)
@@ -67,7 +65,8 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
                                             .valueStream()
                                             .map(JsonNode::asText)
                                             .toList(),
-                                    each.path("incarnation").asText()));
+                                    each.path("incarnation").asText(),
+                                    new Storage(readStrings(each.path("storage")))));
                 }
             }
             JsonNode last = json.path("last");
@@ -80,7 +79,8 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
                                             ? Instant.parse(last.path("since").asText())
                                             : null)
                             : null,
-                    requests);
+                    requestsOf(resource),
+                    readStrings(json.path("settled")));
         } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
             throw new Stalled(
                     "MemberStateCorrupt",
@@ -89,7 +89,20 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
         }
     }
 
-    /** Stores the roster and removes the requests that it has consumed, in one write. */
+    String text(HasMetadata resource) {
+        return Annotations.get(resource, key()).orElse("{}");
+    }
+
+    /** Returns the requests in the annotations, including those that were made for another resource. */
+    static Map<Roster.Request, String> requestsOf(HasMetadata resource) {
+        Map<Roster.Request, String> requests = new EnumMap<>(Roster.Request.class);
+        for (Roster.Request request : Roster.Request.values()) {
+            Annotations.get(resource, request.annotation).ifPresent(name -> requests.put(request, name.strip()));
+        }
+        return requests;
+    }
+
+    /** Stores the roster and removes the requests that it does not have, in one write. */
     HasMetadata write(HasMetadata resource, Roster roster) {
         ObjectNode patch = MAPPER.createObjectNode();
         ObjectNode annotations = patch.putObject("metadata")
@@ -124,7 +137,9 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
             if (!entry.incarnation().isEmpty()) {
                 member.put("incarnation", entry.incarnation());
             }
+            writeStrings(entry.storage().uidsByName(), member, "storage");
         });
+        writeStrings(roster.settled(), json, "settled");
         if (roster.last() instanceof Roster.LastDisruption last) {
             ObjectNode node = writeId(last.member(), json.putObject("last"));
             if (last.slotSince() instanceof Instant since) {
@@ -132,6 +147,16 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
             }
         }
         return json.toString();
+    }
+
+    private static void writeStrings(Map<String, String> strings, ObjectNode json, String field) {
+        strings.forEach((key, value) -> json.withObjectProperty(field).put(key, value));
+    }
+
+    private static Map<String, String> readStrings(JsonNode json) {
+        Map<String, String> strings = new TreeMap<>();
+        json.forEachEntry((key, value) -> strings.put(key, value.asText()));
+        return strings;
     }
 
     private ObjectNode writeId(Member.Id id, ObjectNode json) {

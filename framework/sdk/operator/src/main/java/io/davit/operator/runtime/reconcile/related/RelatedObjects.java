@@ -82,8 +82,10 @@ public final class RelatedObjects {
         StepResult result = resolveReferences(Key.of(arguments.resource()), step, references, method);
         return switch (result) {
             case StepResult.Objects found -> Outcome.of(new StepResult.Objects(found.objects(), arguments.complete()));
-            case StepResult.Absent absent
-            when step.relatedAnnotation().required() -> new Outcome(absent, Report.of(absent.cause()));
+            case StepResult.Absent absent ->
+                new Outcome(
+                        new StepResult.Absent(absent.cause(), absent.others(), arguments.complete()),
+                        step.relatedAnnotation().required() ? Report.of(absent.cause()) : Report.EMPTY);
             default -> Outcome.of(result);
         };
     }

@@ -13,8 +13,6 @@ import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -57,10 +55,14 @@ public final class ArgumentResolver {
      * method waits with {@link Now#reached}.
      */
     public Outcome withArguments(Step step, StepScope scope, Body body) {
+        return withArguments(step, scope, Gates.ENFORCED, body);
+    }
+
+    public Outcome withArguments(Step step, StepScope scope, Gates gates, Body body) {
         Now now = Now.at(scope.now());
         Outcome outcome;
         try {
-            outcome = switch (resolve(step, scope, now)) {
+            outcome = switch (resolve(step, scope, gates, now)) {
                 case Arguments arguments -> body.run(arguments);
                 case Resolution.Blocked blocked -> blocked.outcome();
             };
@@ -72,15 +74,19 @@ public final class ArgumentResolver {
 
     /** @throws Exception from a {@code @Ready} method, or if an object is unreadable */
     public Resolution resolve(Step step, StepScope scope) throws Exception {
-        return resolve(step, scope, Now.at(scope.now()));
+        return resolve(step, scope, Gates.ENFORCED);
     }
 
-    private Resolution resolve(Step step, StepScope scope, Now now) throws Exception {
+    public Resolution resolve(Step step, StepScope scope, Gates gates) throws Exception {
+        return resolve(step, scope, gates, Now.at(scope.now()));
+    }
+
+    private Resolution resolve(Step step, StepScope scope, Gates gates, Now now) throws Exception {
         List<Object> values = new ArrayList<>(step.inputs().size());
         boolean complete = true;
         Problem heldBy = null;
         for (Input input : step.inputs()) {
-            switch (resolve(step, input, scope, now)) {
+            switch (resolve(step, input, scope, gates, now)) {
                 case Blocked blocked -> {
                     return new Resolution.Blocked(blocked.cause(), blocked.inherited());
                 }
@@ -99,9 +105,9 @@ public final class ArgumentResolver {
         return new Arguments(step, values, complete, heldBy);
     }
 
-    private Argument resolve(Step step, Input input, StepScope scope, Now now) throws Exception {
+    private Argument resolve(Step step, Input input, StepScope scope, Gates gates, Now now) throws Exception {
         return switch (input) {
-            case Input.Resource ignored -> new Resolved(scope.resource(), true);
+            case Input.Resource ignored -> new Resolved(scope.resource(), scope.hasCurrentSpec());
             case Input.Time ignored -> new Resolved(now, true);
             case Input.EventRecorderInput ignored -> new Resolved(events, true);
             case Input.Progress placeholder -> new Resolved(placeholder, true);
@@ -123,53 +129,83 @@ public final class ArgumentResolver {
                         : waitFor(step, "Waiting", task);
             case Input.Previous(Cardinality cardinality) ->
                 new Resolved(copy(scope.previousResultOf(step), cardinality), true);
-            case Input.Result result -> resolveResult(step, result, scope);
+            case Input.Result result -> resolveResult(step, result, scope, gates);
         };
     }
 
-    private Argument resolveResult(Step step, Input.Result input, StepScope scope) throws Exception {
-        Step source = plan.step(input.stepName());
-        boolean optional = input.cardinality() == Cardinality.OPTIONAL;
-        boolean required = !optional
-                || (source.role() == Role.RELATED && source.relatedAnnotation().required());
-        StepResult result = scope.resultOf(source.name());
-        if (result == null) {
-            return resolveItems(step, input, scope, scope.previousResultOf(source), true);
-        }
-        return switch (result) {
-            case StepResult.Objects present
-            when input.requiresReady() && present.procedure() instanceof Problem progress ->
-                new Blocked(progress, true);
-            case StepResult.Objects present -> resolveItems(step, input, scope, present.objects(), present.complete());
-            case StepResult.Value(Object value, boolean complete)
-            when optional ->
-                new Resolved(value instanceof Optional<?> wrapped ? wrapped : Optional.ofNullable(value), complete);
-            case StepResult.Value(Object value, boolean complete) ->
-                value == null ? waitFor(step, "Waiting", source.name()) : new Resolved(value, complete);
+    private Argument resolveResult(Step step, Input.Result input, StepScope scope, Gates gates) throws Exception {
+        return switch (scope.resultOf(input.stepName())) {
+            case null -> resolveItems(step, input, scope, previousResult(input, scope), true);
+            case StepResult.Objects present -> resolveObjects(step, input, scope, gates, present);
+            case StepResult.Value present -> resolveValue(step, input, present);
             case StepResult.Absent absent ->
-                required ? new Blocked(absent.cause(), false) : new Resolved(Optional.empty(), true);
-            case StepResult.HeldBack held
-            when required && repairs(step) ->
-                resolveItems(step, input, scope, held.objects(), false) instanceof Resolved live
-                        ? new ForRepair(live.value(), held.cause())
-                        : new Blocked(held.cause(), true);
-            case StepResult.Unknown unknown
-            when required && source.role() == Role.OBSERVED && step.role() == Role.DESIRED ->
-                new ForRepair(Done.INSTANCE, unknown.cause());
-            case StepResult.Unknown unknown
-            when required || input.requiresReady() -> new Blocked(unknown.cause(), true);
-            case StepResult.Unknown ignored -> {
-                List<?> previous = scope.previousResultOf(source);
-                yield new Resolved(copy(previous, Cardinality.OPTIONAL), !previous.isEmpty());
-            }
+                isRequired(input)
+                        ? new Blocked(absent.cause(), false)
+                        : new Resolved(Optional.empty(), absent.complete());
+            case StepResult.Unknown unknown ->
+                isRequired(input) || input.requiresReady()
+                        ? resolveUnknown(step, input, scope, gates, unknown)
+                        : lastKnown(previousResult(input, scope));
         };
     }
 
-    /** Returns whether a method recreates its missing objects while a change of its inputs is held back. A Job could act on that change. */
-    private boolean repairs(Step step) {
-        return step.role() == Role.DESIRED
-                && !step.kinds().contains(Job.class)
-                && (step.kinds().equals(List.of(Pod.class)) || plan.has(Role.GUARD) || plan.has(Role.OBSERVED));
+    private Argument resolveObjects(
+            Step step, Input.Result input, StepScope scope, Gates gates, StepResult.Objects present) throws Exception {
+        if (gates == Gates.ENFORCED && input.requiresReady() && present.procedure() instanceof Problem progress) {
+            return new Blocked(progress, true);
+        }
+        return resolveItems(
+                step,
+                gates == Gates.WAIVED ? withoutReadiness(input) : input,
+                scope,
+                present.objects(),
+                present.complete());
+    }
+
+    private static Argument resolveValue(Step step, Input.Result input, StepResult.Value present) {
+        Object value = present.value();
+        if (input.cardinality() == Cardinality.OPTIONAL) {
+            return new Resolved(value instanceof Optional<?> ? value : Optional.ofNullable(value), present.complete());
+        }
+        return value == null ? waitFor(step, "Waiting", input.stepName()) : new Resolved(value, present.complete());
+    }
+
+    private Argument resolveUnknown(
+            Step step, Input.Result input, StepScope scope, Gates gates, StepResult.Unknown unknown) throws Exception {
+        Blocked blocked = new Blocked(unknown.cause(), true);
+        Fallback fallback = gates == Gates.WAIVED ? Fallback.LIVE_OBJECTS : Fallback.of(plan, step, input, unknown);
+        if (fallback == Fallback.WAIT) {
+            return blocked;
+        }
+        List<?> existing = plan.step(input.stepName()).isVoid()
+                ? List.of(Done.INSTANCE)
+                : unknown instanceof StepResult.HeldBack held ? held.objects() : previousResult(input, scope);
+        if (fallback == Fallback.CREATE_ONLY) {
+            return resolveItems(step, input, scope, existing, false) instanceof Resolved live
+                    ? new ForRepair(live.value(), unknown.cause())
+                    : blocked;
+        }
+        return existing.isEmpty() && isRequired(input)
+                ? blocked
+                : resolveItems(step, withoutReadiness(input), scope, existing, false);
+    }
+
+    private Argument lastKnown(List<?> previous) {
+        return new Resolved(copy(previous, Cardinality.OPTIONAL), !previous.isEmpty());
+    }
+
+    private boolean isRequired(Input.Result input) {
+        Step source = plan.step(input.stepName());
+        return input.cardinality() != Cardinality.OPTIONAL
+                || (source.role() == Role.RELATED && source.relatedAnnotation().required());
+    }
+
+    private List<?> previousResult(Input.Result input, StepScope scope) {
+        return scope.previousResultOf(plan.step(input.stepName()));
+    }
+
+    private static Input.Result withoutReadiness(Input.Result input) {
+        return new Input.Result(input.stepName(), input.cardinality(), false);
     }
 
     private Argument resolveItems(Step step, Input.Result input, StepScope scope, List<?> items, boolean complete)

@@ -37,8 +37,13 @@ public sealed interface StepResult {
      * A referenced object does not exist. Only a {@code @Related} method has this result.
      *
      * @param others the referenced objects that do exist
+     * @param complete false if the reference may be wrong, because an input of its method was unknown
      */
-    record Absent(Problem cause, List<? extends HasMetadata> others) implements StepResult {}
+    record Absent(Problem cause, List<? extends HasMetadata> others, boolean complete) implements StepResult {
+        public Absent(Problem cause, List<? extends HasMetadata> others) {
+            this(cause, others, true);
+        }
+    }
 
     /** Nothing may be concluded about the result. The step at the root of the cause has reported it. */
     sealed interface Unknown extends StepResult {
@@ -48,7 +53,7 @@ public sealed interface StepResult {
     /** The method failed, waits, or could not be called. */
     record Unavailable(Problem cause) implements Unknown {}
 
-    /** A change was rejected or must wait. The objects that exist are still usable for repairs. */
+    /** The method failed, or its change was rejected or must wait. The objects that exist are still usable for repairs. */
     record HeldBack(Problem cause, List<? extends HasMetadata> objects) implements Unknown {}
 
     /**

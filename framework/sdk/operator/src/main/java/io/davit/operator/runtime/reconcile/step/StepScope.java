@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The resource of one reconciliation, and the results of the steps that have run. */
 public final class StepScope {
     private final HasMetadata resource;
+    private final boolean currentSpec;
     private final Instant now;
     private final Function<Step, List<?>> previousResults;
     private final Map<String, StepResult> results = new HashMap<>();
@@ -26,13 +27,23 @@ public final class StepScope {
      * @param previousResults looks up a method's live objects, or its last return value
      */
     public StepScope(HasMetadata resource, Instant now, Function<Step, List<?>> previousResults) {
+        this(resource, true, now, previousResults);
+    }
+
+    /** @param currentSpec false if the resource has its last accepted spec, in place of one that was rejected */
+    public StepScope(HasMetadata resource, boolean currentSpec, Instant now, Function<Step, List<?>> previousResults) {
         this.resource = resource;
+        this.currentSpec = currentSpec;
         this.now = now;
         this.previousResults = previousResults;
     }
 
     public HasMetadata resource() {
         return resource;
+    }
+
+    public boolean hasCurrentSpec() {
+        return currentSpec;
     }
 
     public Instant now() {

@@ -6,6 +6,7 @@ import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Failure;
+import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepScope;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +80,8 @@ public final class Tasks {
         if (!task.needsArguments(decision)) {
             return task.outcome(decision, resource);
         }
-        return resolver.withArguments(step, scope, arguments -> {
+        Gates gates = hasBegun(decision) ? Gates.EXCEPT_PROCEDURES : Gates.ENFORCED;
+        return resolver.withArguments(step, scope, gates, arguments -> {
             if (decision.facts().stored() == null) {
                 firstRunCheck.accept(resource);
             }
@@ -91,11 +94,23 @@ public final class Tasks {
         });
     }
 
-    /** Returns whether an attempt is running or about to start. */
-    public boolean isActive() {
-        return decisions.values().stream()
-                .anyMatch(each ->
-                        each.transition().startsAttempt() || each.facts().call() instanceof CallState.Active);
+    /**
+     * Returns whether a task is under way, also between two attempts.
+     *
+     * @param waitsForMembers selects the tasks whose next attempt cannot start until the members have changed
+     */
+    public boolean isAnyUnderWay(Predicate<String> waitsForMembers) {
+        return decisions.entrySet().stream()
+                .anyMatch(each -> isActive(each.getValue())
+                        || (hasBegun(each.getValue()) && !waitsForMembers.test(each.getKey())));
+    }
+
+    private static boolean isActive(TaskMethod.Decision decision) {
+        return decision.transition().startsAttempt() || decision.facts().call() instanceof CallState.Active;
+    }
+
+    private static boolean hasBegun(TaskMethod.Decision decision) {
+        return decision.record().filter(record -> !record.isFinished()).isPresent();
     }
 
     public List<Condition> conditions() {

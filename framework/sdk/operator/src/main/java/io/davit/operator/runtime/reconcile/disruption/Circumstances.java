@@ -1,0 +1,11 @@
+package io.davit.operator.runtime.reconcile.disruption;
+
+import java.util.Map;
+
+/**
+ * What a {@link Procedure} must know besides its members.
+ *
+ * @param busy whether a task, or a call that acts on an observation, is under way
+ * @param revisions the desired revision of each group whose method has returned
+ */
+public record Circumstances(boolean busy, Deadlocks deadlocks, Map<String, String> revisions) {}

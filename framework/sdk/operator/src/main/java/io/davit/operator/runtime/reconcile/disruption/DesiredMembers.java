@@ -1,0 +1,68 @@
+package io.davit.operator.runtime.reconcile.disruption;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Digest;
+import io.davit.operator.runtime.apply.DesiredObject;
+import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a guarded method has asked for in one reconciliation.
+ *
+ * @param arguments those of the call; null if the method has not returned, so that nothing is known
+ * @param applied whether the API server has accepted the changes that disrupt nothing
+ */
+record DesiredMembers(@Nullable Arguments arguments, Map<Key, Item> items, boolean applied) {
+    static final DesiredMembers UNKNOWN = new DesiredMembers(null, Map.of(), false);
+
+    /** @param stamped the object with its revision, if it is a member itself */
+    record Item(DesiredObject<?> desired, HasMetadata stamped) {
+        DesiredObject<?> basedOn(@Nullable HasMetadata live) {
+            return desired.basedOn(live, stamped);
+        }
+    }
+
+    boolean isKnown() {
+        return arguments != null;
+    }
+
+    /** Returns whether the method was called with all of its inputs. */
+    boolean isComplete() {
+        return arguments != null && arguments.complete();
+    }
+
+    /** Returns whether the method may change existing objects, and not just create missing ones. */
+    boolean permitsUpdates() {
+        return arguments != null && arguments.heldBy() == null;
+    }
+
+    DesiredMembers withOutcome(Outcome outcome) {
+        return new DesiredMembers(arguments, items, outcome.result() instanceof StepResult.Objects);
+    }
+
+    /** Returns a digest of the objects' names, specs and configuration; empty if they are unknown. */
+    Optional<String> revision(ApiClient api, String operatorName) {
+        if (!isKnown()) {
+            return Optional.empty();
+        }
+        ObjectNode content = JsonNodeFactory.instance.objectNode();
+        items.forEach((key, item) -> {
+            ObjectNode object = api.tree(item.desired().object());
+            content.putArray(key.toString())
+                    .add(object.withObjectProperty("spec"))
+                    .add(object.at("/metadata/annotations")
+                            .path(operatorName + "/checksum")
+                            .asText());
+        });
+        return Optional.of(HexFormat.of().toHexDigits(Digest.compute(content)));
+    }
+}

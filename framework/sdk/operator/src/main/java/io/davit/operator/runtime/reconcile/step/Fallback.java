@@ -1,0 +1,82 @@
+package io.davit.operator.runtime.reconcile.step;
+
+import io.davit.operator.plan.Input;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Shape.Cardinality;
+import io.davit.operator.plan.Step;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.List;
+import java.util.Set;
+
+/** What becomes of a method while a result that it requires is unknown. */
+enum Fallback {
+    /** The method is not called. */
+    WAIT,
+
+    /** The method creates its missing objects, and updates none. */
+    CREATE_ONLY,
+
+    /** The method receives the live objects, because it must keep up with the running system, as for a failover. */
+    LIVE_OBJECTS;
+
+    private static final Set<Class<?>> WORKLOAD_KINDS = Set.of(
+            Pod.class,
+            Job.class,
+            CronJob.class,
+            Deployment.class,
+            ReplicaSet.class,
+            StatefulSet.class,
+            DaemonSet.class);
+
+    static Fallback of(OperatorPlan plan, Step step, Input.Result input, StepResult.Unknown result) {
+        Step source = plan.step(input.stepName());
+        if (source.role() == Role.OBSERVED) {
+            return step.role() == Role.DESIRED ? CREATE_ONLY : WAIT;
+        }
+        // An object that publishes a decision, such as a Service for the primary, may be about to change.
+        boolean usable = source.role() == Role.DESIRED && !actsOnObservation(plan, source);
+        if (usable && !input.requiresReady() && followsRunningSystem(plan, step)) {
+            return LIVE_OBJECTS;
+        }
+        return result instanceof StepResult.HeldBack
+                        && input.cardinality() != Cardinality.OPTIONAL
+                        && repairs(plan, step)
+                ? CREATE_ONLY
+                : WAIT;
+    }
+
+    private static boolean followsRunningSystem(OperatorPlan plan, Step step) {
+        return switch (step.role()) {
+            case OBSERVED, GUARD, JOIN -> true;
+            case RELATED -> plan.managesRunningSystem();
+            default -> actsOnObservation(plan, step);
+        };
+    }
+
+    /** A workload's method is excluded, because it rolls out the spec, which must wait for its inputs. */
+    private static boolean actsOnObservation(OperatorPlan plan, Step step) {
+        boolean acts = switch (step.role()) {
+            case EXTERNAL, PARTIAL -> true;
+            case DESIRED -> step.kinds().stream().noneMatch(WORKLOAD_KINDS::contains);
+            default -> false;
+        };
+        return acts
+                && step.inputStepNames()
+                        .map(plan::step)
+                        .anyMatch(source -> source.role() == Role.OBSERVED || actsOnObservation(plan, source));
+    }
+
+    /** A Job could act on the change that is held back. */
+    private static boolean repairs(OperatorPlan plan, Step step) {
+        return step.role() == Role.DESIRED
+                && !step.kinds().contains(Job.class)
+                && (step.kinds().equals(List.of(Pod.class)) || plan.managesRunningSystem());
+    }
+}

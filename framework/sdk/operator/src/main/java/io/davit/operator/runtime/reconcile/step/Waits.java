@@ -1,0 +1,49 @@
+package io.davit.operator.runtime.reconcile.step;
+
+import io.davit.operator.plan.Input;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Step;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the methods for which a method waits in one reconciliation. */
+public record Waits(OperatorPlan plan, StepScope scope) {
+
+    /** Returns the methods without a result on which it depends, and those whose guarded procedure must end first. */
+    public Set<Step> of(Step step) {
+        Set<Step> awaited = new LinkedHashSet<>();
+        collect(step, awaited);
+        return awaited;
+    }
+
+    /** Returns whether an input of the method has no result until a guarded procedure has ended. */
+    public boolean hasInputBehindProcedure(Step step) {
+        return unknownInputsOf(step).flatMap(source -> of(source).stream()).anyMatch(this::hasProcedure);
+    }
+
+    private void collect(Step step, Set<Step> awaited) {
+        for (Input input : step.inputs()) {
+            if (input instanceof Input.Result result
+                    && result.requiresReady()
+                    && hasProcedure(plan.step(result.stepName()))) {
+                awaited.add(plan.step(result.stepName()));
+            }
+        }
+        for (Step source : unknownInputsOf(step).toList()) {
+            if (awaited.add(source)) {
+                collect(source, awaited);
+            }
+        }
+    }
+
+    private Stream<Step> unknownInputsOf(Step step) {
+        return step.inputStepNames()
+                .filter(name -> scope.resultOf(name) instanceof StepResult.Unknown)
+                .map(plan::step);
+    }
+
+    private boolean hasProcedure(Step step) {
+        return scope.resultOf(step.name()) instanceof StepResult.Objects result && result.procedure() != null;
+    }
+}

@@ -1,0 +1,112 @@
+package io.davit.test.controllers.members;
+
+import io.davit.await.Await;
+import io.davit.test.OperatorTest;
+import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.test.context.ContextConfiguration;
+
+/** Runs all operators of {@link Quorum}s in one application, and gives each test an empty namespace. */
+@OperatorTest
+@Tag("slow")
+@ContextConfiguration(classes = QuorumTests.Application.class)
+abstract class QuorumTests {
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @Import({
+        QuorumOperators.Database.class,
+        QuorumOperators.OfStatefulSet.class,
+        QuorumOperators.OfPods.class,
+        QuorumOperators.OfWorkloads.class,
+        QuorumOperators.Stepwise.class,
+        QuorumOperators.Draining.class,
+        QuorumOperators.Autoscaled.class,
+        CombinedOperators.Script.class,
+        CombinedOperators.Compacted.class,
+        CombinedOperators.BackedUp.class,
+        CombinedOperators.Tiers.class,
+        CombinedOperators.Failover.class,
+        CombinedOperators.Configured.class,
+        CombinedOperators.Guessing.class,
+        CombinedOperators.SinglePod.class
+    })
+    static class Application {}
+
+    static final String BAD_IMAGE = "registry.invalid/db:2";
+
+    KubernetesClient client;
+    TestCluster cluster;
+
+    @BeforeEach
+    void connect(TestCluster testCluster, KubernetesClient administrator) {
+        client = administrator;
+        cluster = testCluster;
+    }
+
+    @AfterEach
+    void deleteResources() {
+        for (Class<? extends HasMetadata> kind :
+                List.of(Quorum.class, StatefulSet.class, Pod.class, PersistentVolumeClaim.class)) {
+            List<? extends HasMetadata> objects = cluster.list(kind);
+            objects.forEach(object -> client.resource(object).delete());
+            objects.forEach(cluster::awaitDeleted);
+        }
+    }
+
+    Quorum apply(String operator, int replicas, String image) {
+        return cluster.apply(Quorum.of(operator, "a", replicas, image));
+    }
+
+    void request(String annotation, String member) {
+        client.resource(cluster.get(Quorum.class, "a"))
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}}".formatted(annotation, member));
+    }
+
+    List<String> images() {
+        return cluster.list(Pod.class).stream()
+                .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
+                .toList();
+    }
+
+    List<String> uids(Class<? extends HasMetadata> kind) {
+        return cluster.list(kind).stream()
+                .map(each -> each.getMetadata().getUid())
+                .toList();
+    }
+
+    void awaitMessage(Quorum quorum, String part) {
+        awaitUntil(() -> cluster.awaitReason(quorum, "Progressing").getMessage().contains(part));
+    }
+
+    void awaitWarning(String reason, String part) {
+        String uid = cluster.get(Quorum.class, "a").getMetadata().getUid();
+        awaitUntil(() -> cluster.list(Event.class).stream()
+                .filter(event -> uid.equals(event.getInvolvedObject().getUid())
+                        && event.getType().equals("Warning"))
+                .anyMatch(event ->
+                        event.getReason().equals(reason) && event.getMessage().contains(part)));
+    }
+
+    static void awaitUntil(BooleanSupplier condition) {
+        Await.atMost(Duration.ofSeconds(30)).until(condition::getAsBoolean);
+    }
+}
