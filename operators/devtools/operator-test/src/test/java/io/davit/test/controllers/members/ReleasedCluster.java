@@ -1,0 +1,89 @@
+package io.davit.test.controllers.members;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.security.StaticToken;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import io.davit.registry.request.Caller;
+import io.davit.storage.Store;
+import io.davit.test.TestControllers;
+import io.davit.test.TestNodes;
+import io.davit.test.controllers.ControlPlaneOfTests;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.List;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
+
+/** A cluster with one simulated node, on a store that may already have objects. */
+final class ReleasedCluster implements AutoCloseable {
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Application {}
+
+    final KubernetesClient client;
+    private final DavitServer server;
+    private final TestControllers.Running controllers;
+
+    ReleasedCluster(Store store) {
+        Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+        server = DavitServer.start(DavitServerOptions.of(store, keyring)
+                .withServiceAccounts()
+                .withTokens(List.of(new StaticToken("admin", Caller.of("admin", "system:masters")))));
+        client = new KubernetesClientBuilder()
+                .withConfig(config())
+                .withKubernetesSerialization(new KubernetesJson().serialization())
+                .build();
+        controllers =
+                new ControlPlaneOfTests().start(config(), new TestNodes(1, ""), new OperatorClock(Clock.systemUTC()));
+    }
+
+    ConfigurableApplicationContext startOperators(QuorumOperators.Database database) {
+        return new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .properties("davit.operator.max-concurrent-disruptions=100")
+                .initializers(context -> {
+                    GenericApplicationContext beans = (GenericApplicationContext) context;
+                    beans.registerBean(Config.class, this::config);
+                    beans.registerBean(QuorumOperators.Database.class, () -> database);
+                    beans.registerBean(QuorumOperators.OfStatefulSet.class);
+                    beans.registerBean(QuorumOperators.OfPods.class);
+                    beans.registerBean(QuorumOperators.OfWorkloads.class);
+                })
+                .run();
+    }
+
+    private Config config() {
+        return new ConfigBuilder(Config.empty())
+                .withMasterUrl(server.url().toString())
+                .withCaCertData(Base64.getEncoder()
+                        .encodeToString(Pem.certificates(
+                                        List.of(server.options().keyring().authority()))
+                                .getBytes(US_ASCII)))
+                .withOauthToken("admin")
+                .withNamespace("default")
+                .build();
+    }
+
+    @Override
+    public void close() {
+        controllers.close();
+        client.close();
+        server.close();
+    }
+}
