@@ -72,6 +72,13 @@ public @interface Operator {
     boolean orderedTeardown() default false;
 
     /**
+     * Whether the status gets {@code observedGeneration} and the conditions {@code Ready}, {@code Reconciling} and {@code
+     * Stalled}. Turn this off to keep a status that is already published. It then has only what the {@link Reported}
+     * methods return, and problems are recorded as Events. Such an operator cannot have a {@link Task}.
+     */
+    boolean standardConditions() default true;
+
+    /**
      * The field managers of the implementation that this operator replaces, such as {@code greetingreconciler}. The
      * operator takes over their fields in the status of its resources and in the objects that it adopts, and removes
      * those that it does not set. {@code kubectl get --show-managed-fields -o yaml} shows the names.

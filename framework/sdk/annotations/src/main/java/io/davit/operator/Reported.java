@@ -7,11 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method that returns the resource's status, or a {@code Condition} to set in addition to {@code Ready}. An
- * empty {@code Optional} leaves the status unchanged.
+ * Marks a method that returns the resource's status, or conditions. An empty {@code Optional} leaves the status unchanged.
  *
- * <p>The framework adds the {@code Ready}, {@code Reconciling} and {@code Stalled} conditions and {@code
- * observedGeneration}.
+ * <p>A condition is a fabric8 {@code Condition}, or of the class that the status has in its field {@code conditions}. The
+ * framework sets its {@code lastTransitionTime} and {@code observedGeneration}, and adds the {@linkplain
+ * Operator#standardConditions standard conditions}. To report why another method has no result, take its {@link Outcome}.
  */
 @Documented
 @Target(ElementType.METHOD)

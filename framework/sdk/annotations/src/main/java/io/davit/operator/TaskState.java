@@ -5,6 +5,7 @@ import java.util.Optional;
 
 /**
  * The state of a {@link Task}, for a parameter named after it. It is available whether or not the task has finished.
+ * To learn whether the current run has succeeded, take an {@link Outcome} instead.
  *
  * @param <S> the task's return type
  * @param status the latest status

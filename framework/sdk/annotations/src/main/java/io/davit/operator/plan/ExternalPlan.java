@@ -2,6 +2,7 @@ package io.davit.operator.plan;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.Type;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,7 +34,9 @@ public final class ExternalPlan {
         step.inputStepNames()
                 .filter(cleanupDependencyNames::add)
                 .map(plan::step)
-                .filter(source -> source.role() == Role.RELATED || source.role() == Role.EXTERNAL)
+                .filter(source -> source.role() == Role.RELATED
+                        || source.role() == Role.DERIVED
+                        || source.role() == Role.EXTERNAL)
                 .forEach(this::collectCleanupDependencies);
     }
 
@@ -89,8 +92,16 @@ public final class ExternalPlan {
     public boolean marksResources() {
         return !plan.selector().isEmpty()
                 && (plan.needsFinalizer()
+                        || withdrawsConditions()
                         || (!plan.releasesResourcesLeavingSelector()
                                 && plan.steps(Role.DESIRED).anyMatch(plan::hasOwnerReference)));
+    }
+
+    /** Returns whether the standard conditions are removed from a resource that leaves the selector. */
+    public boolean withdrawsConditions() {
+        return plan.hasFormerImplementation()
+                && plan.writesStandardConditions()
+                && CustomResource.class.isAssignableFrom(plan.resource());
     }
 
     public boolean storesResult(Step step) {

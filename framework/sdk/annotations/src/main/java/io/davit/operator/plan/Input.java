@@ -18,6 +18,9 @@ public sealed interface Input {
     /** The state of the task with this name. */
     record TaskStateInput(String stepName) implements Input {}
 
+    /** The result of another method, or why it has none. */
+    record OutcomeInput(Result result) implements Input {}
+
     /** The Event recorder. */
     record EventRecorderInput() implements Input {}
 

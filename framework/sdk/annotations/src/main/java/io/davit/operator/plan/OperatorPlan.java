@@ -120,6 +120,22 @@ public record OperatorPlan(
         return group.contains(".") && !group.equals(HasMetadata.getGroup(resource));
     }
 
+    /** Returns whether the operator adds its own conditions and {@code observedGeneration} to the status. */
+    public boolean writesStandardConditions() {
+        return writesStandardConditions(type);
+    }
+
+    static boolean writesStandardConditions(Class<?> operator) {
+        return findOperatorAnnotation(operator)
+                .map(Operator::standardConditions)
+                .orElse(true);
+    }
+
+    /** Returns whether the operator replaces another implementation, to which a resource may move back. */
+    public boolean hasFormerImplementation() {
+        return !formerFinalizers().isEmpty() || !formerFieldManagers().isEmpty();
+    }
+
     public boolean hasOrderedTeardown() {
         return findOperatorAnnotation(type).filter(Operator::orderedTeardown).isPresent();
     }
@@ -127,8 +143,7 @@ public record OperatorPlan(
     /** Returns whether a resource that leaves the selector is left as it is. */
     public boolean releasesResourcesLeavingSelector() {
         return findOperatorAnnotation(type).filter(Operator::releaseUnselected).isPresent()
-                || !formerFinalizers().isEmpty()
-                || !formerFieldManagers().isEmpty();
+                || hasFormerImplementation();
     }
 
     /** Returns whether the resource is namespaced. */

@@ -8,8 +8,10 @@ import io.davit.operator.Events;
 import io.davit.operator.ExternalIdentity;
 import io.davit.operator.Now;
 import io.davit.operator.Operator;
+import io.davit.operator.Outcome;
 import io.davit.operator.Progress;
 import io.davit.operator.Ready;
+import io.davit.operator.RestartOnChange;
 import io.davit.operator.TaskContext;
 import io.davit.operator.TaskState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -249,7 +251,14 @@ final class PlanReader {
             }
             return new Input.TaskStateInput(parameter.getName());
         }
-        if (!ClassUtils.isAssignable(expectedShape.type(), shape.type())) {
+        if (parameter.getType() == Outcome.class
+                && (source.equals(method)
+                        || roleOf(method) == Role.READY
+                        || roleOf(method) == Role.CLEANUP
+                        || parameter.isAnnotationPresent(RestartOnChange.class))) {
+            errors.add("%s cannot take '%s' as an Outcome; take the result itself"
+                    .formatted(qualifiedName(method), parameter.getName()));
+        } else if (!ClassUtils.isAssignable(expectedShape.type(), shape.type())) {
             errors.add("%s: '%s' is a %s, not a %s"
                     .formatted(
                             qualifiedName(method),
@@ -270,13 +279,17 @@ final class PlanReader {
         } else {
             validateResultParameter(method, parameter, expectedShape, shape);
         }
+        Input.Result result = new Input.Result(
+                parameter.getName(), expectedShape.cardinality(), parameter.isAnnotationPresent(Ready.class));
+        if (parameter.getType() == Outcome.class) {
+            return new Input.OutcomeInput(result);
+        }
         if (roleOf(method) == Role.OBSERVED
                 && roleOf(source) == Role.DESIRED
                 && !parameter.isAnnotationPresent(Ready.class)) {
             return new Input.Live(parameter.getName(), expectedShape.cardinality());
         }
-        return new Input.Result(
-                parameter.getName(), expectedShape.cardinality(), parameter.isAnnotationPresent(Ready.class));
+        return result;
     }
 
     /** Returns whether the type argument of the {@code Admission} parameter matches the method's resource parameter. */

@@ -4,6 +4,7 @@ import io.davit.operator.BeforeDisruption;
 import io.davit.operator.Check;
 import io.davit.operator.Cleanup;
 import io.davit.operator.Defaults;
+import io.davit.operator.Derived;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.Join;
@@ -23,6 +24,7 @@ public enum Role {
     DEFAULTS(Defaults.class),
     CHECK(Check.class),
     RELATED(Related.class),
+    DERIVED(Derived.class),
     DESIRED(Desired.class),
     /** A {@code @Desired} method with {@code partial = true}, whose objects are not dependents. */
     PARTIAL(Desired.class),
@@ -61,7 +63,7 @@ public enum Role {
 
     /** Returns whether other methods may take the result as a parameter. */
     boolean hasInjectableResult() {
-        return hasObjects() || this == OBSERVED || this == EXTERNAL || this == TASK;
+        return hasObjects() || this == DERIVED || this == OBSERVED || this == EXTERNAL || this == TASK;
     }
 
     /** Returns whether the method returns or references Kubernetes objects. */

@@ -1,6 +1,7 @@
 package io.davit.operator.plan;
 
 import io.davit.operator.Admission;
+import io.davit.operator.Outcome;
 import io.davit.operator.Progress;
 import io.davit.operator.Ref;
 import io.davit.operator.Selection;
@@ -39,6 +40,9 @@ public record Shape(Cardinality cardinality, Class<?> type) {
             return new Shape(Cardinality.ONE, container);
         }
         ResolvableType argument = type.getGeneric(0);
+        if (container == Outcome.class) {
+            return of(argument);
+        }
         if (container == Optional.class) {
             return new Shape(Cardinality.OPTIONAL, of(argument).type());
         }

@@ -137,6 +137,7 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
     public Stream<String> inputStepNames() {
         return inputs.stream().flatMap(input -> switch (input) {
             case Input.Result stepInput -> Stream.of(stepInput.stepName());
+            case Input.OutcomeInput outcome -> Stream.of(outcome.result().stepName());
             case Input.TaskStateInput stepInput -> Stream.of(stepInput.stepName());
             default -> Stream.empty();
         });

@@ -1,7 +1,9 @@
 package io.davit.operator.plan;
 
+import io.davit.operator.Outcome;
 import io.davit.operator.Ready;
-import io.fabric8.kubernetes.api.model.Condition;
+import io.davit.operator.Ref;
+import io.davit.operator.Selection;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.Parameter;
@@ -28,6 +30,7 @@ final class StepValidator {
     private final List<Step> steps;
     private final List<String> errors;
     private final ResultValidator resultValidator;
+    private final StatusClass statusClass;
 
     StepValidator(
             Class<?> operatorClass, Class<? extends HasMetadata> resourceType, List<Step> steps, List<String> errors) {
@@ -35,6 +38,7 @@ final class StepValidator {
         this.resourceType = resourceType;
         this.steps = steps;
         this.errors = errors;
+        this.statusClass = StatusClass.of(resourceType);
         this.resultValidator = new ResultValidator(operatorClass, steps, errors);
     }
 
@@ -57,7 +61,10 @@ final class StepValidator {
         }
         requireAtMostOne(Role.TASK, step -> !step.isVoid(), "the status");
         requireAtMostOne(Role.DEFAULTS, step -> true, "@Defaults");
-        requireAtMostOne(Role.REPORTED, step -> step.resultShape().type() != Condition.class, "the status");
+        requireAtMostOne(Role.REPORTED, step -> !statusClass.isConditionOf(step), "the status");
+        if (!OperatorPlan.writesStandardConditions(operatorClass)) {
+            steps.forEach(this::validateWithoutStandardConditions);
+        }
     }
 
     private void validate(Step step) {
@@ -68,6 +75,7 @@ final class StepValidator {
             }
             case CHECK -> requireOnlyResourceParameter(step);
             case RELATED -> resultValidator.validateRelated(step);
+            case DERIVED -> validateDerived(step);
             case DESIRED, PARTIAL -> {
                 resultValidator.validateDesired(step);
                 validateComponentName(step);
@@ -75,7 +83,7 @@ final class StepValidator {
             case READY -> resultValidator.validateReadiness(step);
 
             case REPORTED -> {
-                if (step.resultShape().type() != Condition.class) {
+                if (!statusClass.isConditionOf(step)) {
                     validateReturnType(step, STATUS_TYPE_ARGUMENT_INDEX, "the status or a Condition");
                 }
             }
@@ -85,6 +93,44 @@ final class StepValidator {
         new SideEffectValidator(operatorClass, resourceType, steps, errors).validate(step);
         IntStream.range(0, step.method().getParameterCount()).forEach(index -> validateReadyParameter(step, index));
         resultValidator.validateRestartOnChange(step);
+    }
+
+    private void validateDerived(Step step) {
+        Class<?> returned = step.method().getReturnType();
+        if (returned == void.class
+                || returned == Outcome.class
+                || returned == Selection.class
+                || returned == Ref.class
+                || AsyncResults.isAwaitable(returned)
+                || AsyncResults.isUnsupported(returned)) {
+            errors.add("%s returns %s; return a value, such as a record"
+                    .formatted(qualifiedName(step), returned.getSimpleName()));
+        }
+        if (step.hasPreviousResultParameter()) {
+            errors.add(qualifiedName(step) + " takes its own result, but a derived value is never stored");
+        }
+        step.inputStepNames()
+                .filter(name -> hasRole(name, Role.OBSERVED))
+                .forEach(name -> errors.add(
+                        "%s takes the observation '%s', which is repeated within a reconcile; compute the value there"
+                                .formatted(qualifiedName(step), name)));
+    }
+
+    private void validateWithoutStandardConditions(Step step) {
+        if (step.role() == Role.TASK) {
+            errors.add(
+                    qualifiedName(step)
+                            + " stores its outcome in conditions, which standardConditions = false rules out; use an @External method or a Job");
+        } else if (step.role() == Role.REPORTED
+                && statusClass.isConditionOf(step)
+                && statusClass.conditionType() == null) {
+            errors.add("%s returns a condition, but the status of %s has no field 'conditions'; declare it"
+                    .formatted(qualifiedName(step), resourceType.getSimpleName()));
+        }
+    }
+
+    private boolean hasRole(String method, Role role) {
+        return steps.stream().anyMatch(step -> step.name().equals(method) && step.role() == role);
     }
 
     private void requireOnlyResourceParameter(Step step) {
@@ -138,6 +184,9 @@ final class StepValidator {
                         Shape.of(ResolvableType.forMethodParameter(step.method(), index, operatorClass))
                                 .type())) {
             errors.add("%s: @Ready applies only to Kubernetes objects, not to '%s'"
+                    .formatted(qualifiedName(step), parameter.getName()));
+        } else if (parameter.isAnnotationPresent(Ready.class) && hasRole(parameter.getName(), Role.DERIVED)) {
+            errors.add("%s: @Ready does not apply to the derived value '%s'; put it on a parameter of that method"
                     .formatted(qualifiedName(step), parameter.getName()));
         }
     }

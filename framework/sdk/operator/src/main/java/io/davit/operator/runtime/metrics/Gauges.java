@@ -24,9 +24,13 @@ public final class Gauges implements AutoCloseable {
      */
     public <T> void register(
             String name, String description, String tag, String value, T source, ToDoubleFunction<T> valueFunction) {
+        this.register(name, description, Tags.of(tag, value), source, valueFunction);
+    }
+
+    public <T> void register(String name, String description, Tags own, T source, ToDoubleFunction<T> valueFunction) {
         gauges.add(Gauge.builder(name, source, valueFunction)
                 .description(description)
-                .tags(tags.and(tag, value))
+                .tags(tags.and(own))
                 .register(registry));
     }
 

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last spec of a resource that passed the checks. It is kept only in memory, because whoever can edit the resource
- * could forge a stored one, and so get around admission.
+ * The last spec of a resource that passed the checks. It outlasts the process only if the operator keeps an encrypted copy
+ * for its cleanup. Whoever can edit the resource could forge a plain one, and so get around admission.
  */
 final class LastAcceptedSpec {
     private @Nullable Object spec;
@@ -17,6 +17,10 @@ final class LastAcceptedSpec {
         if (accepted instanceof CustomResource<?, ?> custom) {
             spec = custom.getSpec();
         }
+    }
+
+    boolean isKnown() {
+        return spec != null;
     }
 
     /** Returns a copy of the resource with that spec, if one is known. */

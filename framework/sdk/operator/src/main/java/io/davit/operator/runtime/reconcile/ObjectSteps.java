@@ -49,6 +49,7 @@ record ObjectSteps(
         return switch (step.role()) {
             case RELATED ->
                 related.resolve(arguments, invoker.callForValue(arguments, scope), invoker.qualifiedName(step));
+            case DERIVED -> invoker.compute(arguments, scope);
             case DESIRED -> runDesired(arguments, scope, owner, round);
             case PARTIAL -> partial.run(arguments, scope);
             default -> throw new IllegalArgumentException(step + " has no objects");

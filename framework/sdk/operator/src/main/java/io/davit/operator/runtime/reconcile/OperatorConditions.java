@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /** An operator keeps the proof of its state and the tasks of all of its releases, and shares {@code Ready} with other operators. */
-record OperatorConditions(String operatorName, Set<String> formerManagers, String stateConditionType)
+record OperatorConditions(
+        String operatorName, Set<String> formerManagers, String stateConditionType, boolean writesStandardConditions)
         implements ConditionPolicy {
 
     @Override
@@ -24,8 +25,13 @@ record OperatorConditions(String operatorName, Set<String> formerManagers, Strin
 
     @Override
     public boolean sharesReadiness(StatusManagers managers) {
-        return managers.hasOtherThan(operatorName)
-                && managers.appliersOf("Ready")
-                        .anyMatch(manager -> !manager.equals(operatorName) && !formerManagers.contains(manager));
+        return writesStandardConditions
+                && managers.hasOtherThan(operatorName)
+                && managers.appliersOf("Ready").anyMatch(this::isForeign);
+    }
+
+    @Override
+    public boolean isForeign(String manager) {
+        return !manager.equals(operatorName) && !formerManagers.contains(manager);
     }
 }

@@ -167,7 +167,10 @@ final class OperatorFactory {
                 plan.name(),
                 ownership::takeOverStatusFields,
                 new OperatorConditions(
-                        plan.name(), plan.formerFieldManagers(), new StateCondition(stateAnnotation).type()),
+                        plan.name(),
+                        plan.formerFieldManagers(),
+                        new StateCondition(stateAnnotation).type(),
+                        plan.writesStandardConditions()),
                 plan.steps(Role.TASK).flatMap(TaskCondition::conditionTypes).collect(Collectors.toSet()));
 
         this.finalizer = new Finalizer(api, plan.name(), plan.formerFinalizers());
@@ -187,8 +190,12 @@ final class OperatorFactory {
         ObservationRegistry tracing = shared.telemetry().observations();
         ObjectSteps objects = newObjectSteps();
         ResourceStates states = new ResourceStates();
-        ResultReporter reporter =
-                new ResultReporter(plan.name(), new Explanations(), shared.eventRecorder(), statusWriter);
+        ResultReporter reporter = new ResultReporter(
+                plan.name(),
+                new Explanations(),
+                shared.eventRecorder(),
+                statusWriter,
+                new ResourceMeters(plan.name(), shared.telemetry()));
         Reconciliation reconciliation = new Reconciliation(
                 plan,
                 new Preparation(plan, checks, finalizer, calls),
@@ -352,6 +359,7 @@ final class OperatorFactory {
     }
 
     private UnwatchedResources newUnwatchedResources() {
-        return new UnwatchedResources(plan, api, caches.resources(), dependents, finalizer);
+        return new UnwatchedResources(
+                plan, api, caches.resources(), dependents, finalizer, new Installation(plan, api));
     }
 }

@@ -70,6 +70,9 @@ record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, Ba
 
     /** The checks run again, because they may have rejected something other than the spec. */
     private @Nullable HasMetadata withLastAcceptedSpec(HasMetadata rejected, MethodStates states) {
+        if (plan.managesRunningSystem() && !states.acceptedSpec().isKnown()) {
+            states.external().copies().withLastValidSpec(rejected).ifPresent(states.acceptedSpec()::remember);
+        }
         return states.acceptedSpec().applyTo(rejected).map(checks::evaluate).orElse(null)
                         instanceof SpecChecks.Accepted accepted
                 ? accepted.resource()

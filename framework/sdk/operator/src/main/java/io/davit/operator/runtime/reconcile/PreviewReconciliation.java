@@ -68,13 +68,14 @@ record PreviewReconciliation(
             List<String> unknown = step.inputStepNames()
                     .filter(name -> scope.resultOf(name) == null)
                     .toList();
+            boolean determinesObjects = step.role().hasObjects() || step.role() == Role.DERIVED;
             if (step.role() == Role.EXTERNAL || step.role() == Role.TASK) {
                 findings.add(Finding.unknown(step.name() + ": not called, because it has side effects"));
-            } else if ((step.role().hasObjects() || step.role() == Role.OBSERVED) && !unknown.isEmpty()) {
+            } else if ((determinesObjects || step.role() == Role.OBSERVED) && !unknown.isEmpty()) {
                 findings.add(Finding.unknown(step.name() + ": depends on " + String.join(", ", unknown)));
             } else if (step.role() == Role.OBSERVED) {
                 observations.observe(step);
-            } else if (step.role().hasObjects()) {
+            } else if (determinesObjects) {
                 Outcome outcome = resolver.withArguments(
                         step, scope, arguments -> objects.run(arguments, scope, resource, round));
                 report = report.and(outcome.report());

@@ -24,19 +24,21 @@ import io.davit.operator.runtime.reconcile.step.Waits;
 import io.davit.operator.runtime.reconcile.task.Tasks;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
+import io.davit.operator.runtime.status.StatusContent;
 import io.davit.operator.runtime.status.StatusWrite;
 import io.davit.operator.runtime.status.StatusWriter;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Reconciles an existing resource: prepares it, runs each method's step, disrupts at most one member, prunes undesired objects and writes the status.
@@ -134,15 +136,10 @@ record Reconciliation(
 
         private Report runMethod(Step step, StepScope scope, Observations observations) {
             return switch (step.role()) {
-                case RELATED, DESIRED, PARTIAL -> runObjectStep(step, scope);
+                case RELATED, DERIVED, DESIRED, PARTIAL -> runObjectStep(step, scope);
                 case EXTERNAL ->
                     runStep(step, scope, arguments -> states.external().run(arguments, scope));
-                case REPORTED ->
-                    runStep(
-                            step,
-                            scope,
-                            arguments -> Outcome.of(new StepResult.Value(
-                                    invoker.callForValue(arguments, scope), arguments.complete())));
+                case REPORTED -> runStep(step, scope, arguments -> invoker.compute(arguments, scope));
                 case TASK -> runTask(step, scope, () -> round.membership().findDisruption(step, resource.get()));
                 case OBSERVED -> {
                     observations.observe(step);
@@ -200,7 +197,7 @@ record Reconciliation(
         }
 
         private Result writeStatus(StepScope scope) {
-            ReportedStatus reported = ReportedStatus.of(plan, scope);
+            ReportedStatus reported = ReportedStatus.of(plan, scope, statusWriter);
             // A resource stays ready during the calls that follow a restart, and keeps a status that depends on them.
             if (scope.waitsOnlyForFirstCalls(report) && statusWriter.isReady(resource.get())) {
                 report = report.withoutProblems();
@@ -209,18 +206,18 @@ record Reconciliation(
                 }
             }
             add(tasks.validateStatus(reported.status()));
+            List<Condition> conditions = new ArrayList<>();
+            if (plan.writesStandardConditions()) {
+                states.external().proofCondition(resource.get()).ifPresent(conditions::add);
+            }
+            conditions.addAll(tasks.conditions());
+            conditions.addAll(reported.conditions());
+            Object status = reported.status() != null
+                    ? reported.status()
+                    : tasks.reportedStatus().orElse(null);
             StatusWrite<HasMetadata> write = statusWriter.write(
                     resource.get(),
-                    reported.status() != null
-                            ? reported.status()
-                            : tasks.reportedStatus().orElse(null),
-                    Stream.concat(
-                                    Stream.concat(
-                                            states.external().proofCondition(resource.get()).stream(),
-                                            tasks.conditions().stream()),
-                                    reported.conditions().stream())
-                            .toList(),
-                    report.problems(),
+                    new StatusContent(status, conditions, reported.exhaustive(), report.problems()),
                     now);
             add(Report.retrying(write.rejections()));
             add(tasks.onStatusWritten(write));

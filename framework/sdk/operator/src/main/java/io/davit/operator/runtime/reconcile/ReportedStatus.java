@@ -6,6 +6,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,26 +17,30 @@ import org.jspecify.annotations.Nullable;
  * What the {@code @Reported} methods of a reconciliation have returned.
  *
  * @param status null to keep the stored one
- * @param complete whether there is a status, and none of its inputs was unknown
+ * @param exhaustive whether all of the methods have returned
+ * @param complete whether there is also a status, and none of their inputs was unknown
  */
-record ReportedStatus(@Nullable Object status, List<Condition> conditions, boolean complete) {
+record ReportedStatus(@Nullable Object status, List<Condition> conditions, boolean exhaustive, boolean complete) {
 
-    static ReportedStatus of(OperatorPlan plan, StepScope scope) {
+    static ReportedStatus of(OperatorPlan plan, StepScope scope, StatusWriter<?> writer) {
         Object status = null;
-        boolean complete = false;
+        boolean exhaustive = true;
+        boolean complete = true;
         List<Condition> conditions = new ArrayList<>();
-        for (Step step : plan.steps()) {
-            if (step.role() == Role.REPORTED && scope.resultOf(step.name()) instanceof StepResult.Value result) {
-                for (Object each : Arguments.asList(Objects.requireNonNull(result.value()))) {
-                    if (each instanceof Condition condition) {
-                        conditions.add(condition);
-                    } else if (each != null) {
-                        status = each;
-                        complete = result.complete();
-                    }
+        for (Step step : plan.steps(Role.REPORTED).toList()) {
+            if (!(scope.resultOf(step.name()) instanceof StepResult.Value result)) {
+                exhaustive = false;
+                continue;
+            }
+            complete &= result.complete();
+            for (Object each : Arguments.asList(Objects.requireNonNull(result.value()))) {
+                if (each != null && writer.statusClass().isConditionOf(step)) {
+                    conditions.add(writer.toCondition(each));
+                } else if (each != null) {
+                    status = each;
                 }
             }
         }
-        return new ReportedStatus(status, conditions, complete);
+        return new ReportedStatus(status, conditions, exhaustive, exhaustive && complete && status != null);
     }
 }

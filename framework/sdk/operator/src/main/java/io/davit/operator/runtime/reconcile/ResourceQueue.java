@@ -140,6 +140,7 @@ public final class ResourceQueue {
     void close() {
         started = false;
         loop.close();
+        reporter.meters().close();
     }
 
     private void addToBacklog(Stream<Key> keys, Predicate<Key> first) {

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile;
 import io.davit.model.selector.LabelSelector;
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
+import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Causes;
@@ -172,7 +173,9 @@ record ResourceReconciler(
         CurrentResource current = track(resource, methods);
         Report report = finalization.run(current, cause, methods.external(), methods.tasks(), now);
         if (!report.hasProblems()) {
-            statusWriter.withdraw(current.get()).ifPresent(current::wrote);
+            statusWriter
+                    .withdraw(current.get(), new ExternalPlan(plan).withdrawsConditions())
+                    .ifPresent(current::wrote);
             installation.release(current);
         }
         return report;
@@ -201,6 +204,7 @@ record ResourceReconciler(
         Problem problem = new Problem(null, Severity.FAILED, "ReconcileFailed", Causes.describe(thrown));
         try {
             resources.get(key).ifPresent(resource -> {
+                reporter.meters().record(key, List.of(problem));
                 reporter.warn(resource, problem);
                 statusWriter.write(resource, null, List.of(), List.of(problem), now);
             });

@@ -14,9 +14,13 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Renders the result of a reconciliation as an explanation, a log line and Events. */
+/** Renders the result of a reconciliation as an explanation, a log line, Events and metrics. */
 record ResultReporter(
-        String operatorName, Explanations explanations, EventRecorder events, StatusWriter<?> statusWriter) {
+        String operatorName,
+        Explanations explanations,
+        EventRecorder events,
+        StatusWriter<?> statusWriter,
+        ResourceMeters meters) {
     /** Users set the log level by this name. */
     private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
 
@@ -33,6 +37,7 @@ record ResultReporter(
             ReconcileEvents.record(events, operatorName, resource, explanation);
         }
         explanations.put(key, explanation);
+        meters.record(Key.of(resource), explanation.waitingFor());
         if (!explanation.actions().isEmpty()) {
             LOG.info("{}: {}", explanation.resource(), summarize(explanation.actions()));
         }
@@ -48,6 +53,7 @@ record ResultReporter(
 
     void forget(Key resource) {
         explanations.remove(resource.toString());
+        meters.forget(resource);
     }
 
     private static String summarize(List<Action> actions) {

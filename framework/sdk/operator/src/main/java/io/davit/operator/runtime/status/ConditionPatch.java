@@ -19,10 +19,15 @@ public final class ConditionPatch {
     /** @throws StaleObjectException if the resource has changed */
     public static <P extends HasMetadata> P replace(
             ApiClient api, Kind<P> kind, P resource, List<Condition> conditions, String manager) {
+        ObjectNode status = JsonNodeFactory.instance.objectNode().set("conditions", api.valueTree(conditions));
+        return merge(api, kind, resource, status, manager);
+    }
+
+    static <P extends HasMetadata> P merge(ApiClient api, Kind<P> kind, P resource, ObjectNode status, String manager) {
         ObjectMeta metadata = resource.getMetadata();
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("resourceVersion", metadata.getResourceVersion());
-        patch.putObject("status").set("conditions", api.valueTree(conditions));
+        patch.set("status", status);
         try {
             return api.mergeStatus(kind, metadata, patch, manager);
         } catch (KubernetesClientException e) {

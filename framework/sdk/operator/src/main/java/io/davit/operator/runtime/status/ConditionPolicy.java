@@ -15,6 +15,16 @@ public interface ConditionPolicy {
         return Set.of();
     }
 
+    /** Returns false if the status has only what the operator's methods report; see {@link StatusContract}. */
+    default boolean writesStandardConditions() {
+        return true;
+    }
+
+    /** Returns whether a field manager is neither the operator, nor an implementation that it replaces. */
+    default boolean isForeign(String manager) {
+        return false;
+    }
+
     /** Returns whether {@link SharedReadiness} applies. */
     default boolean sharesReadiness(StatusManagers managers) {
         return false;

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ final class ResourceConditions {
     static final String RECONCILING_TYPE = "Reconciling";
     static final String STALLED_TYPE = "Stalled";
 
+    private static final String READY_MESSAGE = "All objects exist and are ready";
     private static final int MAX_MESSAGE_LENGTH = 2000;
     private static final int MAX_PROBLEMS_IN_MESSAGE = 5;
 
@@ -70,18 +72,42 @@ final class ResourceConditions {
                 onRejected.accept(
                         "there is already a condition of type %s; report another type".formatted(each.getType()));
             } else {
-                String message = CredentialRedactor.redact(Objects.requireNonNullElse(each.getMessage(), ""));
                 repaired.add(new ConditionBuilder(each)
                         .withStatus(Stream.of("True", "False")
                                 .filter(status -> status.equalsIgnoreCase(each.getStatus()))
                                 .findFirst()
                                 .orElse("Unknown"))
                         .withReason(normalizeReason(each.getReason()))
-                        .withMessage(truncateMessage(message, MAX_REPORTED_MESSAGE_LENGTH))
+                        .withMessage(sanitizeMessage(Objects.requireNonNullElse(each.getMessage(), "")))
                         .build());
             }
         }
         return repaired;
+    }
+
+    static String sanitizeMessage(String message) {
+        return truncateMessage(CredentialRedactor.redact(message), MAX_REPORTED_MESSAGE_LENGTH);
+    }
+
+    /**
+     * Returns the types of the standard conditions that are still as the operator wrote them.
+     *
+     * @param applied selects the types that no other manager is known to have written
+     */
+    static Set<String> findOwnTypes(List<Condition> stored, Predicate<String> applied) {
+        Set<String> own = stored.stream()
+                .map(Condition::getType)
+                .filter(type -> (RECONCILING_TYPE.equals(type) || STALLED_TYPE.equals(type)) && applied.test(type))
+                .collect(Collectors.toSet());
+        // An update by another controller leaves the operator as a manager of the condition's key.
+        boolean ownReady = applied.test(READY_TYPE)
+                && stored.stream()
+                        .filter(each -> READY_TYPE.equals(each.getType()))
+                        .anyMatch(each -> "True".equals(each.getStatus())
+                                ? READY_MESSAGE.equals(each.getMessage())
+                                : !own.isEmpty());
+        return Stream.concat(own.stream(), ownReady ? Stream.of(READY_TYPE) : Stream.empty())
+                .collect(Collectors.toSet());
     }
 
     /** Truncates a string without splitting a surrogate pair, which the API server would alter. */
@@ -95,7 +121,7 @@ final class ResourceConditions {
             List<Problem> problems, List<Condition> reported, List<Condition> before, long generation, Instant now) {
         List<Condition> conditions = new ArrayList<>();
         if (problems.isEmpty()) {
-            conditions.add(newCondition(READY_TYPE, true, "Reconciled", "All objects exist and are ready"));
+            conditions.add(newCondition(READY_TYPE, true, "Reconciled", READY_MESSAGE));
         } else {
             Problem first = problems.getFirst();
             String message = formatMessage(problems);
@@ -135,10 +161,10 @@ final class ResourceConditions {
     }
 
     /** Returns the condition's {@code lastTransitionTime}. */
-    private static String lastTransitionTime(Condition condition, List<Condition> before, Instant now) {
+    static String lastTransitionTime(Condition condition, List<Condition> before, Instant now) {
         return before.stream()
                 .filter(each -> condition.getType().equals(each.getType())
-                        && condition.getStatus().equals(each.getStatus())
+                        && Objects.equals(condition.getStatus(), each.getStatus())
                         && each.getLastTransitionTime() != null)
                 .map(Condition::getLastTransitionTime)
                 .findFirst()

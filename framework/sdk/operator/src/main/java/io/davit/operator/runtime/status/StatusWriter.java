@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.plan.StatusClass;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
@@ -25,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +42,8 @@ public final class StatusWriter<P extends HasMetadata> {
     private final ConditionPolicy policy;
     private final Kind<P> kind;
     private final String fieldManager;
+    private final StatusClass statusClass;
+    private final ReadableConditions readableConditions;
     private final UndeclaredFields undeclaredFields;
     private final Consumer<? super P> beforeWrite;
     private final Set<String> preservedConditionTypes;
@@ -70,7 +72,20 @@ public final class StatusWriter<P extends HasMetadata> {
         this.kind = kind;
         this.fieldManager = fieldManager;
         this.undeclaredFields = new UndeclaredFields(kind.plural());
-        this.storesConditions = CustomResource.class.isAssignableFrom(kind.type());
+        this.statusClass = StatusClass.of(kind.type());
+        this.readableConditions = new ReadableConditions(api, statusClass);
+        this.storesConditions = CustomResource.class.isAssignableFrom(kind.type()) && policy.writesStandardConditions();
+    }
+
+    public StatusClass statusClass() {
+        return statusClass;
+    }
+
+    /** Converts a condition of the author's class, with all of its fields. */
+    public Condition toCondition(Object reported) {
+        return reported instanceof Condition condition
+                ? condition
+                : api.value(api.valueTree(reported), Condition.class);
     }
 
     /** Returns the resource's stored conditions. */
@@ -92,9 +107,11 @@ public final class StatusWriter<P extends HasMetadata> {
         return Objects.equals(resource.getMetadata().getGeneration(), observed);
     }
 
-    /** Returns whether the resource is ready at its current generation. */
+    /** Returns whether the resource is ready at its current generation. Without standard conditions, any current status counts. */
     public boolean isReady(HasMetadata resource) {
-        return isReady(resource, 0);
+        return policy.writesStandardConditions()
+                ? isReady(resource, 0)
+                : StatusContract.isCurrent(currentStatus(resource), generationOf(resource));
     }
 
     /** Like {@link #isReady(HasMetadata)}, but allows for the generation that a deletion adds. */
@@ -103,14 +120,14 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     private boolean isReady(HasMetadata resource, int generationsAgo) {
-        Long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L) - generationsAgo;
+        Long generation = generationOf(resource) - generationsAgo;
         return storedConditions(resource).stream()
                 .anyMatch(each -> ResourceConditions.READY_TYPE.equals(each.getType())
                         && "True".equals(each.getStatus())
                         && generation.equals(each.getObservedGeneration()));
     }
 
-    /** Returns whether the resource's status persisted conditions in the last write. */
+    /** Returns whether the resource's status persisted {@code Ready} in the last write. */
     public boolean storesConditions() {
         return storesConditions;
     }
@@ -123,22 +140,20 @@ public final class StatusWriter<P extends HasMetadata> {
      */
     public StatusWrite<P> write(
             P resource, @Nullable Object status, List<Condition> reported, List<Problem> problems, Instant now) {
+        return write(resource, new StatusContent(status, reported, false, problems), now);
+    }
+
+    public StatusWrite<P> write(P resource, StatusContent content, Instant now) {
         List<Problem> rejections = new ArrayList<>();
-        Optional<P> updated = writeAcceptedParts(resource, status, reported, problems, now, rejections::add);
+        Optional<P> updated = writeAcceptedParts(resource, content, now, rejections::add);
         return new StatusWrite<>(updated, rejections);
     }
 
-    private Optional<P> writeAcceptedParts(
-            P resource,
-            @Nullable Object status,
-            List<Condition> reported,
-            List<Problem> problems,
-            Instant now,
-            Consumer<Problem> failures) {
+    private Optional<P> writeAcceptedParts(P resource, StatusContent content, Instant now, Consumer<Problem> failures) {
         if (!(resource instanceof CustomResource<?, ?>)) {
             return Optional.empty(); // the status of a built-in kind is its own controller's
         }
-        List<Problem> all = new ArrayList<>(problems);
+        List<Problem> all = new ArrayList<>(content.problems());
         Consumer<String> invalid = message -> {
             Problem problem = new Problem(null, Severity.FAILED, "InvalidStatus", message);
             if (!all.contains(problem)) {
@@ -146,13 +161,17 @@ public final class StatusWriter<P extends HasMetadata> {
                 failures.accept(problem);
             }
         };
-        List<Condition> conditions = ResourceConditions.sanitize(reported, invalid);
-        Object values = status;
+        List<Condition> conditions = policy.writesStandardConditions()
+                ? ResourceConditions.sanitize(content.conditions(), invalid)
+                : content.conditions();
+        Object values = content.status();
         while (true) {
             try {
                 List<Condition> stored = storedConditions(resource);
-                return applyWithOtherOperators(
-                        resource, stored, values, withPreservedConditions(resource, stored, conditions), all, now);
+                List<Condition> kept = withPreservedConditions(resource, stored, conditions);
+                boolean exhaustive =
+                        content.exhaustive() && all.size() == content.problems().size();
+                return applyWithOtherOperators(resource, stored, new StatusContent(values, kept, exhaustive, all), now);
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
                     Optional<Problem> missing = findMissingSubresourceProblem(resource);
@@ -215,9 +234,35 @@ public final class StatusWriter<P extends HasMetadata> {
         return !preservedConditionTypes.isEmpty() || policy.sharesReadiness(StatusManagers.of(resource));
     }
 
-    /** Removes the operator's verdict from a resource that it no longer manages, and returns the response if there was one. */
-    public Optional<P> withdraw(P resource) {
-        return removeConditions(resource, Set.of(SharedReadiness.conditionType(fieldManager)));
+    /**
+     * Removes the operator's verdict from a resource that it no longer manages, and returns the response if there was one.
+     *
+     * @param standardFields whether to remove the standard conditions and {@code observedGeneration} too, which would go stale
+     */
+    public Optional<P> withdraw(P resource, boolean standardFields) {
+        StatusManagers managers = StatusManagers.of(resource);
+        List<Condition> stored = storedConditions(resource);
+        Set<String> types = new HashSet<>(Set.of(SharedReadiness.conditionType(fieldManager)));
+        if (!standardFields || policy.sharesReadiness(managers)) {
+            return removeConditions(resource, types);
+        }
+        types.addAll(ResourceConditions.findOwnTypes(
+                stored,
+                type -> !managers.hasOtherThan(fieldManager)
+                        || managers.appliersOf(type).toList().equals(List.of(fieldManager))));
+        List<Condition> remaining = stored.stream()
+                .filter(each -> !types.contains(String.valueOf(each.getType())))
+                .toList();
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        if (remaining.size() < stored.size()) {
+            patch.set(UndeclaredFields.CONDITIONS_FIELD, api.valueTree(remaining.isEmpty() ? null : remaining));
+        }
+        if (resource.getMetadata() instanceof ObservedMeta meta && meta.observedGeneration() != null) {
+            patch.putNull(UndeclaredFields.OBSERVED_GENERATION_FIELD); // the status class does not declare it
+        }
+        return patch.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ConditionPatch.merge(api, kind, resource, patch, fieldManager));
     }
 
     private Optional<P> removeConditions(P resource, Set<String> types) {
@@ -228,31 +273,24 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     private Optional<P> applyWithOtherOperators(
-            P resource,
-            List<Condition> stored,
-            @Nullable Object status,
-            List<Condition> reported,
-            List<Problem> problems,
-            Instant now) {
+            P resource, List<Condition> stored, StatusContent content, Instant now) {
         StatusManagers managers = StatusManagers.of(resource);
         if (!policy.sharesReadiness(managers)) {
-            return applyIfChanged(resource, stored, status, reported, problems, now);
+            return applyIfChanged(resource, stored, content, now);
         }
-        long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
-        Condition verdict = SharedReadiness.verdict(fieldManager, problems, generation);
+        long generation = generationOf(resource);
+        Condition verdict = SharedReadiness.verdict(fieldManager, content.problems(), generation);
         List<Condition> others = SharedReadiness.verdictsOfOthers(fieldManager, stored, managers);
-        return applyIfChanged(
-                resource,
-                stored,
-                status,
-                Stream.concat(reported.stream(), Stream.of(verdict)).toList(),
-                others.isEmpty() ? problems : SharedReadiness.combine(verdict, others, generation),
-                now);
+        StatusContent shared = content.with(
+                Stream.concat(content.conditions().stream(), Stream.of(verdict)).toList(),
+                others.isEmpty() ? content.problems() : SharedReadiness.combine(verdict, others, generation));
+        return applyIfChanged(resource, stored, shared, now);
     }
 
     /** An apply would leave a condition that another manager owns, or be rejected for leaving a part of it. */
     private P withoutObsoleteConditions(P resource, ObjectNode desired) {
-        if (!StatusManagers.of(resource).hasOtherThan(fieldManager)
+        if (!policy.writesStandardConditions()
+                || !StatusManagers.of(resource).hasOtherThan(fieldManager)
                 || !desired.has(UndeclaredFields.CONDITIONS_FIELD)) {
             return resource;
         }
@@ -262,37 +300,65 @@ public final class StatusWriter<P extends HasMetadata> {
         return removeConditions(resource, obsolete).orElse(resource);
     }
 
-    private Optional<P> applyIfChanged(
-            P resource,
-            List<Condition> stored,
-            @Nullable Object status,
-            List<Condition> reported,
-            List<Problem> problems,
-            Instant now) {
+    /** Adds the conditions and {@code observedGeneration}, and returns the types of the conditions that the operator manages. */
+    private Set<String> complete(
+            ObjectNode desired, P resource, List<Condition> stored, StatusContent content, Instant now) {
+        long generation = generationOf(resource);
+        Set<String> managedTypes = new HashSet<>();
+        if (policy.writesStandardConditions()) {
+            List<Condition> conditions =
+                    ResourceConditions.compute(content.problems(), content.conditions(), stored, generation, now);
+            desired.put(UndeclaredFields.OBSERVED_GENERATION_FIELD, generation);
+            desired.set(UndeclaredFields.CONDITIONS_FIELD, api.valueTree(readableConditions.filter(conditions)));
+            managedTypes.addAll(MANAGED_CONDITION_TYPES);
+        } else {
+            StatusManagers managers = StatusManagers.of(resource);
+            List<Condition> own = stored.stream()
+                    .filter(each -> managers.appliersOf(each.getType()).noneMatch(policy::isForeign))
+                    .toList();
+            new StatusContract(api, statusClass).complete(desired, content, own, generation, now);
+            own.forEach(each -> managedTypes.add(each.getType()));
+        }
+        desired.path(UndeclaredFields.CONDITIONS_FIELD)
+                .forEach(each -> managedTypes.add(each.path("type").asText()));
+        return managedTypes;
+    }
+
+    /** @throws IllegalArgumentException if the resource's class could not read what its methods have reported */
+    private void requireReadable(ObjectNode desired, StatusContent content) {
+        if (content.status() != null
+                || (!policy.writesStandardConditions() && !content.conditions().isEmpty())) {
+            api.value(desired, statusClass.type());
+        }
+    }
+
+    private Optional<P> applyIfChanged(P resource, List<Condition> stored, StatusContent content, Instant now) {
         ObjectNode existing = currentStatus(resource);
-        long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
-        ObjectNode desired = status == null ? existing.deepCopy() : (ObjectNode) api.valueTree(status);
-        desired.put(UndeclaredFields.OBSERVED_GENERATION_FIELD, generation);
-        desired.set(
-                UndeclaredFields.CONDITIONS_FIELD,
-                api.valueTree(ResourceConditions.compute(problems, reported, stored, generation, now)));
+        ObjectNode desired =
+                content.status() == null ? existing.deepCopy() : (ObjectNode) api.valueTree(content.status());
+        Set<String> managedTypes = complete(desired, resource, stored, content, now);
         P current = resource;
         for (int attempt = 1; ; attempt++) {
             undeclaredFields.removeFrom(desired, now);
-            if (!desired.has(UndeclaredFields.CONDITIONS_FIELD)) {
+            boolean writesReady = policy.writesStandardConditions()
+                    && desired.path(UndeclaredFields.CONDITIONS_FIELD)
+                            .valueStream()
+                            .anyMatch(each -> each.path("type").asText().equals(ResourceConditions.READY_TYPE));
+            if (!writesReady) {
                 storesConditions = false;
             }
-            if (normalizeForComparison(desired, reported).equals(normalizeForComparison(existing, reported))) {
+            if (normalizeForComparison(desired, managedTypes).equals(normalizeForComparison(existing, managedTypes))) {
                 return Optional.empty();
             }
+            requireReadable(desired, content);
             current = withoutObsoleteConditions(current, desired);
             beforeWrite.accept(resource);
             try {
                 P response = api.applyStatus(kind, buildApplyBody(current, desired), fieldManager);
-                storesConditions = (response.getMetadata() instanceof ObservedMeta meta
-                                && !meta.conditions().isEmpty())
-                        || !currentStatus(response).path("conditions").isEmpty();
-                if (!storesConditions && desired.has(UndeclaredFields.CONDITIONS_FIELD)) {
+                boolean hasConditions = !storedConditions(response).isEmpty();
+                storesConditions = writesReady && hasConditions;
+                if (!hasConditions
+                        && !desired.path(UndeclaredFields.CONDITIONS_FIELD).isEmpty()) {
                     undeclaredFields.omitField(UndeclaredFields.CONDITIONS_FIELD, now);
                 }
                 return Optional.of(withoutObsoleteConditions(response, desired));
@@ -323,6 +389,10 @@ public final class StatusWriter<P extends HasMetadata> {
         return body;
     }
 
+    private static long generationOf(HasMetadata resource) {
+        return Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
+    }
+
     private ObjectNode currentStatus(HasMetadata resource) {
         if (Unreadable.findMarker(resource).map(Unreadable::status).orElse(null) instanceof ObjectNode stored) {
             return stored.deepCopy();
@@ -350,10 +420,7 @@ public final class StatusWriter<P extends HasMetadata> {
     }
 
     /** Normalizes a status for comparison, ignoring other managers' conditions and the order of the operator's own. */
-    private ObjectNode normalizeForComparison(ObjectNode status, List<Condition> reported) {
-        Set<String> managedTypes = Stream.concat(
-                        MANAGED_CONDITION_TYPES.stream(), reported.stream().map(Condition::getType))
-                .collect(Collectors.toSet());
+    private static ObjectNode normalizeForComparison(ObjectNode status, Set<String> managedTypes) {
         ObjectNode comparable = status.deepCopy();
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         status.path("conditions")

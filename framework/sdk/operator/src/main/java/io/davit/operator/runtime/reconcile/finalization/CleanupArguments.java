@@ -1,6 +1,8 @@
 package io.davit.operator.runtime.reconcile.finalization;
 
 import io.davit.operator.Events;
+import io.davit.operator.Stalled;
+import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
@@ -87,6 +89,7 @@ public record CleanupArguments(
                 case DESIRED ->
                     Found.of(withSavedCopies(step, dependents.listDependents(Key.of(scope.resource()), step)));
                 case RELATED -> afterInputs(step, this::findRelated);
+                case DERIVED -> afterInputs(step, this::derive);
                 case EXTERNAL ->
                     state.lastResult(step, scope.resource()).isEmpty()
                                     && rules.mustRepeat(
@@ -137,6 +140,21 @@ public record CleanupArguments(
                 live = List.of(); // an object on the way to it is gone
             }
             return Found.of(withSavedCopies(step, live));
+        }
+
+        /** A method that waits or stalls has no value for this resource. Any other failure may pass. */
+        private Found derive(Step step) {
+            try {
+                return Found.of(
+                        resolver.resolve(step, scope) instanceof Arguments arguments
+                                ? Arguments.asList(invoker.callForValue(arguments))
+                                : List.of());
+            } catch (Waiting | Stalled e) {
+                return Found.of(List.of());
+            } catch (Exception e) {
+                return new Found(
+                        List.of(), Failure.of(scope.resource(), step.name(), e).report());
+            }
         }
 
         private Found repeatCall(Step step) {

@@ -57,6 +57,10 @@ public final class Installation {
         return mark.ownerOfUnselected(markOf(resource), labelsOf(resource), watched);
     }
 
+    boolean isMarkedAsOwn(HasMetadata resource) {
+        return ownerOfUnselected(resource, false) == InstallationMark.Owner.THIS_INSTALLATION;
+    }
+
     /** Explains why a resource outside the selector is left as it is. */
     public Problem describeUnowned(HasMetadata resource) {
         return new Problem(

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.finalization;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.informer.InformerCache;
@@ -15,24 +16,29 @@ import java.util.stream.Stream;
  * force-deleted while no operator was running.
  */
 public record UnwatchedResources(
-        OperatorPlan plan, ApiClient api, InformerCache<?> resources, DependentCaches dependents, Finalizer finalizer) {
+        OperatorPlan plan,
+        ApiClient api,
+        InformerCache<?> resources,
+        DependentCaches dependents,
+        Finalizer finalizer,
+        Installation installation) {
 
-    /** Passes each resource with dependents or the finalizer to the action. A failing namespace does not hide the others. */
+    /** Passes each resource with dependents, the finalizer or the mark to the action. A failing namespace does not hide the others. */
     public void forEachKey(Consumer<Key> action) {
         dependents.ownerKeys().forEach(action);
         // Only resources that do not match the selector can be missing from the cache.
-        if (plan.selector().isEmpty() || !plan.needsFinalizer()) {
+        if (plan.selector().isEmpty() || !(plan.needsFinalizer() || new ExternalPlan(plan).withdrawsConditions())) {
             return;
         }
         Set<String> namespaces = resources.scope().namespaces();
         if (namespaces.isEmpty()) {
-            keysWithFinalizer(namespaces).forEach(action);
+            managedKeys(namespaces).forEach(action);
         }
         KubernetesClientException failure = null;
         for (String namespace : namespaces) {
             try {
                 if (!resources.isForbidden(namespace)) {
-                    keysWithFinalizer(Set.of(namespace)).forEach(action);
+                    managedKeys(Set.of(namespace)).forEach(action);
                 }
             } catch (KubernetesClientException e) {
                 failure = e;
@@ -43,10 +49,11 @@ public record UnwatchedResources(
         }
     }
 
-    private Stream<Key> keysWithFinalizer(Set<String> namespaces) {
+    private Stream<Key> managedKeys(Set<String> namespaces) {
         return api.list(resources.scope().kind(), namespaces)
                 .filter(it -> finalizer.isPresentOn(it)
-                        || finalizer.teardownFinalizer().isPresentOn(it))
+                        || finalizer.teardownFinalizer().isPresentOn(it)
+                        || installation.isMarkedAsOwn(it))
                 .map(Key::of);
     }
 }

@@ -61,6 +61,11 @@ final class ReferenceIndex {
         return affected;
     }
 
+    /** Returns the resources that reference an object by its name. */
+    synchronized Set<Key> resourcesReferencing(Key object) {
+        return Set.copyOf(resourcesByIndexKey.getOrDefault("=" + object, Set.of()));
+    }
+
     private synchronized void setIndexKeys(Key resource, Set<String> newKeys) {
         if (!newKeys.equals(indexKeysByResource.get(resource))) {
             unregister(resource);

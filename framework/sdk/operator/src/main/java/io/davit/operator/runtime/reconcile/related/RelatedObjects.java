@@ -28,12 +28,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the objects that an operator's {@code @Related} methods reference. */
 public final class RelatedObjects {
 
-    private record Source(RelatedCache<?> relatedCache, ReferenceIndex referenceIndex) {
+    private record Source(RelatedCache<?> relatedCache, ReferenceIndex referenceIndex, Referrers referrers) {
 
         InformerCache<?> informerCache() {
             return relatedCache.informerCache();
@@ -41,6 +42,7 @@ public final class RelatedObjects {
 
         void releaseReferences(Key resource) {
             referenceIndex.unregister(resource);
+            referrers.release(resource);
             relatedCache.releaseReferences(resource);
         }
     }
@@ -56,9 +58,10 @@ public final class RelatedObjects {
             Class<? extends HasMetadata> type = step.resultShape().type().asSubclass(HasMetadata.class);
             Set<String> watchedNamespaces =
                     !plan.namespaced() || step.relatedAnnotation().anyNamespace() ? Set.of() : namespaces;
+            RelatedCache<?> cache = createCache(type, step, informerFactory, watchedNamespaces);
             sourcesByMethod.put(
                     step.name(),
-                    new Source(createCache(type, step, informerFactory, watchedNamespaces), new ReferenceIndex()));
+                    new Source(cache, new ReferenceIndex(), new Referrers(plan.type(), cache.informerCache())));
         });
     }
 
@@ -84,7 +87,7 @@ public final class RelatedObjects {
             case StepResult.Objects found -> Outcome.of(new StepResult.Objects(found.objects(), arguments.complete()));
             case StepResult.Absent absent ->
                 new Outcome(
-                        new StepResult.Absent(absent.cause(), absent.others(), arguments.complete()),
+                        new StepResult.Absent(absent.cause(), absent.others(), absent.missing(), arguments.complete()),
                         step.relatedAnnotation().required() ? Report.of(absent.cause()) : Report.EMPTY);
             default -> Outcome.of(result);
         };
@@ -101,22 +104,30 @@ public final class RelatedObjects {
             case Optional<?> optional -> resolveReferences(resource, step, optional.get(), method);
             case Ref<?> ref -> resolveByName(resource, step, List.of(ref), source, method);
             case List<?> refs -> resolveByName(resource, step, refs, source, method);
-            case Selection<?> selection -> {
-                source.referenceIndex().registerLabels(resource, selection.labels());
-                String namespace = step.relatedAnnotation().anyNamespace()
-                                || !source.informerCache().scope().kind().namespaced()
-                        ? null
-                        : resource.namespace();
-                yield new StepResult.Objects(
-                        source.relatedCache().listByLabels(resource, namespace, selection.labels()).stream()
-                                .filter(object -> !deletions.isStale(object))
-                                .toList(),
-                        true);
-            }
+            case Selection<?> selection ->
+                new StepResult.Objects(select(resource, step, selection, source, method), true);
             default ->
                 throw new InvalidResultException(
                         method + " returned a " + result.getClass().getSimpleName());
         };
+    }
+
+    private List<? extends HasMetadata> select(
+            Key resource, Step step, Selection<?> selection, Source source, String method) {
+        String namespace = step.relatedAnnotation().anyNamespace()
+                        || !source.informerCache().scope().kind().namespaced()
+                ? null
+                : resource.namespace();
+        Stream<? extends HasMetadata> objects;
+        if (selection.reference() instanceof Selection.Reference<?> reference) {
+            objects = source.referrers().find(resource, reference, method).stream()
+                    .filter(object -> namespace == null
+                            || namespace.equals(object.getMetadata().getNamespace()));
+        } else {
+            source.referenceIndex().registerLabels(resource, selection.labels());
+            objects = source.relatedCache().listByLabels(resource, namespace, selection.labels()).stream();
+        }
+        return objects.filter(object -> !deletions.isStale(object)).toList();
     }
 
     private static StepResult resolveByName(Key resource, Step step, List<?> refs, Source source, String method) {
@@ -132,17 +143,22 @@ public final class RelatedObjects {
         source.referenceIndex().registerNames(resource, keys);
         List<HasMetadata> objects = new ArrayList<>();
         Map<Key, ? extends HasMetadata> existing = source.relatedCache().getByNames(resource, List.of(keys));
-        List<Key> missing = new ArrayList<>();
-        for (Key key : keys) {
-            Optional.ofNullable(existing.get(key)).ifPresentOrElse(objects::add, () -> missing.add(key));
+        List<Ref<?>> missing = new ArrayList<>();
+        Key firstMissing = null;
+        for (int i = 0; i < keys.length; i++) {
+            if (existing.get(keys[i]) instanceof HasMetadata object) {
+                objects.add(object);
+            } else {
+                missing.add((Ref<?>) refs.get(i));
+                firstMissing = firstMissing == null ? keys[i] : firstMissing;
+            }
         }
-        if (missing.isEmpty()) {
+        if (firstMissing == null) {
             return new StepResult.Objects(objects, true);
         }
-        String object =
-                kind.describe(missing.getFirst().namespace(), missing.getFirst().name());
+        String message = kind.describe(firstMissing.namespace(), firstMissing.name()) + " does not exist";
         return new StepResult.Absent(
-                new Problem(step.name(), Severity.WAITING, "Missing", object + " does not exist"), objects);
+                new Problem(step.name(), Severity.WAITING, "Missing", message), objects, missing, true);
     }
 
     private static Key resolveKey(Key resource, Step step, Ref<?> ref, Kind<?> kind, String method) {
@@ -174,13 +190,14 @@ public final class RelatedObjects {
 
     /** Calls the listener with each change and the resources that it may concern. */
     public void onChange(BiConsumer<Key, String> listener) {
-        sourcesByMethod
-                .values()
-                .forEach(source -> source.informerCache()
-                        .onChange(change -> source.referenceIndex()
-                                .resourcesAffectedBy(change)
-                                .forEach(resource -> listener.accept(
-                                        resource, describe(source, change.object()) + " " + change.verb()))));
+        for (Source source : sourcesByMethod.values()) {
+            source.informerCache()
+                    .onChange(change -> Stream.concat(
+                                    source.referenceIndex().resourcesAffectedBy(change).stream(),
+                                    source.referrers().onChange(Key.of(change.object())))
+                            .forEach(resource -> listener.accept(
+                                    resource, describe(source, change.object()) + " " + change.verb())));
+        }
     }
 
     /** The object may have only metadata, which does not tell its kind. */

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile.step;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Outcome;
 import io.davit.operator.plan.Input;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
@@ -37,7 +38,10 @@ public final class ArgumentDigest {
         parts.add(api.valueTree(resource.getMetadata().getLabels()))
                 .add(api.valueTree(StateAnnotation.annotationsWithoutState(resource.getMetadata())));
         for (int i = 1; i < arguments.length; i++) {
-            if (step.inputs().get(i) instanceof Input.Result || step.inputs().get(i) instanceof Input.TaskStateInput) {
+            Input input = step.inputs().get(i);
+            if (input instanceof Input.Result
+                    || input instanceof Input.OutcomeInput
+                    || input instanceof Input.TaskStateInput) {
                 addArgument(arguments[i], parts);
             }
         }
@@ -48,6 +52,7 @@ public final class ArgumentDigest {
         switch (argument) {
             case null -> parts.addNull();
             case Optional<?> optional -> addArgument(optional.orElse(null), parts);
+            case Outcome.Success<?> success -> addArgument(success.value(), parts);
             case List<?> list -> {
                 ArrayNode items = parts.addArray();
                 list.forEach(each -> addArgument(each, items));

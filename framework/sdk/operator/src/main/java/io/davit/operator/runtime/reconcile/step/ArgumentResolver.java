@@ -130,7 +130,35 @@ public final class ArgumentResolver {
             case Input.Previous(Cardinality cardinality) ->
                 new Resolved(copy(scope.previousResultOf(step), cardinality), true);
             case Input.Result result -> resolveResult(step, result, scope, gates);
+            case Input.OutcomeInput(Input.Result result) -> resolveOutcome(step, result, scope);
         };
+    }
+
+    private Argument resolveOutcome(Step step, Input.Result input, StepScope scope) {
+        StepResult result = scope.resultOf(input.stepName());
+        if (result instanceof StepResult.Unknown unknown) {
+            return new Resolved(Outcomes.without(unknown.cause()), false);
+        }
+        try {
+            if (result instanceof StepResult.Absent absent) {
+                UnreadableObjects.requireReadable(absent.others());
+                Optional<Object> others = input.cardinality() == Cardinality.LIST
+                        ? Optional.of(copy(absent.others(), Cardinality.LIST))
+                        : Optional.empty();
+                return new Resolved(Outcomes.missing(absent, others), absent.complete());
+            }
+            return switch (resolveResult(step, input, scope, Gates.ENFORCED)) {
+                case Resolved resolved -> new Resolved(Outcomes.success(resolved.value()), resolved.complete());
+                case Blocked blocked -> new Resolved(Outcomes.without(blocked.cause()), false);
+                case ForRepair repair -> new Resolved(Outcomes.without(repair.cause()), false);
+            };
+        } catch (Exception e) {
+            // An object is unreadable, or its @Ready method has thrown.
+            return new Resolved(
+                    Outcomes.without(
+                            Failure.of(scope.resource(), input.stepName(), e).problem()),
+                    false);
+        }
     }
 
     private Argument resolveResult(Step step, Input.Result input, StepScope scope, Gates gates) throws Exception {

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What becomes of a method while a result that it requires is unknown. */
 enum Fallback {
@@ -55,22 +56,39 @@ enum Fallback {
     private static boolean followsRunningSystem(OperatorPlan plan, Step step) {
         return switch (step.role()) {
             case OBSERVED, GUARD, JOIN -> true;
-            case RELATED -> plan.managesRunningSystem();
+            case RELATED, DERIVED ->
+                consumersOf(plan, step).anyMatch(each -> followsRunningSystem(plan, each))
+                        && !feedsWorkload(plan, step);
             default -> actsOnObservation(plan, step);
         };
+    }
+
+    /** Returns whether a workload's method takes a reference or a value, so that it would stop waiting too. */
+    private static boolean feedsWorkload(OperatorPlan plan, Step step) {
+        return consumersOf(plan, step).anyMatch(each -> switch (each.role()) {
+            case RELATED, DERIVED -> feedsWorkload(plan, each);
+            default -> returnsWorkload(each);
+        });
+    }
+
+    private static Stream<Step> consumersOf(OperatorPlan plan, Step source) {
+        return plan.steps().stream().filter(step -> step.inputStepNames().anyMatch(source.name()::equals));
     }
 
     /** A workload's method is excluded, because it rolls out the spec, which must wait for its inputs. */
     private static boolean actsOnObservation(OperatorPlan plan, Step step) {
         boolean acts = switch (step.role()) {
-            case EXTERNAL, PARTIAL -> true;
-            case DESIRED -> step.kinds().stream().noneMatch(WORKLOAD_KINDS::contains);
+            case DERIVED, DESIRED, PARTIAL, EXTERNAL -> !returnsWorkload(step);
             default -> false;
         };
         return acts
                 && step.inputStepNames()
                         .map(plan::step)
                         .anyMatch(source -> source.role() == Role.OBSERVED || actsOnObservation(plan, source));
+    }
+
+    private static boolean returnsWorkload(Step step) {
+        return step.role() == Role.DESIRED && step.kinds().stream().anyMatch(WORKLOAD_KINDS::contains);
     }
 
     /** A Job could act on the change that is held back. */

@@ -93,6 +93,11 @@ public final class MethodInvoker {
                 arguments.step(), call(arguments.step(), arguments.toArray(), any -> scope.copyOfResource(this::copy)));
     }
 
+    /** Runs the step of a method that only computes a value. */
+    public Outcome compute(Arguments arguments, StepScope scope) throws Exception {
+        return Outcome.of(new StepResult.Value(callForValue(arguments, scope), arguments.complete()));
+    }
+
     private Object requireValue(Step step, @Nullable Object value) {
         if (step.isVoid() || step.role() == Role.CLEANUP) {
             return Done.INSTANCE;

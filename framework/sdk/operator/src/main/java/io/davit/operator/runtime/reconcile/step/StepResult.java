@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.step;
 
+import io.davit.operator.Ref;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -37,11 +38,13 @@ public sealed interface StepResult {
      * A referenced object does not exist. Only a {@code @Related} method has this result.
      *
      * @param others the referenced objects that do exist
+     * @param missing the references to the rest
      * @param complete false if the reference may be wrong, because an input of its method was unknown
      */
-    record Absent(Problem cause, List<? extends HasMetadata> others, boolean complete) implements StepResult {
+    record Absent(Problem cause, List<? extends HasMetadata> others, List<Ref<?>> missing, boolean complete)
+            implements StepResult {
         public Absent(Problem cause, List<? extends HasMetadata> others) {
-            this(cause, others, true);
+            this(cause, others, List.of(), true);
         }
     }
 

@@ -1,0 +1,20 @@
+package io.davit.operator.runtime.status;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a reconciliation has to say in a resource's status.
+ *
+ * @param status null to keep the stored one
+ * @param conditions those other than the standard ones
+ * @param exhaustive whether every method that reports something has returned, so that other conditions are obsolete
+ */
+public record StatusContent(
+        @Nullable Object status, List<Condition> conditions, boolean exhaustive, List<Problem> problems) {
+
+    StatusContent with(List<Condition> otherConditions, List<Problem> otherProblems) {
+        return new StatusContent(status, otherConditions, exhaustive, otherProblems);
+    }
+}
