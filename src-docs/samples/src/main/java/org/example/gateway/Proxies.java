@@ -1,0 +1,50 @@
+package org.example.gateway;
+
+import io.davit.operator.Derived;
+import io.davit.operator.Desired;
+import io.davit.operator.Operator;
+import io.davit.operator.Outcome;
+import io.davit.operator.Ready;
+import io.davit.operator.Ref;
+import io.davit.operator.Related;
+import io.davit.operator.Reported;
+import io.davit.operator.Selection;
+import io.davit.operator.Waiting;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.util.List;
+
+/** Runs nginx with the routes that name a proxy. It replaces {@link ProxyReconciler}. */
+@Operator(standardConditions = false, selector = "!former", formerFieldManagers = "proxyreconciler")
+class Proxies {
+
+    @Related Selection<Route> routes(Proxy proxy) {
+        return Selection.referringTo(proxy, route -> route.getSpec().proxy());
+    }
+
+    @Related List<Ref<Filter>> filters(Proxy proxy, List<Route> routes) {
+        return routes.stream().flatMap(route -> route.getSpec().filters().stream()).map(Ref::<Filter>to).toList();
+    }
+
+    @Derived String config(Proxy proxy, List<Route> routes, Outcome<List<Filter>> filters) {
+        List<Filter> existing = switch (filters) {
+            case Outcome.Success<List<Filter>> all -> all.value();
+            case Outcome.Missing<List<Filter>> missing -> missing.others().orElseThrow();
+            default -> throw new Waiting("FiltersUnknown", "the filters cannot be read");
+        };
+        return Nginx.config(routes, existing);
+    }
+
+    @Desired ConfigMap settings(Proxy proxy, String config) {
+        return Nginx.configMap(proxy, config);
+    }
+
+    @Desired Deployment server(Proxy proxy, ConfigMap settings) {
+        return Nginx.deployment(proxy, settings);
+    }
+
+    @Reported Proxy.Status status(Proxy proxy, List<Route> routes, @Ready Outcome<Deployment> server) {
+        boolean rolledOut = server instanceof Outcome.Success;
+        return new Proxy.Status(routes.size(), List.of(GatewayCondition.programmed(rolledOut)));
+    }
+}
