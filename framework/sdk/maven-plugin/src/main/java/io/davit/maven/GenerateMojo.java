@@ -2,6 +2,7 @@ package io.davit.maven;
 
 import java.io.File;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +136,9 @@ public final class GenerateMojo extends AbstractMojo {
         Map<String, String> settings = new HashMap<>();
         settings.put("classes", classes.getPath());
         settings.put("libraries", classPath.classPathOfGroup(project.getGroupId()));
-        settings.put("sources", String.join(File.pathSeparator, project.getCompileSourceRoots()));
+        List<String> sources = new ArrayList<>(project.getCompileSourceRoots());
+        project.getResources().forEach(resource -> sources.add(resource.getDirectory()));
+        settings.put("sources", String.join(File.pathSeparator, sources));
         settings.put("definitions", definitions.getPath());
         settings.put("chart", chart.getPath());
         settings.put("additions", chartFiles.getPath());

@@ -23,14 +23,17 @@ import org.springframework.util.ClassUtils;
  * @param primaryKinds the kinds that they reconcile or convert
  * @param secondaryKinds the kinds that their methods create, reference or validate
  * @param convertedKinds the kinds that have a conversion webhook
+ * @param beanClasses the classes of all beans
  */
 record OperatorKinds(
         Set<Class<? extends HasMetadata>> primaryKinds,
         Set<Class<? extends HasMetadata>> secondaryKinds,
-        Set<Class<? extends HasMetadata>> convertedKinds) {
+        Set<Class<? extends HasMetadata>> convertedKinds,
+        Set<Class<?>> beanClasses) {
 
     static OperatorKinds of(ConfigurableListableBeanFactory beans) {
-        OperatorKinds kinds = new OperatorKinds(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
+        OperatorKinds kinds = new OperatorKinds(
+                new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
         for (String name : beans.getBeanDefinitionNames()) {
             Class<?> type = beans.getType(name, false);
             if (type != null) {
@@ -42,6 +45,7 @@ record OperatorKinds(
     }
 
     private void addKindsOf(Class<?> bean) {
+        beanClasses.add(bean);
         if (bean.isAnnotationPresent(Operator.class)) {
             OperatorPlan plan = OperatorPlan.of(bean);
             primaryKinds.add(plan.resource());

@@ -25,12 +25,12 @@ final class TestCrds {
     private final Set<String> createdNames = new HashSet<>();
 
     /**
-     * Installs the CRDs of these kinds, or updates those from an earlier test run.
+     * Installs the CRDs of the primary kinds, or updates those from an earlier test run.
      *
      * @throws IllegalStateException if a different CRD was installed by someone else, since others may depend on it
      */
-    synchronized void install(Collection<? extends Class<?>> kinds, KubernetesClient client) {
-        for (CustomResourceDefinition desired : CrdGenerator.of(kinds)) {
+    synchronized void install(OperatorKinds kinds, KubernetesClient client) {
+        for (CustomResourceDefinition desired : CrdGenerator.ofKinds(kinds.primaryKinds(), kinds.beanClasses())) {
             String name = desired.getMetadata().getName();
             if (!desired.equals(installedCrdsByName.get(name))) {
                 install(desired, client);

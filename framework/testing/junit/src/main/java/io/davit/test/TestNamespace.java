@@ -66,7 +66,7 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
         Stream.of(kinds.primaryKinds(), kinds.secondaryKinds())
                 .flatMap(Set::stream)
                 .forEach(testRun.objectAccess().serialization()::registerKubernetesResource);
-        testRun.crds().install(kinds.primaryKinds(), client);
+        testRun.crds().install(kinds, client);
         if (!testRun.runsPods()) {
             testRun.crds().installMissing(kinds.secondaryKinds(), client);
         }

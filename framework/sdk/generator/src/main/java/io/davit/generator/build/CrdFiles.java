@@ -14,7 +14,6 @@ import java.util.TreeMap;
 /** Reads and writes CRD files, named as fabric8 and java-operator-sdk expect: {@code webpages.example.com-v1.yml}. */
 final class CrdFiles {
 
-    private static final String GENERATED_HEADER = "# Made from classes by Davit: change those.\n";
     private static final String FILE_SUFFIX = "-v1.yml";
 
     private CrdFiles() {}
@@ -27,7 +26,7 @@ final class CrdFiles {
                     name + FILE_SUFFIX,
                     sources.findByName(name)
                             .map(SourceCrd::toYaml)
-                            .orElseGet(() -> GENERATED_HEADER + Yaml.serialize(crd)));
+                            .orElseGet(() -> SourceCrd.GENERATED_FILE_HEADER + Yaml.serialize(crd)));
         }
         return files;
     }
@@ -35,7 +34,7 @@ final class CrdFiles {
     /** Returns whether a file was written by an earlier run of the generator. */
     static boolean isGenerated(String name, String text) {
         return name.endsWith(FILE_SUFFIX)
-                && (text.startsWith(GENERATED_HEADER) || text.startsWith(SourceCrd.COPIED_FILE_HEADER));
+                && (text.startsWith(SourceCrd.GENERATED_FILE_HEADER) || text.startsWith(SourceCrd.COPIED_FILE_HEADER));
     }
 
     /**

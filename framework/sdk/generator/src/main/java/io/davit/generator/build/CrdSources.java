@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.davit.generator.crd.PackagedCrds;
 import io.davit.generator.crd.SourceCrd;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.client.CustomResource;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,23 +19,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The existing CRDs of a contract-first project. */
 final class CrdSources {
 
     private final List<SourceCrd> sourceCrds = new ArrayList<>();
     private final Map<String, SourceCrd> matchedCrdsByName = new HashMap<>();
-    private final Collection<Class<?>> projectClasses;
+    private final GeneratorSettings settings;
+    private final PackagedCrds packagedCrds;
     private final Consumer<String> warnings;
 
-    /**
-     * @param sources files, and directories of files
-     * @param projectClasses the classes of this module
-     */
-    CrdSources(List<Path> sources, Collection<Class<?>> projectClasses, Consumer<String> warnings) {
-        this.projectClasses = projectClasses;
+    CrdSources(GeneratorSettings settings, Collection<Class<?>> classes, Consumer<String> warnings) {
+        this.settings = settings;
+        this.packagedCrds = new PackagedCrds(classes, warnings);
         this.warnings = warnings;
-        sources.stream()
+        settings.crdSources().stream()
                 .map(source -> source.toAbsolutePath().normalize())
                 .distinct()
                 .forEach(this::read);
@@ -66,10 +67,8 @@ final class CrdSources {
                                     matching.stream().map(SourceCrd::file).toList()),
                             kind.getSimpleName()));
         }
-        // For this module's kinds, a copy on the class path is the output of an earlier build.
-        Optional<SourceCrd> source = matching.stream()
-                .findFirst()
-                .or(() -> projectClasses.contains(kind) ? Optional.empty() : SourceCrd.findOnClassPath(kind));
+        Optional<SourceCrd> source =
+                matching.stream().findFirst().or(() -> packagedCrds.find(kind, crdDirectories(kind)));
         source.ifPresent(crd -> matchedCrdsByName.put(crd.name(), crd));
         if (source.isEmpty() && isFabric8Generated(kind)) {
             warnings.accept(
@@ -78,6 +77,24 @@ final class CrdSources {
                             .formatted(kind.getSimpleName()));
         }
         return source;
+    }
+
+    /** Returns the project's resources and its dependencies. Its output has only what an earlier build wrote. */
+    private List<URI> crdDirectories(Class<?> kind) {
+        List<Path> outputs = Stream.concat(
+                        settings.classes().stream().map(root -> root.resolve(PackagedCrds.DIRECTORY)),
+                        Stream.ofNullable(settings.crdDirectory()))
+                .map(directory -> directory.toAbsolutePath().normalize())
+                .toList();
+        return Stream.concat(
+                        settings.sources().stream()
+                                .map(root -> root.resolve(PackagedCrds.DIRECTORY)
+                                        .toAbsolutePath()
+                                        .normalize()
+                                        .toUri()),
+                        PackagedCrds.directoriesOnClassPath(kind).stream())
+                .filter(directory -> !"file".equals(directory.getScheme()) || !outputs.contains(Path.of(directory)))
+                .toList();
     }
 
     /** Returns the source that {@link #findForKind} has found for a CRD name. */

@@ -80,7 +80,7 @@ public final class Generation {
                 .map(OperatorPlan::of)
                 .flatMap(DisruptionWarnings::find)
                 .forEach(warnings);
-        CrdSources sources = new CrdSources(generatorSettings.crdSources(), projectClasses, warnings);
+        CrdSources sources = new CrdSources(generatorSettings, classes, warnings);
         Descriptions descriptions = new Descriptions(generatorSettings.sources());
         List<CustomResourceDefinition> crds = CrdGenerator.of(
                 ProjectKinds.excludeThirdPartyKinds(classes), sources::findForKind, descriptions, warnings);

@@ -30,7 +30,7 @@ public final class CrdGenerator {
      * @param warnings receives declared constraints that the API server cannot enforce
      */
     public static List<CustomResourceDefinition> of(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
-        return of(classes, SourceCrd::findOnClassPath, warnings);
+        return of(classes, sourcesOnClassPath(classes, warnings), warnings);
     }
 
     /**
@@ -52,6 +52,22 @@ public final class CrdGenerator {
             Descriptions descriptions,
             Consumer<String> warnings) {
         return new CrdReader(sources, descriptions, warnings)
-                .read(KindClasses.find(classes), KindClasses.findReconciledKinds(classes));
+                .read(KindClasses.find(classes), KindClasses.findReconciledKinds(classes), classes);
+    }
+
+    /**
+     * Returns the CRDs of these kinds only, for a test. A status gets no default from an operator.
+     *
+     * @param beans the application's beans, which determine whose contract the status is
+     */
+    public static List<CustomResourceDefinition> ofKinds(
+            Collection<? extends Class<?>> kinds, Collection<? extends Class<?>> beans) {
+        return new CrdReader(sourcesOnClassPath(beans, warning -> {}), new Descriptions(List.of()), warning -> {})
+                .read(KindClasses.find(kinds), KindClasses.findReconciledKinds(kinds), beans);
+    }
+
+    private static Function<Class<?>, Optional<SourceCrd>> sourcesOnClassPath(
+            Collection<? extends Class<?>> classes, Consumer<String> warnings) {
+        return kind -> new PackagedCrds(classes, warnings).find(kind, PackagedCrds.directoriesOnClassPath(kind));
     }
 }

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesVersionPriority;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,8 @@ final class CrdReader {
         versionReader = new VersionReader(descriptions, new Diagnostics(errors, warnings));
     }
 
-    List<CustomResourceDefinition> read(List<Class<?>> kinds, List<Class<?>> reconciled) {
+    List<CustomResourceDefinition> read(
+            List<Class<?>> kinds, List<Class<?>> reconciled, Collection<? extends Class<?>> beans) {
         kinds.forEach(this::checkGroupAndVersion);
         if (!errors.isEmpty()) {
             throw new CrdGenerationException(errors);
@@ -51,7 +53,8 @@ final class CrdReader {
                 crds.add(readAndValidateSourceCrd(source.get(), classes));
             } else {
                 validateVersions(name, classes);
-                CustomResourceDefinition crd = buildCrd(classes);
+                CustomResourceDefinition crd =
+                        buildCrd(classes, StandardConditions.areWrittenFor(classes.getFirst(), beans));
                 if (classes.stream().anyMatch(reconciled::contains)) {
                     StatusSchema.addDefaultObservedGeneration(crd);
                 }
@@ -153,11 +156,12 @@ final class CrdReader {
         return Namespaced.class.isAssignableFrom(kind) ? "Namespaced" : "Cluster";
     }
 
-    private CustomResourceDefinition buildCrd(List<Class<?>> kinds) {
+    private CustomResourceDefinition buildCrd(List<Class<?>> kinds, boolean hasStandardConditions) {
         Class<?> storageVersionClass =
                 kinds.stream().filter(CustomResource::getStorage).findFirst().orElse(kinds.getFirst());
-        List<CustomResourceDefinitionVersion> read =
-                kinds.stream().map(versionReader::read).toList();
+        List<CustomResourceDefinitionVersion> read = kinds.stream()
+                .map(kind -> versionReader.read(kind, hasStandardConditions))
+                .toList();
         return new CustomResourceDefinitionBuilder()
                 .withNewMetadata()
                 .withName(CustomResource.getCRDName(storageVersionClass))

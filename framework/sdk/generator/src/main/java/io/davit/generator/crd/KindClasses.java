@@ -13,6 +13,7 @@ import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the custom resource classes among the given classes and those that these beans reconcile or convert. */
@@ -43,12 +44,17 @@ final class KindClasses {
         if (isCustomResourceClass(type)) {
             return Stream.of(type);
         }
+        return Stream.concat(primaryKindOf(type).stream(), conversionKinds(type));
+    }
+
+    /** Returns the kind that an operator, a low-level controller or a {@code Reconciler} reconciles. */
+    static Optional<Class<?>> primaryKindOf(Class<?> type) {
         if (type.isAnnotationPresent(ControllerFor.class)) {
-            return Stream.of(type.getAnnotation(ControllerFor.class).value());
+            return Optional.of(type.getAnnotation(ControllerFor.class).value());
         }
         return type.isAnnotationPresent(Operator.class)
-                ? Stream.of(OperatorPlan.of(type).resource())
-                : Stream.concat(Reconcilers.primaryResourceType(type).stream(), conversionKinds(type));
+                ? Optional.of(OperatorPlan.of(type).resource())
+                : Reconcilers.primaryResourceType(type);
     }
 
     private static boolean isCustomResourceClass(Class<?> type) {

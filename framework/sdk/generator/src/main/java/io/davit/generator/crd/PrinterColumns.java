@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the printer columns for {@code kubectl get}: {@code Ready}, the declared columns sorted by path, and {@code
+ * Builds the printer columns for {@code kubectl get}: {@code Ready} if Davit fills it, the declared columns sorted by path, and {@code
  * Age}.
  */
 final class PrinterColumns {
@@ -23,7 +23,8 @@ final class PrinterColumns {
 
     private PrinterColumns() {}
 
-    static List<CustomResourceColumnDefinition> read(Class<?> kind, FieldIndex fieldIndex) {
+    static List<CustomResourceColumnDefinition> read(
+            Class<?> kind, FieldIndex fieldIndex, boolean hasStandardConditions) {
         Map<String, CustomResourceColumnDefinition> declared = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (AdditionalPrinterColumn column : kind.getAnnotationsByType(AdditionalPrinterColumn.class)) {
             declared.put(column.jsonPath(), toColumnDefinition(column));
@@ -33,7 +34,8 @@ final class PrinterColumns {
                 .forEach((path, column) -> declared.put(path, newColumn(path, column, fieldIndex.schemaAt(path))));
 
         List<CustomResourceColumnDefinition> all = new ArrayList<>(declared.values());
-        if (all.stream().noneMatch(column -> column.getName().equalsIgnoreCase("Ready"))) {
+        if (hasStandardConditions
+                && all.stream().noneMatch(column -> column.getName().equalsIgnoreCase("Ready"))) {
             all.addFirst(newColumn("Ready", ".status.conditions[?(@.type==\"Ready\")].status", "string"));
         }
         if (all.stream().noneMatch(column -> column.getName().equalsIgnoreCase("Age"))) {

@@ -9,12 +9,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.client.CustomResource;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** An existing CRD from which a kind's classes were generated or written. It is used instead of a generated one. */
@@ -22,6 +17,9 @@ public final class SourceCrd {
 
     /** The first line of the build's copy, which tests, development mode and dependent modules find on the class path. */
     public static final String COPIED_FILE_HEADER = "# Copied by Davit from the project's CRD sources: change those.\n";
+
+    /** The first line of a CRD that the build has generated from classes. */
+    public static final String GENERATED_FILE_HEADER = "# Made from classes by Davit: change those.\n";
 
     private static final ObjectMapper OBJECT_MAPPER = new ObjectMapper();
 
@@ -59,19 +57,6 @@ public final class SourceCrd {
                 .toList();
     }
 
-    /** Returns the copy that the build of a kind's module has put on the class path, if the kind has a source CRD. */
-    public static Optional<SourceCrd> findOnClassPath(Class<?> kind) {
-        String path = "META-INF/fabric8/" + CustomResource.getCRDName(kind) + "-v1.yml";
-        try (InputStream in = kind.getClassLoader().getResourceAsStream(path)) {
-            String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return text.startsWith(COPIED_FILE_HEADER)
-                    ? parse(path, text).stream().findFirst()
-                    : Optional.empty();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + path, e);
-        }
-    }
-
     public String file() {
         return file;
     }
@@ -85,6 +70,21 @@ public final class SourceCrd {
         return name().equals(CustomResource.getCRDName(kind))
                 || (tree.at("/spec/group").asText().equals(HasMetadata.getGroup(kind))
                         && tree.at("/spec/names/kind").asText().equals(HasMetadata.getKind(kind)));
+    }
+
+    /** Returns whether every version can store conditions of any type in its status subresource. */
+    boolean acceptsStandardConditions() {
+        return tree.at("/spec/versions").valueStream().allMatch(version -> {
+            JsonNode root = version.at("/schema/openAPIV3Schema");
+            JsonNode status = root.at("/properties/status");
+            JsonNode conditions = status.at("/properties/conditions");
+            boolean hasRoom = conditions.isMissingNode()
+                    ? (status.isMissingNode() ? root : status)
+                            .path("x-kubernetes-preserve-unknown-fields")
+                            .asBoolean()
+                    : conditions.at("/items/properties/type/enum").isMissingNode();
+            return hasRoom && version.at("/subresources/status").isObject();
+        });
     }
 
     /** Returns the text of the build's copy. */

@@ -33,6 +33,40 @@ final class StatusSchema {
     }
 
     /**
+     * Leaves a status that its author owns as the classes describe it, and adds only what resources need that were
+     * stored under {@link #addStandardFields}: no field of theirs is pruned, and none that they may lack is required.
+     * Declared limits stay, because validation ratcheting exempts stored values from them.
+     */
+    static void keepStoredFields(JSONSchemaProps resource) {
+        JSONSchemaProps standard = Schemas.object();
+        addStandardFields(standard);
+        JSONSchemaProps status = getOrCreateStatus(resource);
+        JSONSchemaProps conditions = status.getProperties().get("conditions");
+        if (conditions != null
+                && conditions.getItems() != null
+                && conditions.getItems().getSchema() != null) {
+            JSONSchemaProps condition = conditions.getItems().getSchema();
+            JSONSchemaProps standardCondition = conditionSchema();
+            addMissingFields(condition, standardCondition);
+            condition.setRequired(condition.getRequired().stream()
+                    .filter(standardCondition.getRequired()::contains)
+                    .toList());
+        }
+        addMissingFields(status, getOrCreateStatus(standard));
+        Schemas.withDefaultDescription(status, getOrCreateStatus(standard).getDescription());
+    }
+
+    private static void addMissingFields(JSONSchemaProps declared, JSONSchemaProps standard) {
+        if ("object".equals(declared.getType())
+                && declared.getAdditionalProperties() == null
+                && !Boolean.TRUE.equals(declared.getXKubernetesPreserveUnknownFields())) {
+            Map<String, JSONSchemaProps> fields = new TreeMap<>(standard.getProperties());
+            fields.putAll(declared.getProperties());
+            declared.setProperties(fields);
+        }
+    }
+
+    /**
      * Gives a new resource a status that is behind its generation. Helm and Flux consider one without a status ready.
      *
      * @see <a href="https://github.com/kubernetes-sigs/cli-utils/tree/master/pkg/kstatus">kstatus</a>
@@ -50,7 +84,11 @@ final class StatusSchema {
     /** Whether a status without the author's fields is certain to be valid, and to stay without them. */
     private static boolean canDefaultStatus(JSONSchemaProps resource) {
         JSONSchemaProps status = getOrCreateStatus(resource);
-        return status.getDefault() == null
+        JSONSchemaProps generation = status.getProperties().get("observedGeneration");
+        return generation != null
+                && "integer".equals(generation.getType())
+                && (generation.getMinimum() == null || generation.getMinimum() < -1)
+                && status.getDefault() == null
                 && status.getRequired().isEmpty()
                 && status.getXKubernetesValidations().isEmpty()
                 && status.getProperties().values().stream().allMatch(field -> field.getDefault() == null)

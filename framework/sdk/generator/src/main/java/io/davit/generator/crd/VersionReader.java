@@ -28,14 +28,18 @@ final class VersionReader {
         schemaReader = new SchemaReader(descriptions, diagnostics);
     }
 
-    CustomResourceDefinitionVersion read(Class<?> kind) {
+    CustomResourceDefinitionVersion read(Class<?> kind, boolean hasStandardConditions) {
         FieldIndex fieldIndex = new FieldIndex();
         JavaType type = TypeFactory.defaultInstance().constructType(kind);
         JSONSchemaProps schema = schemaReader.read(new DeclaredType(type, null), SchemaPath.root(kind, fieldIndex));
         requireOrDefaultSpec(schema);
         descriptions.findDescription(kind).ifPresent(schema::setDescription);
         setDescription(kind, schema);
-        StatusSchema.addStandardFields(schema);
+        if (hasStandardConditions) {
+            StatusSchema.addStandardFields(schema);
+        } else {
+            StatusSchema.keepStoredFields(schema);
+        }
         return new CustomResourceDefinitionVersionBuilder()
                 .withName(HasMetadata.getVersion(kind))
                 .withServed(CustomResource.getServed(kind))
@@ -46,7 +50,7 @@ final class VersionReader {
                 .withOpenAPIV3Schema(schema)
                 .endSchema()
                 .withSubresources(buildSubresources(fieldIndex))
-                .withAdditionalPrinterColumns(PrinterColumns.read(kind, fieldIndex))
+                .withAdditionalPrinterColumns(PrinterColumns.read(kind, fieldIndex, hasStandardConditions))
                 .withSelectableFields(SelectableFields.read(kind, fieldIndex))
                 .build();
     }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import io.davit.generator.crd.SourceCrd;
 import io.davit.generator.samples.schema.Schema;
 import io.davit.generator.samples.webpage.WebPage;
 import io.davit.generator.yaml.YamlDocuments;
@@ -427,6 +428,21 @@ class GenerationTest {
                     .isEqualTo(parseYaml(SOURCE_CRD).get("spec"));
             assertThat(readProjectFile(file)).doesNotContain("resourceVersion", "storedVersions");
         }
+    }
+
+    @Test
+    void shipsAHandwrittenCrdAmongTheResourcesUntilItIsRemoved() throws IOException {
+        String file = "resources/META-INF/fabric8/pages.yaml";
+        writeProjectFile(file, SourceCrd.COPIED_FILE_HEADER + SOURCE_CRD);
+        settings.put("sources", projectDirectory.resolve("resources").toString());
+
+        generate();
+        assertThat(parseYaml(readProjectFile("manifests/crds.yaml")).get("spec"))
+                .isEqualTo(parseYaml(SOURCE_CRD).get("spec"));
+
+        Files.delete(projectDirectory.resolve(file));
+        generate();
+        assertThat(readProjectFile(WEB_PAGES_CRD_FILE)).startsWith(SourceCrd.GENERATED_FILE_HEADER);
     }
 
     @Test
