@@ -24,7 +24,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -107,6 +110,28 @@ final class CombinedOperators {
         StatefulSet members(Quorum quorum, Done backup) {
             return servers(quorum);
         }
+    }
+
+    /** A workload whose rollout is stuck still has its old pod, so it is neither ready nor down. */
+    @Operator(name = "deployed", selector = "for=deployed")
+    static class Deployed {
+        @Task(on = "spec.image")
+        void backup(Quorum quorum) {}
+
+        @Desired
+        Deployment members(Quorum quorum, Done backup) {
+            StatefulSetSpec spec = servers(quorum).getSpec();
+            return new DeploymentBuilder()
+                    .withNewSpec()
+                    .withReplicas(1)
+                    .withSelector(spec.getSelector())
+                    .withTemplate(spec.getTemplate())
+                    .endSpec()
+                    .build();
+        }
+
+        @BeforeDisruption("members")
+        void release(Quorum quorum, Deployment member, Done backup) {}
     }
 
     /** The proxies get each new image after the stores, which ignore its registry. */

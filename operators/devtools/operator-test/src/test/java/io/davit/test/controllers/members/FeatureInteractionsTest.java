@@ -70,6 +70,16 @@ class FeatureInteractionsTest extends QuorumTests {
     }
 
     @Test
+    void rollbackGetsThroughForWorkloadThatStillServes() {
+        cluster.awaitReady(apply("deployed", 2, "db:1"));
+        breakOneMember("deployed");
+
+        cluster.awaitReady(apply("deployed", 2, "db:1"));
+
+        awaitUntil(() -> images().equals(List.of("db:1")));
+    }
+
+    @Test
     void taskThatPrecedesFixStartsOnceTheDisruptionIsOverdue() {
         cluster.awaitReady(apply("backed-up", 2, "db:1"));
         breakOneMember("backed-up");

@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -41,6 +43,7 @@ abstract class QuorumTests {
         CombinedOperators.Script.class,
         CombinedOperators.Compacted.class,
         CombinedOperators.BackedUp.class,
+        CombinedOperators.Deployed.class,
         CombinedOperators.Tiers.class,
         CombinedOperators.Failover.class,
         CombinedOperators.Configured.class,
@@ -62,8 +65,13 @@ abstract class QuorumTests {
 
     @AfterEach
     void deleteResources() {
-        for (Class<? extends HasMetadata> kind :
-                List.of(Quorum.class, StatefulSet.class, Pod.class, PersistentVolumeClaim.class)) {
+        for (Class<? extends HasMetadata> kind : List.of(
+                Quorum.class,
+                Deployment.class,
+                ReplicaSet.class,
+                StatefulSet.class,
+                Pod.class,
+                PersistentVolumeClaim.class)) {
             List<? extends HasMetadata> objects = cluster.list(kind);
             objects.forEach(object -> client.resource(object).delete());
             objects.forEach(cluster::awaitDeleted);

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a {@link Procedure} must know besides its members.
@@ -8,4 +9,9 @@ import java.util.Map;
  * @param busy whether a task, or a call that acts on an observation, is under way
  * @param revisions the desired revision of each group whose method has returned
  */
-public record Circumstances(boolean busy, Deadlocks deadlocks, Map<String, String> revisions) {}
+public record Circumstances(boolean busy, Deadlocks deadlocks, Map<String, String> revisions) {
+
+    Optional<String> revisionOf(Member member) {
+        return Optional.ofNullable(revisions.get(member.id().group()));
+    }
+}

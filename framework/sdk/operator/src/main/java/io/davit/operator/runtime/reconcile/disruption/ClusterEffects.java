@@ -138,8 +138,7 @@ final class ClusterEffects implements ProcedureEffects {
 
     /** See {@link Membership#rollBack}. */
     private Gates gatesFor(Offer offer) {
-        return offer.type() == Offer.Type.RESTART
-                        && offer.member().isDown()
+        return offer.mayBeRollback()
                         && membership.isAtSettledRevision(sourceOf(offer.member()), rosters.read(resource.get()))
                 ? Gates.WAIVED
                 : Gates.ENFORCED;

@@ -184,13 +184,16 @@ final class DisruptionPlanner {
     private Optional<String> findObstacle(Offer step, Circumstances circumstances) {
         Member member = step.member();
         boolean begun = roster.phaseOf(member.id()) instanceof Phase phase && phase.hasBegun();
-        if (!begun && needsDesiredState(step)) {
+        boolean rollback = step.mayBeRollback()
+                && member.is(Trait.OUTDATED)
+                && roster.isSettledAt(member.id().group(), circumstances.revisionOf(member));
+        if (!begun && !rollback && needsDesiredState(step)) {
             return Optional.of("its desired state is not known yet");
         }
         if (step.type() == Offer.Type.JOIN || (step.type() == Offer.Type.RESTART && member.isDown())) {
             return Optional.empty();
         }
-        if (step.type() != Offer.Type.ADMIT && !begun && circumstances.busy()) {
+        if (step.type() != Offer.Type.ADMIT && !begun && !rollback && circumstances.busy()) {
             return Optional.of("a task or an external call is running");
         }
         return findOtherMember(step, begun, circumstances.deadlocks());

@@ -21,6 +21,11 @@ public record Offer(Type type, Member member, boolean bypass) {
         return type == Type.REMOVE || type == Type.REPLACE;
     }
 
+    /** Returns whether the step restarts a member that is not ready; see {@link Membership#rollBack}. */
+    boolean mayBeRollback() {
+        return type == Type.RESTART && member.health() != Member.Health.READY;
+    }
+
     /** Returns whether the step takes a member out of service. */
     public boolean lowersAvailability() {
         return (isRemoval() || type == Type.RESTART) && !member.isDown();
