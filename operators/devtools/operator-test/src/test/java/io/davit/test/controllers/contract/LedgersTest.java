@@ -180,7 +180,7 @@ class LedgersTest {
     }
 
     private void awaitExport(String outcome) {
-        cluster.await(ConfigMap.class, "book", it -> it.getData().get("export").equals(outcome));
+        cluster.await(ConfigMap.class, "book", it -> outcome.equals(it.getData().get("export")));
     }
 
     private Ledger apply(String operator, String name, String value, @Nullable String parent) {

@@ -137,7 +137,7 @@ class FeatureInteractionsTest extends QuorumTests {
         script.primaryUp = false;
         cluster.advance(Duration.ofMinutes(1));
 
-        cluster.await(ConfigMap.class, "a", it -> it.getData().get("primary").equals("a-1"));
+        cluster.await(ConfigMap.class, "a", it -> "a-1".equals(it.getData().get("primary")));
         cluster.awaitReason(edited, reason);
         assertThat(uids(Pod.class)).hasSize(2).isEqualTo(pods);
     }
