@@ -93,7 +93,7 @@ final class CrdSources {
                                         .normalize()
                                         .toUri()),
                         PackagedCrds.directoriesOnClassPath(kind).stream())
-                .filter(directory -> !"file".equals(directory.getScheme()) || !outputs.contains(Path.of(directory)))
+                .filter(directory -> !"file".equals(directory.getScheme()) || !outputs.contains(PackagedCrds.toPath(directory)))
                 .toList();
     }
 

@@ -35,8 +35,9 @@ final class KindClasses {
     static List<Class<?>> findReconciledKinds(Collection<? extends Class<?>> classes) {
         return classes.stream()
                 .flatMap(type -> kindsUsedBy(type)
-                        .filter(kind ->
-                                type.isAnnotationPresent(Operator.class) || kind.isAnnotationPresent(Reconciled.class)))
+                        .filter(kind -> (type.isAnnotationPresent(Operator.class)
+                                        && OperatorPlan.of(type).writesStandardConditions())
+                                || kind.isAnnotationPresent(Reconciled.class)))
                 .toList();
     }
 

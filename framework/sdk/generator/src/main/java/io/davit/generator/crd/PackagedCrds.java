@@ -1,6 +1,7 @@
 package io.davit.generator.crd;
 
 import io.fabric8.kubernetes.client.CustomResource;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
@@ -43,6 +44,11 @@ public final class PackagedCrds {
                 .resources(DIRECTORY)
                 .map(PackagedCrds::toUri)
                 .toList();
+    }
+
+    /** Unlike {@link Path#of(URI)}, this accepts the unescaped letters beyond ASCII that class loaders return. */
+    public static Path toPath(URI file) {
+        return new File(file).toPath();
     }
 
     private static URI toUri(URL url) {
@@ -88,11 +94,11 @@ public final class PackagedCrds {
     private static Map<String, String> read(URI directory) {
         try {
             if ("file".equals(directory.getScheme())) {
-                return read(Path.of(directory), directory);
+                return read(toPath(directory), directory);
             }
             if (directory.toURL().openConnection() instanceof JarURLConnection entry
                     && entry.getJarFileURL().getProtocol().equals("file")) {
-                try (FileSystem jar = FileSystems.newFileSystem(Path.of(toUri(entry.getJarFileURL())))) {
+                try (FileSystem jar = FileSystems.newFileSystem(toPath(toUri(entry.getJarFileURL())))) {
                     return read(jar.getPath(entry.getEntryName()), directory);
                 }
             }

@@ -1,6 +1,8 @@
 package io.davit.generator.crd;
 
 import io.davit.generator.josdk.Reconcilers;
+import io.davit.operator.Operator;
+import io.davit.operator.plan.OperatorPlan;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collection;
 import java.util.List;
@@ -27,7 +29,9 @@ public final class StandardConditions {
     }
 
     private static boolean ownsStatus(Class<?> controller) {
-        return Reconcilers.primaryResourceType(controller).isPresent();
+        return controller.isAnnotationPresent(Operator.class)
+                ? !OperatorPlan.of(controller).writesStandardConditions()
+                : Reconcilers.primaryResourceType(controller).isPresent();
     }
 
     private static boolean isSameKind(Class<?> one, Class<?> other) {

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The CRD of a kind whose status belongs to a {@code Reconciler}. */
+/** The CRD of a kind whose status belongs to a {@code Reconciler}, or to an operator without the standard conditions. */
 class OwnStatusTest {
 
     record Note(
@@ -55,11 +55,21 @@ class OwnStatusTest {
         }
     }
 
+    @Operator(standardConditions = false)
+    static class QuietLamps {
+        @Desired
+        ConfigMap card(Lamp lamp) {
+            return new ConfigMap();
+        }
+    }
+
     @ControllerFor(Lamp.class)
     static class LampController {}
 
     @Test
-    void hasAReadyColumnUnlessOnlyReconcilersWriteTheStatus() {
+    void hasAReadyColumnUnlessEveryControllerOwnsItsStatus() {
+        assertThat(columns(QuietLamps.class)).containsExactly("Age");
+        assertThat(columns(QuietLamps.class, LampReconciler.class)).containsExactly("Age");
         assertThat(columns(Lamp.class, LampReconciler.class)).containsExactly("Age");
         assertThat(columns(Lamp.class)).containsExactly("Ready", "Age");
         assertThat(columns(LampController.class)).containsExactly("Ready", "Age");

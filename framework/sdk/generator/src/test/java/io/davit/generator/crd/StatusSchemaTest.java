@@ -41,6 +41,11 @@ class StatusSchemaTest {
     }
 
     @Test
+    void omitsStatusDefaultIfTheOperatorWritesNoObservedGeneration() {
+        assertThat(defaultStatus(OwnStatusTest.QuietLamps.class)).isNull();
+    }
+
+    @Test
     void omitsStatusDefaultWhenStatusHasRequiredFields() {
         assertThat(defaultStatus(Door.class)).isNull();
     }
