@@ -19,6 +19,7 @@ import io.davit.operator.Webhook;
 import io.davit.operator.plan.Fabric8Versions;
 import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.SharedFieldManagers;
 import io.davit.operator.plan.SpringBootVersions;
 import io.davit.operator.plan.WebhookPlan;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -78,7 +79,7 @@ public final class Generation {
         classes.stream()
                 .filter(type -> type.isAnnotationPresent(Operator.class))
                 .map(OperatorPlan::of)
-                .flatMap(DisruptionWarnings::find)
+                .flatMap(plan -> Stream.concat(DisruptionWarnings.find(plan), SharedFieldManagers.warnings(plan)))
                 .forEach(warnings);
         CrdSources sources = new CrdSources(generatorSettings, classes, warnings);
         Descriptions descriptions = new Descriptions(generatorSettings.sources());

@@ -472,6 +472,28 @@ class GenerationTest {
         private static final long serialVersionUID = 1;
     }
 
+    @Operator(
+            name = "successors",
+            formerFieldManagers = {"pagereconciler", "fabric8-kubernetes-client"})
+    static class Successors {
+        @Desired
+        ConfigMap page(WebPage page) {
+            return new ConfigMap();
+        }
+    }
+
+    @Test
+    void warnsAboutAFormerFieldManagerThatOtherProgramsShare() throws IOException {
+        copyClasses(Successors.class.getName());
+
+        generate();
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .startsWith("Successors: the former field manager fabric8-kubernetes-client");
+    }
+
     @Test
     void warnsWhenGeneratedClassesHaveNoSourceCrd() throws IOException {
         copyClasses(Cache.class.getName());

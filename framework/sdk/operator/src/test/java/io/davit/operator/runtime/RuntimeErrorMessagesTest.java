@@ -129,7 +129,7 @@ class RuntimeErrorMessagesTest {
                 Arguments.of(
                         new WebPage(),
                         "hello",
-                        "ConfigMap a/hello already exists and does not belong to WebPage hello; delete it or choose another name"),
+                        "ConfigMap a/hello already exists and does not belong to WebPage hello; choose another name, or have it adopted: kubectl label configmaps hello -n a --overwrite"),
                 Arguments.of(
                         new Copy(),
                         "x",

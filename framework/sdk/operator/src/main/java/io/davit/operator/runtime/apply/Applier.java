@@ -52,7 +52,7 @@ public final class Applier {
         Manifest manifest = buildManifest(desired, live);
         boolean update = live != null
                 && !live.isMarkedForDeletion()
-                && ownershipMetadata.canAdopt(live, desired.resource(), desired.settings())
+                && ownershipMetadata.canAdopt(live, desired.resource(), desired.settings(), desired.object())
                 && !ownershipMetadata.isOwnedByDeletedResource(live, desired.resource());
         boolean upToDate =
                 live != null && update && isUpToDate(Kind.of(live).plural() + "/" + desired.key(), manifest, live);
@@ -69,8 +69,6 @@ public final class Applier {
         DesiredObject<T> desired = plan.desired;
         Manifest manifest = plan.manifest;
         T live = plan.live;
-        HasMetadata resource = desired.resource();
-        ComponentSettings settings = desired.settings();
         InformerCache<T> informerCache = desired.cache();
         List<? extends HasMetadata> previousResult = desired.previousResult();
         Kind<T> kind = Kind.of(desired.object());
@@ -78,7 +76,7 @@ public final class Applier {
         if (live == null) {
             T created;
             try {
-                created = create(kind, manifest, resource, settings, informerCache);
+                created = create(kind, manifest, desired);
             } catch (StaleObjectException e) {
                 if (e.isCausedByAdoption()
                         && previousResult == null
@@ -90,7 +88,7 @@ public final class Applier {
             recordApply(cacheKey, manifest.digest(), appliedDigestOf(created), true);
             return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, List.of());
         }
-        requireAdoptable(live, resource, settings, informerCache);
+        requireAdoptable(live, desired);
 
         if (plan.isUpToDate()) {
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
@@ -121,9 +119,9 @@ public final class Applier {
                 UpdateStrategyPatcher.patchStrategy(
                         api, live, strategy.get(), manifest, ownershipMetadata.operatorName());
                 response = update(kind, manifest.withUidPrecondition(live), live, informerCache);
-            } else if (settings.recreate() && Recreation.isImmutableFieldError(e)) {
+            } else if (desired.settings().recreate() && Recreation.isImmutableFieldError(e)) {
                 Manifest replacement = buildManifest(desired, null);
-                T created = recreate(kind, replacement, live, resource, settings, informerCache);
+                T created = recreate(kind, replacement, live, desired);
                 recordApply(cacheKey, replacement.digest(), appliedDigestOf(created), true);
                 return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, fields);
             } else {
@@ -202,12 +200,8 @@ public final class Applier {
         }
     }
 
-    private <T extends HasMetadata> T create(
-            Kind<T> kind,
-            Manifest manifest,
-            HasMetadata resource,
-            ComponentSettings settings,
-            InformerCache<T> informerCache) {
+    private <T extends HasMetadata> T create(Kind<T> kind, Manifest manifest, DesiredObject<T> desired) {
+        InformerCache<T> informerCache = desired.cache();
         Key key = manifest.key();
         try {
             return informerCache.write(
@@ -222,9 +216,9 @@ public final class Applier {
                 throw e;
             }
             api.find(kind, key.namespace(), key.name()).ifPresent(found -> {
-                requireAdoptable(found, resource, settings, informerCache);
+                requireAdoptable(found, desired);
                 // The informer sees only labeled objects, so a missing label must be added.
-                if (ownership.adopt(found, resource, settings, informerCache)) {
+                if (ownership.adopt(found, desired.resource(), desired.settings(), informerCache)) {
                     throw StaleObjectException.forAdoption(Kind.describe(found));
                 }
             });
@@ -247,20 +241,17 @@ public final class Applier {
      * Deletes the object and, if possible, creates its replacement immediately, because the next reconciliation could
      * not read values from the old object.
      */
-    private <T extends HasMetadata> T recreate(
-            Kind<T> kind,
-            Manifest replacement,
-            T live,
-            HasMetadata resource,
-            ComponentSettings settings,
-            InformerCache<T> informerCache) {
+    private <T extends HasMetadata> T recreate(Kind<T> kind, Manifest replacement, T live, DesiredObject<T> desired) {
+        HasMetadata resource = desired.resource();
         Recreation.dryRunCreate(api, kind, replacement);
         ownership.requireOwnerUnchanged(resource);
         ownership.delete(
-                live, Recreation.deletionPropagation(settings, replacement.tree(), api.tree(live)), informerCache);
+                live,
+                Recreation.deletionPropagation(desired.settings(), replacement.tree(), api.tree(live)),
+                desired.cache());
         deletions.deleted(resource, live, "an immutable field has changed");
         try {
-            return create(kind, replacement, resource, settings, informerCache);
+            return create(kind, replacement, desired);
         } catch (Waiting terminating) {
             throw new Waiting(
                     "Recreating", Kind.describe(live) + " is being recreated because an immutable field changed");
@@ -268,14 +259,10 @@ public final class Applier {
     }
 
     /** Makes the resource wait if the existing object has another owner or is being deleted. */
-    private void requireAdoptable(
-            HasMetadata live, HasMetadata resource, ComponentSettings settings, InformerCache<?> informerCache) {
-        if (!ownershipMetadata.canAdopt(live, resource, settings)) {
-            String remedy = ownershipMetadata
-                    .findPrimaryKey(live)
-                    .map(other -> "it belongs to %s, so choose another name"
-                            .formatted(ownershipMetadata.resourceKind().describe(other.namespace(), other.name())))
-                    .orElse("delete it or choose another name");
+    private void requireAdoptable(HasMetadata live, DesiredObject<?> desired) {
+        HasMetadata resource = desired.resource();
+        ComponentSettings settings = desired.settings();
+        if (!ownershipMetadata.canAdopt(live, resource, settings, desired.object())) {
             throw new Waiting(
                     "Exists",
                     "%s already exists and does not belong to %s %s; %s"
@@ -283,12 +270,12 @@ public final class Applier {
                                     Kind.describe(live),
                                     resource.getKind(),
                                     resource.getMetadata().getName(),
-                                    remedy));
+                                    ownershipMetadata.describeRemedy(live, settings)));
         }
         if (ownershipMetadata.isOwnedByDeletedResource(live, resource)) {
             if (OwnershipMetadata.ownerReferences(live).size() == 1 && !ownershipMetadata.isRetained(live, settings)) {
                 ownership.requireOwnerUnchanged(resource);
-                delete(live, informerCache);
+                delete(live, desired.cache());
             }
             throw new Waiting(
                     "Terminating",

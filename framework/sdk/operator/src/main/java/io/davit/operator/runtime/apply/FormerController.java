@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.apply;
 
+import io.davit.operator.plan.SharedFieldManagers;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
@@ -22,19 +23,31 @@ final class FormerController {
     private static final String PRIMARY_NAMESPACE_ANNOTATION = "io.javaoperatorsdk/primary-namespace";
     private static final String PRIMARY_TYPE_ANNOTATION = "io.javaoperatorsdk/primary-type";
 
-    /** Default field managers of the fabric8 client, which unrelated programs share. */
-    private static final Set<String> DEFAULT_FIELD_MANAGERS = Set.of("fabric8", "fabric8-kubernetes-client");
-
     private FormerController() {}
 
-    /** Returns whether the object's metadata names this resource, and no other, as its owner. */
-    static boolean wasCreatedFor(HasMetadata object, HasMetadata resource) {
+    /**
+     * Returns whether the object's metadata names this resource as an owner. Any other owner must be one that the
+     * method returns too, and must not be the controller.
+     */
+    static boolean wasCreatedFor(HasMetadata object, HasMetadata resource, HasMetadata returned) {
         List<OwnerReference> owners = OwnershipMetadata.ownerReferences(object);
-        return owners.isEmpty()
-                ? hasPrimaryAnnotationsFor(object, resource)
-                : owners.stream()
-                        .allMatch(owner ->
-                                owner.getUid().equals(resource.getMetadata().getUid()));
+        if (owners.isEmpty()) {
+            return hasPrimaryAnnotationsFor(object, resource);
+        }
+        Set<String> returnedUids = OwnershipMetadata.ownerReferences(returned).stream()
+                .map(OwnerReference::getUid)
+                .collect(Collectors.toSet());
+        return hasReferenceTo(object, resource)
+                && owners.stream()
+                        .filter(owner ->
+                                !owner.getUid().equals(resource.getMetadata().getUid()))
+                        .allMatch(other ->
+                                returnedUids.contains(other.getUid()) && !Boolean.TRUE.equals(other.getController()));
+    }
+
+    static boolean hasReferenceTo(HasMetadata object, HasMetadata resource) {
+        return OwnershipMetadata.ownerReferences(object).stream()
+                .anyMatch(owner -> owner.getUid().equals(resource.getMetadata().getUid()));
     }
 
     private static boolean hasPrimaryAnnotationsFor(HasMetadata object, HasMetadata resource) {
@@ -62,7 +75,7 @@ final class FormerController {
         Set<String> names = object.getManagedFields().stream()
                 .filter(setReference)
                 .map(ManagedFieldsEntry::getManager)
-                .filter(name -> !DEFAULT_FIELD_MANAGERS.contains(name))
+                .filter(name -> !SharedFieldManagers.contains(name))
                 .collect(Collectors.toSet());
         return setReference.or(
                 entry -> names.contains(entry.getManager()) || declaredManagers.contains(entry.getManager()));

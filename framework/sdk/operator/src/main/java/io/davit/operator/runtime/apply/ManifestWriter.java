@@ -1,6 +1,8 @@
 package io.davit.operator.runtime.apply;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
@@ -59,7 +61,7 @@ final class ManifestWriter {
         metadata.withObjectProperty("labels").put(ownershipMetadata.componentLabelKey(), settings.name());
         applyAnnotations(metadata, ownershipMetadata.desiredAnnotations(key, resource, settings, existing));
         if (settings.isOwned()) {
-            metadata.putArray("ownerReferences").add(ownershipMetadata.ownerReferenceTo(resource));
+            metadata.set("ownerReferences", withController(metadata.path("ownerReferences"), resource));
         } else if (settings.keep() && metadata.get("ownerReferences") instanceof ArrayNode owners) {
             // An edited copy of the previous result may still have it.
             owners.removeIf(owner -> owner.path("controller").asBoolean()
@@ -71,6 +73,24 @@ final class ManifestWriter {
 
         encodeStringData(tree);
         return Manifest.of(tree);
+    }
+
+    /** Makes the resource the controller, of which an object can have only one, and keeps the other returned owners. */
+    private ArrayNode withController(JsonNode returnedOwners, HasMetadata resource) {
+        ArrayNode owners = JsonNodeFactory.instance.arrayNode();
+        ObjectNode controller = ownershipMetadata.ownerReferenceTo(resource);
+        boolean hasController = false;
+        for (JsonNode owner : returnedOwners) {
+            if (ownershipMetadata.refersTo(owner, resource)) {
+                if (!hasController) {
+                    owners.add(controller);
+                }
+                hasController = true;
+            } else if (owner instanceof ObjectNode other) {
+                owners.add(other.path("controller").asBoolean() ? other.without("controller") : other);
+            }
+        }
+        return hasController ? owners : owners.insert(0, controller);
     }
 
     private static String resolveNamespace(

@@ -156,7 +156,7 @@ public final class Ownership {
                     }
                 });
         boolean isCollectable = ownershipMetadata.isOwnedBy(object, resource)
-                || (ownershipMetadata.isUnmanaged(object) && FormerController.wasCreatedFor(object, resource));
+                || (ownershipMetadata.isUnmanaged(object) && FormerController.hasReferenceTo(object, resource));
         if (settings.keep() ? isCollectable : settings.isOwned() && !ownershipMetadata.isOwnedBy(object, resource)) {
             List<OwnerReference> owners = new ArrayList<>(OwnershipMetadata.ownerReferences(object));
             owners.removeIf(

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.apply;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Resources;
@@ -76,19 +77,45 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
     /**
      * Returns whether the object belongs to the resource, or the resource may adopt it because this component wants its
      * name: it is an orphan, or a {@link FormerController} created it for the resource.
+     *
+     * @param returned the object as the method has returned it
      */
-    public boolean canAdopt(HasMetadata object, HasMetadata primary, ComponentSettings settings) {
+    public boolean canAdopt(HasMetadata object, HasMetadata primary, ComponentSettings settings, HasMetadata returned) {
         Optional<Key> ownerKey = findPrimaryKey(object);
         if (ownerKey.isPresent()) {
             return ownerKey.get().equals(Key.of(primary));
         }
-        if (isUnmanaged(object) && FormerController.wasCreatedFor(object, primary)) {
+        if (isUnmanaged(object) && FormerController.wasCreatedFor(object, primary, returned)) {
             return true;
         }
         String origin = annotationValue(object, originAnnotationKey());
         return (findControllerReference(object).isEmpty() || isOwnedBy(object, primary))
                 && settings.name().equals(componentLabelValue(object))
                 && (origin == null || parseResourceName(origin).equals(Resources.name(primary)));
+    }
+
+    /** Says what a user can do about an object that the resource {@linkplain #canAdopt cannot adopt}. */
+    String describeRemedy(HasMetadata object, ComponentSettings settings) {
+        Optional<String> owner = findPrimaryKey(object)
+                .map(other -> resourceKind.describe(other.namespace(), other.name()))
+                .or(() -> findControllerReference(object).map(other -> other.getKind() + " " + other.getName()));
+        if (owner.isPresent()) {
+            return "it belongs to %s, so choose another name".formatted(owner.get());
+        }
+        Kind<?> kind = Kind.of(object);
+        String group = parseGroup(kind.apiVersion());
+        Key key = Key.of(object);
+        String command = "kubectl label %s %s%s --overwrite %s=%s"
+                .formatted(
+                        group.isEmpty() ? kind.plural() : kind.plural() + "." + group,
+                        key.name(),
+                        key.namespace() == null ? "" : " -n " + key.namespace(),
+                        componentLabelKey(),
+                        settings.name());
+        return annotationValue(object, originAnnotationKey()) == null
+                ? "choose another name, or have it adopted: " + command
+                : "choose another name, or remove its annotation %s and have it adopted: %s"
+                        .formatted(originAnnotationKey(), command);
     }
 
     /** Returns whether this operator has neither created nor adopted the object. A user may have set the label. */
@@ -166,6 +193,15 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
                 .put("blockOwnerDeletion", true);
     }
 
+    /** Returns whether a returned owner reference means the resource, even if it lacks the UID or has an earlier one. */
+    boolean refersTo(JsonNode reference, HasMetadata resource) {
+        return reference.path("uid").asText().equals(resource.getMetadata().getUid())
+                || (reference.path("kind").asText().equals(resourceKind.name())
+                        && reference.path("name").asText().equals(Resources.name(resource))
+                        && parseGroup(reference.path("apiVersion").asText())
+                                .equals(parseGroup(resourceKind.apiVersion())));
+    }
+
     @Nullable
     String componentLabelValue(HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
@@ -178,7 +214,9 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
     }
 
     static List<OwnerReference> ownerReferences(HasMetadata object) {
-        return Objects.requireNonNullElse(object.getMetadata().getOwnerReferences(), List.of());
+        return object.getMetadata() == null
+                ? List.of()
+                : Objects.requireNonNullElse(object.getMetadata().getOwnerReferences(), List.of());
     }
 
     /**

@@ -63,7 +63,7 @@ public record ChangePlanner(
                     object,
                     owner,
                     it -> cache.get(it)
-                            .filter(live -> metadata.canAdopt(live, owner, settings))
+                            .filter(live -> metadata.canAdopt(live, owner, settings, returned))
                             .isPresent());
             if (!previousHashes.containsKey(returned)) {
                 object = InitContainerOrder.preserve(api, plan.name(), object, cache.get(key), owner);
@@ -86,7 +86,7 @@ public record ChangePlanner(
         }
         HasMetadata live = desired.cache().get(desired.key()).orElse(null);
         if (live != null
-                && metadata.canAdopt(live, desired.resource(), desired.settings())
+                && metadata.canAdopt(live, desired.resource(), desired.settings(), desired.object())
                 && ownership.needsAdoption(live, desired.resource(), desired.settings())) {
             return new Change.Adopt(live, desired);
         }
