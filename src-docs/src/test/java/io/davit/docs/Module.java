@@ -80,8 +80,11 @@ enum Module {
             LOAD_BALANCER);
 
     /** The public packages of the operator runtime, which implements them. */
-    static final Set<String> OPERATOR_API_PACKAGES =
-            Set.of("io.davit.operator.cache", "io.davit.operator.client", "io.davit.operator.controller");
+    static final Set<String> OPERATOR_API_PACKAGES = Set.of(
+            "io.davit.operator.cache",
+            "io.davit.operator.client",
+            "io.davit.operator.controller",
+            "io.davit.operator.josdk");
 
     private final String packageName;
     private final Set<Module> dependencies;

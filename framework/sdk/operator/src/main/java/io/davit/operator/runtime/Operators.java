@@ -68,6 +68,16 @@ public final class Operators implements SmartLifecycle {
         open.forEach(OperatorCluster::close);
     }
 
+    /** Stops the operators, and starts them again in the background with new caches. */
+    public void reconnect() throws InterruptedException {
+        stop();
+        for (Thread connector : connectorThreads) {
+            connector.join();
+        }
+        connectorThreads.clear();
+        start();
+    }
+
     @Override
     public boolean isRunning() {
         return running;

@@ -563,7 +563,7 @@ class StateLifecycleTest {
         OperatorPlan plan = OperatorPlan.of(release.getClass(), selector -> "for=" + name);
         try (var preview =
                 OperatorPreview.of(plan, release, api(), Set.of(), name, new OperatorClock(Clock.systemUTC()))) {
-            preview.run(Duration.ofSeconds(30), new PreviewReport(output::add));
+            preview.run(Duration.ofSeconds(30), "", new PreviewReport(output::add));
         }
         return output.toString();
     }

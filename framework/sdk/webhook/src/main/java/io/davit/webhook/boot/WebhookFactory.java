@@ -99,8 +99,9 @@ record WebhookFactory(
     }
 
     private List<WebhookEntry> webhookEntries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
-        NamespaceScope scope =
-                NamespaceScope.of(operatorProperties.namespaces(), properties.allExcludedNamespaces(namespace()));
+        NamespaceScope scope = NamespaceScope.of(
+                        operatorProperties.namespaces(), properties.allExcludedNamespaces(namespace()))
+                .withSelector(operatorProperties.namespaceSelector());
         List<WebhookEntry> entries = new ArrayList<>();
         webhooks.forEach(webhook -> entries.addAll(WebhookEntries.create(webhook, scope)));
         endpoints.forEach(endpoint -> entries.addAll(WebhookEntries.create(endpoint, scope)));

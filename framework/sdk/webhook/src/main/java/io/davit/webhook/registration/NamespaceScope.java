@@ -1,7 +1,9 @@
 package io.davit.webhook.registration;
 
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -12,8 +14,9 @@ import java.util.TreeSet;
  *
  * @param included empty for all
  * @param excluded the namespaces that the cluster and the webhooks need in order to start
+ * @param selector a label selector that they must also match, or empty
  */
-public record NamespaceScope(Set<String> included, Set<String> excluded) {
+public record NamespaceScope(Set<String> included, Set<String> excluded, String selector) {
 
     private static final String NAMESPACE_NAME_LABEL = "kubernetes.io/metadata.name";
     private static final List<String> SYSTEM_NAMESPACES = List.of("kube-system", "kube-node-lease");
@@ -32,19 +35,30 @@ public record NamespaceScope(Set<String> included, Set<String> excluded) {
     public static NamespaceScope of(Collection<String> included, Collection<String> applicationNamespaces) {
         Set<String> excluded = new TreeSet<>(SYSTEM_NAMESPACES);
         excluded.addAll(applicationNamespaces);
-        return new NamespaceScope(Set.copyOf(included), excluded);
+        return new NamespaceScope(Set.copyOf(included), excluded, "");
+    }
+
+    public NamespaceScope withSelector(String labelSelector) {
+        return new NamespaceScope(included, excluded, labelSelector);
     }
 
     LabelSelector toLabelSelector() {
-        LabelSelectorBuilder selector = new LabelSelectorBuilder();
+        LabelSelector parsed = LabelSelectors.parse(selector);
+        LabelSelectorBuilder expressions =
+                new LabelSelectorBuilder().withMatchExpressions(parsed.getMatchExpressions());
+        parsed.getMatchLabels()
+                .forEach((key, value) ->
+                        expressions.addToMatchExpressions(new LabelSelectorRequirement(key, "In", List.of(value))));
         if (!included.isEmpty()) {
-            selector.addNewMatchExpression()
+            expressions
+                    .addNewMatchExpression()
                     .withKey(NAMESPACE_NAME_LABEL)
                     .withOperator("In")
                     .withValues(included.stream().sorted().toList())
                     .endMatchExpression();
         }
-        return selector.addNewMatchExpression()
+        return expressions
+                .addNewMatchExpression()
                 .withKey(NAMESPACE_NAME_LABEL)
                 .withOperator("NotIn")
                 .withValues(excluded.stream().sorted().toList())

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.Module;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBuilder;
@@ -60,11 +61,17 @@ public final class KubernetesJson {
     private final KubernetesSerialization serialization;
 
     public KubernetesJson() {
+        this(List.of());
+    }
+
+    /** @param applicationModules registered first, so that strings, times and durations keep the formats of the CRDs */
+    public KubernetesJson(List<Module> applicationModules) {
         mapper.configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
         // Go writes an empty list as null in some places.
         mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
         mapper.setAnnotationIntrospector(new Fabric8Overrides());
         mapper.addHandler(new UnknownStatusFieldHandler());
+        mapper.registerModules(applicationModules);
         SimpleModule module = new SimpleModule("davit");
         module.setDeserializerModifier(new DeserializerModifier());
         module.addDeserializer(String.class, new InterningStringDeserializer());

@@ -25,6 +25,7 @@ import org.springframework.beans.factory.ObjectProvider;
 /** Connects the application's operators to its clusters. */
 record ClusterFactory(
         OperatorProperties properties,
+        WatchedNamespaces namespaces,
         ClientFactory clientFactory,
         KubernetesJson kubernetesJson,
         OperatorClock clock,
@@ -88,7 +89,7 @@ record ClusterFactory(
     private Settings buildSettings(KubernetesClient client) {
         OperatorProperties.Retry retry = properties.retry();
         return new Settings(
-                properties.namespaces(),
+                namespaces.names(),
                 properties.maxConcurrentReconciles(),
                 properties.cacheSyncTimeout(),
                 properties.requestTimeout(),
@@ -97,7 +98,8 @@ record ClusterFactory(
                 leaseSettings(client),
                 ControllerTokens.NONE,
                 properties.maxConcurrentDisruptions(),
-                properties.state().keySecret());
+                properties.state().keySecret(),
+                properties.namespaceSelector());
     }
 
     private Optional<Settings.Lease> leaseSettings(KubernetesClient client) {

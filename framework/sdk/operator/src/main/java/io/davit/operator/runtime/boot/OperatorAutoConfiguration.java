@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.boot;
 
+import com.fasterxml.jackson.databind.Module;
 import io.davit.model.error.ApiException;
 import io.davit.model.selector.LabelSelector;
 import io.davit.operator.Events;
@@ -7,11 +8,15 @@ import io.davit.operator.Operator;
 import io.davit.operator.ReconcileTrigger;
 import io.davit.operator.client.ResourceController;
 import io.davit.operator.controller.Controller;
+import io.davit.operator.josdk.ConfigurationServiceCustomizer;
+import io.davit.operator.josdk.ControllerConfigurationCustomizer;
 import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
+import io.davit.operator.plan.SharedFieldManagers;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.cluster.JosdkCustomizers;
 import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.controller.ResourceControllerAdapter;
@@ -67,7 +72,8 @@ import org.springframework.util.ClassUtils;
  * {@link Reconciler}.
  *
  * <p>A {@link Config} bean selects the cluster, a {@link KubernetesClient} bean replaces the client that is injected
- * into other beans, and {@link Interceptor} beans intercept all operator requests.
+ * into other beans, and {@link Interceptor} beans intercept all operator requests. Jackson 2 {@link Module} beans take
+ * part in reading and writing objects.
  */
 @AutoConfiguration
 @EnableConfigurationProperties({OperatorProperties.class, StorageMigrationProperties.class})
@@ -108,8 +114,13 @@ public final class OperatorAutoConfiguration {
     }
 
     @Bean
-    KubernetesJson davitKubernetesJson() {
-        return new KubernetesJson();
+    KubernetesJson davitKubernetesJson(ObjectProvider<Module> modules) {
+        return new KubernetesJson(modules.orderedStream().toList());
+    }
+
+    @Bean
+    WatchedNamespaces davitWatchedNamespaces(OperatorProperties properties) {
+        return new WatchedNamespaces(properties.namespaces());
     }
 
     @Bean
@@ -224,6 +235,7 @@ public final class OperatorAutoConfiguration {
             ObjectProvider<ObservationRegistry> observations,
             ObjectProvider<MeterRegistry> meters,
             OperatorProperties properties,
+            WatchedNamespaces namespaces,
             ClientFactory clients,
             KubernetesJson json,
             OperatorClock clock,
@@ -235,6 +247,7 @@ public final class OperatorAutoConfiguration {
         Map<OperatorPlan, Object> operators = readPlans(beans.getBeansWithAnnotation(Operator.class), environment);
         return new ClusterFactory(
                 properties,
+                namespaces,
                 clients,
                 json,
                 clock,
@@ -251,12 +264,33 @@ public final class OperatorAutoConfiguration {
                                 .toList(),
                         reconcilers.orderedStream().toList(),
                         new AutowiredDependents(beans),
+                        josdkCustomizers(beans),
                         externalCalls.getIfAvailable(() -> ExternalCallInterceptor.NONE)),
                 environment.getProperty("spring.application.name", "operator"));
     }
 
+    private static JosdkCustomizers josdkCustomizers(ConfigurableListableBeanFactory beans) {
+        JosdkCustomizers customizers = new JosdkCustomizers(
+                beans.getBeanProvider(ConfigurationServiceCustomizer.class)
+                        .orderedStream()
+                        .toList(),
+                beans.getBeanProvider(ControllerConfigurationCustomizer.class)
+                        .orderedStream()
+                        .toList());
+        List<String> rejected = customizers.findRejectedSettings();
+        if (!rejected.isEmpty()) {
+            throw new StartFailure(
+                    "A ConfigurationServiceCustomizer changes settings that Davit controls:\n\n    "
+                            + String.join("\n    ", rejected),
+                    "Remove these settings from the customizer.");
+        }
+        return customizers;
+    }
+
     private static Stream<Controller> storageVersionMigrator(Set<String> crds, OperatorProperties properties) {
-        if (!crds.isEmpty() && !properties.namespaces().isEmpty()) {
+        if (!crds.isEmpty()
+                && (!properties.namespaces().isEmpty()
+                        || !properties.namespaceSelector().isEmpty())) {
             LOG.info("Stored objects of {} are not migrated, because only some namespaces are watched", crds);
             return Stream.empty();
         }
@@ -272,6 +306,7 @@ public final class OperatorAutoConfiguration {
                         ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)),
                         environment::resolveRequiredPlaceholders);
                 checkSelectors(plan, errors);
+                SharedFieldManagers.warnings(plan).forEach(LOG::warn);
                 operators.put(plan, bean);
             } catch (InvalidOperatorException e) {
                 errors.addAll(e.errors());

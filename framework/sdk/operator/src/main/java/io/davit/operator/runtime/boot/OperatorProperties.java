@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.boot;
 
+import io.davit.operator.client.LabelSelectors;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -18,6 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param context Kubeconfig context. Defaults to the current context.
  * @param clusters Clusters by name, to run the operators against several clusters instead of one.
  * @param namespaces Namespaces whose resources are reconciled. Defaults to all.
+ * @param namespaceSelector Label selector for the namespaces whose resources are reconciled, such as team=shop. Needs
+ *     permission to list and watch namespaces.
  * @param maxConcurrentReconciles Maximum number of concurrent reconciliations.
  * @param maxConcurrentDisruptions Maximum number of an operator's resources whose guarded members are disrupted at once.
  *     With sharding, it applies to each replica.
@@ -40,6 +43,7 @@ public record OperatorProperties(
         @Nullable String context,
         @DefaultValue Map<String, Cluster> clusters,
         @DefaultValue Set<String> namespaces,
+        @DefaultValue("") String namespaceSelector,
         @DefaultValue("50") int maxConcurrentReconciles,
         @DefaultValue("1") int maxConcurrentDisruptions,
         @DefaultValue("2m") Duration cacheSyncTimeout,
@@ -53,6 +57,16 @@ public record OperatorProperties(
         @DefaultValue State state) {
 
     public OperatorProperties {
+        namespaceSelector = namespaceSelector.strip();
+        if (!namespaceSelector.isEmpty()) {
+            try {
+                LabelSelectors.parse(namespaceSelector);
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(
+                        "davit.operator.namespace-selector must be a label selector such as team=shop: "
+                                + e.getMessage());
+            }
+        }
         if (maxConcurrentDisruptions < 1) {
             throw new IllegalArgumentException(
                     "davit.operator.max-concurrent-disruptions must be at least 1, not " + maxConcurrentDisruptions);

@@ -4,6 +4,8 @@ import io.davit.operator.Conversion;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
+import io.davit.operator.josdk.ConfigurationServiceCustomizer;
+import io.davit.operator.runtime.cluster.JosdkCustomizers;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import java.lang.reflect.Method;
@@ -38,6 +40,9 @@ final class OperatorRuntimeHints implements BeanRegistrationAotProcessor {
     @Override
     public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
         Class<?> type = ClassUtils.getUserClass(bean.getBeanClass());
+        if (ConfigurationServiceCustomizer.class.isAssignableFrom(type)) {
+            return (generation, code) -> JosdkCustomizers.registerHints(generation.getRuntimeHints());
+        }
         boolean applies = AnnotatedElementUtils.hasAnnotation(type, Operator.class)
                 || AnnotatedElementUtils.hasAnnotation(type, Webhook.class)
                 || GENERIC_INTERFACES.stream().anyMatch(each -> each.isAssignableFrom(type));

@@ -51,7 +51,7 @@ record UpgradePreview(ClusterFactory clusterFactory) {
                 plan, bean, api, properties.namespaces(), properties.state().keySecret(), clusterFactory.clock())) {
             List<String> missing = MissingKinds.find(List.of(plan), client);
             if (missing.isEmpty()) {
-                preview.run(properties.cacheSyncTimeout(), report);
+                preview.run(properties.cacheSyncTimeout(), properties.namespaceSelector(), report);
             } else {
                 report.addSection(
                         heading,

@@ -4,12 +4,14 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.metrics.QueueMeters;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.javaoperatorsdk.operator.api.monitoring.AggregatedMetrics;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.api.reconciler.Constants;
 import io.javaoperatorsdk.operator.api.reconciler.RetryInfo;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.micrometer.observation.Observation;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,8 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
 
     private final Telemetry telemetry;
     private final Map<String, QueueState> queuesByController = new ConcurrentHashMap<>();
+
+    private volatile Metrics applicationMetrics = Metrics.NOOP;
 
     JosdkMetrics(Telemetry telemetry) {
         this.telemetry = telemetry;
@@ -69,6 +73,20 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
         queueStateFor(metadata).enqueueNanosByKey.remove(toKey(resource));
     }
 
+    /** Stops counting a reconciliation that does not wait for a worker. */
+    void removeFromQueue(String controller, ResourceID resource) {
+        queueStateFor(controller).enqueueNanosByKey.remove(toKey(resource));
+    }
+
+    /**
+     * Returns these metrics together with others. {@link AggregatedMetrics} lets only its first member time an
+     * execution, so that member passes it on to the application's metrics.
+     */
+    Metrics combinedWith(Metrics application, Metrics listener) {
+        applicationMetrics = application;
+        return new AggregatedMetrics(List.of(this, application, listener));
+    }
+
     @Override
     public <T> T timeControllerExecution(ControllerExecution<T> execution) throws Exception {
         return Observation.createNotStarted("controller.runtime.reconcile.time", telemetry.observations())
@@ -76,7 +94,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
                 .lowCardinalityKeyValue("controller", execution.controllerName())
                 .highCardinalityKeyValue(
                         "resource", toKey(execution.resourceID()).toString())
-                .observeChecked(execution::execute);
+                .observeChecked(() -> applicationMetrics.timeControllerExecution(execution));
     }
 
     @Override

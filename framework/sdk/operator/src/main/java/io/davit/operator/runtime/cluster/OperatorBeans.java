@@ -21,13 +21,20 @@ public record OperatorBeans(
         Collection<Controller> controllers,
         Collection<Reconciler<?>> reconcilers,
         DependentResourceFactory<?, ?> dependentResourceFactory,
+        JosdkCustomizers josdkCustomizers,
         ExternalCallInterceptor externalCallInterceptor) {
 
     public OperatorBeans(
             Map<OperatorPlan, Object> operators,
             Collection<Controller> controllers,
             Collection<Reconciler<?>> reconcilers) {
-        this(operators, controllers, reconcilers, DependentResourceFactory.DEFAULT, ExternalCallInterceptor.NONE);
+        this(
+                operators,
+                controllers,
+                reconcilers,
+                DependentResourceFactory.DEFAULT,
+                JosdkCustomizers.NONE,
+                ExternalCallInterceptor.NONE);
     }
 
     public boolean isEmpty() {

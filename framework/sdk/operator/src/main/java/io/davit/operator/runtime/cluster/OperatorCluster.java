@@ -7,6 +7,7 @@ import io.davit.operator.runtime.controller.RunningController;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.leaderelection.LeaderElection;
 import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
@@ -45,6 +46,7 @@ public final class OperatorCluster implements AutoCloseable {
     private final LeaderCallGuard leaderGuard;
     private final WorkerPool workerPool;
     private final InformerFactory informerFactory;
+    private final SelectedNamespaces selectedNamespaces;
     private final JosdkReconcilers josdkReconcilers;
     private final SharedRuntime operatorRuntime;
     private final List<RunningOperator> operators;
@@ -85,6 +87,7 @@ public final class OperatorCluster implements AutoCloseable {
                 ClientVariant.derive(client, "leader", new LeaderWriteInterceptor(leadership));
         ApiClient api = new ApiClient(leaderOnlyClient, json, settings.requestTimeout());
         this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
+        this.selectedNamespaces = new SelectedNamespaces(informerFactory, settings.namespaceSelector());
         Settings.Retry retry = settings.retry();
         EventRecorder events = new EventRecorder(api, clock);
         this.josdkReconcilers = new JosdkReconcilers(
@@ -94,6 +97,7 @@ public final class OperatorCluster implements AutoCloseable {
                 settings,
                 telemetry,
                 new JosdkNamespaces(api, settings.namespaces(), clock),
+                selectedNamespaces,
                 beans);
         SharedRuntime shared = new SharedRuntime(
                 api,
@@ -105,6 +109,7 @@ public final class OperatorCluster implements AutoCloseable {
                 clock,
                 telemetry,
                 settings.namespaces(),
+                selectedNamespaces,
                 () -> new Backoff<>(retry.initialInterval(), retry.maxInterval(), retry.multiplier()));
         this.operatorRuntime = sharding == null
                 ? shared
@@ -178,6 +183,7 @@ public final class OperatorCluster implements AutoCloseable {
      */
     public void start() {
 
+        selectedNamespaces.start(settings.cacheSyncTimeout());
         new CacheSync(informerFactory, settings.cacheSyncTimeout()).forEachWhenSynced(operators, operator -> {
             operator.start();
             if (sharding == null) {
@@ -216,6 +222,7 @@ public final class OperatorCluster implements AutoCloseable {
     /** Whether every watch is connected, except in {@linkplain #forbiddenNamespaces forbidden namespaces}. */
     public boolean isHealthy() {
         return started
+                && selectedNamespaces.isHealthy()
                 && operators.stream().allMatch(RunningOperator::isHealthy)
                 && controllers.stream().allMatch(RunningController::isHealthy)
                 && josdkReconcilers.isHealthy();

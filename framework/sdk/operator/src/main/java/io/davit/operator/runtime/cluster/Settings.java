@@ -17,6 +17,7 @@ import java.util.Set;
  * @param controllerTokens the per-controller credentials
  * @param maxConcurrentDisruptions the maximum number of an operator's resources that are disrupted at once
  * @param stateKeySecret the Secret with the keys of the external state, or empty for the default
+ * @param namespaceSelector a label selector for the namespaces in which resources are reconciled, or empty for all
  */
 public record Settings(
         Set<String> namespaces,
@@ -28,7 +29,8 @@ public record Settings(
         Optional<Lease> lease,
         ControllerTokens controllerTokens,
         int maxConcurrentDisruptions,
-        String stateKeySecret) {
+        String stateKeySecret,
+        String namespaceSelector) {
 
     public Settings(
             Set<String> namespaces,
@@ -49,6 +51,7 @@ public record Settings(
                 lease,
                 controllerTokens,
                 1,
+                "",
                 "");
     }
 

@@ -9,6 +9,7 @@ import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.IsolatedCallbacks;
+import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.reconcile.SharedRuntime;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,6 +71,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         this.sharedRuntime = sharedRuntime.withClient(client);
         this.clusterClient = new ClusterClient(this.sharedRuntime.api());
         this.loop = sharedRuntime.newControllerLoop(name, new Handler());
+        sharedRuntime.selectedNamespaces().onChange(namespace -> loop.resume());
         this.reconciler = controller.start(this);
         this.registrationClosed = true;
     }
@@ -184,12 +187,26 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     @Override
     public <T extends HasMetadata> Cache<T> watchAll(Cache<T> cache, Function<T, Collection<Key>> keys) {
         requireRegistrationOpen();
-        cache.onChange(change -> affectedKeys(change, keys).forEach(this::enqueue));
-        runWhenStarted(() -> cache.all().stream()
-                .flatMap(object -> IsolatedCallbacks.computeKeys(keys, object).stream())
-                .distinct()
-                .forEach(loop::enqueue));
+        SelectedNamespaces selected = sharedRuntime.selectedNamespaces();
+        cache.onChange(change -> affectedKeys(change, keys).stream()
+                .filter(key -> selected.contains(key.namespace()))
+                .forEach(this::enqueue));
+        runWhenStarted(() -> enqueueExisting(cache, keys, key -> selected.contains(key.namespace())));
+        selected.onChange(namespace -> {
+            if (started && selected.contains(namespace)) {
+                enqueueExisting(cache, keys, key -> namespace.equals(key.namespace()));
+            }
+        });
         return cache;
+    }
+
+    private <T extends HasMetadata> void enqueueExisting(
+            Cache<T> cache, Function<T, Collection<Key>> keys, Predicate<Key> filter) {
+        cache.all().stream()
+                .flatMap(object -> IsolatedCallbacks.computeKeys(keys, object).stream())
+                .filter(filter)
+                .distinct()
+                .forEach(loop::enqueue);
     }
 
     private void requireRegistrationOpen() {
@@ -254,6 +271,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         @Override
         public boolean isSuspended(Key key) {
             return !started
+                    || !sharedRuntime.selectedNamespaces().contains(key.namespace())
                     || (!sharedRuntime.namespaces().isEmpty()
                             && watchedCaches.stream().anyMatch(cache -> cache.isForbidden(key.namespace())));
         }

@@ -7,6 +7,7 @@ import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.preview.DryRunWrites;
@@ -68,7 +69,10 @@ public final class OperatorPreview implements AutoCloseable {
                 .newPreview(writes, informers, clock);
     }
 
-    public void run(Duration syncTimeout, PreviewReport report) {
+    /** @param namespaceSelector selects the namespaces to preview, or is empty for all */
+    public void run(Duration syncTimeout, String namespaceSelector, PreviewReport report) {
+        SelectedNamespaces selected = new SelectedNamespaces(informerFactory, namespaceSelector);
+        selected.start(syncTimeout);
         informerFactory.start(caches.discover(), syncTimeout);
         WatchScope<HasMetadata> scope = caches.resources().scope();
         for (String namespace : scope.namespaces()) {
@@ -78,12 +82,15 @@ public final class OperatorPreview implements AutoCloseable {
         }
         PackagedCrdDefaulter<HasMetadata> defaults = new PackagedCrdDefaulter<>(api, scope.kind());
         for (HasMetadata resource : caches.resources().all()) {
-            addToReport(Key.of(resource), () -> reconciliation.preview(defaults.applyTo(resource)), report);
+            if (selected.contains(resource.getMetadata().getNamespace())) {
+                addToReport(Key.of(resource), () -> reconciliation.preview(defaults.applyTo(resource)), report);
+            }
         }
         Set<Key> managed = new LinkedHashSet<>();
         unwatched.forEachKey(managed::add);
         managed.stream()
                 .filter(key -> scope.coversNamespaceOf(key)
+                        && selected.contains(key.namespace())
                         && caches.resources().get(key).isEmpty())
                 .forEach(key -> addToReport(key, () -> previewUnwatched(key), report));
     }

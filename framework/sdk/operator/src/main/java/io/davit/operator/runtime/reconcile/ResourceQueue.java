@@ -4,6 +4,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
@@ -106,6 +107,7 @@ public final class ResourceQueue {
     /** Registers the queue's listeners, before the informers start. */
     void subscribe() {
         caches.served().forEach(cache -> cache.onAccessRestored(this::resume));
+        shared.selectedNamespaces().onChange(this::enqueueNamespace);
         resources.onEviction(resource -> discard(Key.of(resource)));
         resources.onChange(change -> {
             if (!started && reconciler.isOutdated(change.object())) {
@@ -154,6 +156,27 @@ public final class ResourceQueue {
         if (started) {
             loop.resume();
             loop.addToBacklog(SCAN_KEY);
+        }
+    }
+
+    /** Catches up with a namespace that is now selected, or releases the resources of one that no longer is. */
+    private void enqueueNamespace(String namespace) {
+        if (started) {
+            resources.keys().stream()
+                    .filter(key -> namespace.equals(key.namespace()))
+                    .forEach(key -> enqueue(key, "the labels of its namespace changed"));
+            loop.addToBacklog(SCAN_KEY);
+        }
+    }
+
+    /** Stops working on a resource as a shutdown would. Each call that is still running enqueues it again. */
+    private void release(Key key) {
+        BackgroundWork calls = reconciler.backgroundWork();
+        calls.interruptLongRunningCalls(key);
+        if (calls.activeCallsFor(key).findAny().isEmpty()) {
+            new TaskShutdown(shared.api(), resources.scope().kind(), states, reconciler.statusWriter(), shared.clock())
+                    .storeOutcomesOfUnserved(key);
+            discard(key);
         }
     }
 
@@ -220,6 +243,8 @@ public final class ResourceQueue {
         public void runIfAllowed(Key key, Runnable reconciliation) {
             if (key.equals(SCAN_KEY)) {
                 enqueueUnwatched();
+            } else if (!shared.selectedNamespaces().contains(key.namespace())) {
+                release(key);
             } else if (!shared.shards().runIfActive(key, () -> runThrottled(key, reconciliation))) {
                 discard(key);
             }

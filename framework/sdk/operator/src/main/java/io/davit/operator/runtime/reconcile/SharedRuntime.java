@@ -6,6 +6,7 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
 import io.davit.operator.runtime.metrics.Telemetry;
@@ -37,6 +38,7 @@ public record SharedRuntime(
         OperatorClock clock,
         Telemetry telemetry,
         Set<String> namespaces,
+        SelectedNamespaces selectedNamespaces,
         Supplier<Backoff<Key>> backoffFactory) {
 
     /** Returns a copy for a controller that has its own client. */
@@ -52,6 +54,7 @@ public record SharedRuntime(
                 clock,
                 telemetry,
                 namespaces,
+                selectedNamespaces,
                 backoffFactory);
     }
 
@@ -72,6 +75,7 @@ public record SharedRuntime(
                 clock,
                 telemetry,
                 namespaces,
+                selectedNamespaces,
                 backoffFactory);
     }
 

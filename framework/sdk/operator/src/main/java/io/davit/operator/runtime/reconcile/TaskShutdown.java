@@ -33,23 +33,37 @@ record TaskShutdown(
     private static final Problem STOPPED =
             new Problem(null, Problem.Severity.WAITING, "Progressing", "waits for the operator to restart");
 
+    private static final Problem UNSERVED = new Problem(
+            null, Problem.Severity.WAITING, "Progressing", "waits until an operator serves its namespace again");
+
     void storeOutcomes() {
         for (Map.Entry<Key, ResourceState> each : states.entries()) {
-            MethodStates methods = each.getValue().idleMethodStates();
-            try {
-                if (methods != null && methods.tasks().values().stream().anyMatch(TaskMethod::hasUnstoredOutcome)) {
-                    store(each.getKey(), each.getValue(), methods);
-                }
-            } catch (RuntimeException e) {
-                LOG.warn("Could not store the outcome of a task of {}: {}", each.getKey(), e.getMessage());
-                if (e instanceof KubernetesClientException failure && failure.getStatus() == null) {
-                    return; // each request to an unreachable server would delay the shutdown
-                }
+            if (!tryStore(each.getKey(), each.getValue(), STOPPED)) {
+                return; // each request to an unreachable server would delay the shutdown
             }
         }
     }
 
-    private void store(Key key, ResourceState state, MethodStates methods) {
+    /** Stores the outcomes of one resource, whose namespace has stopped matching the selector. */
+    void storeOutcomesOfUnserved(Key key) {
+        tryStore(key, states.getOrCreate(key), UNSERVED);
+    }
+
+    /** Returns false if the API server is unreachable. */
+    private boolean tryStore(Key key, ResourceState state, Problem cause) {
+        MethodStates methods = state.idleMethodStates();
+        try {
+            if (methods != null && methods.tasks().values().stream().anyMatch(TaskMethod::hasUnstoredOutcome)) {
+                store(key, state, methods, cause);
+            }
+            return true;
+        } catch (RuntimeException e) {
+            LOG.warn("Could not store the outcome of a task of {}: {}", key, e.getMessage());
+            return !(e instanceof KubernetesClientException failure && failure.getStatus() == null);
+        }
+    }
+
+    private void store(Key key, ResourceState state, MethodStates methods, Problem cause) {
         // An operator may have only the permission to list.
         String path = kind.path(key.namespace()) + "?fieldSelector="
                 + URLEncoder.encode(UncachedMetadataReader.nameSelector(key.name()), StandardCharsets.UTF_8);
@@ -57,7 +71,7 @@ record TaskShutdown(
             try {
                 api.list(path, kind.type()).items().stream()
                         .filter(live -> state.bindToUid(live.getMetadata().getUid()))
-                        .forEach(live -> write(api.observed(live, ""), methods));
+                        .forEach(live -> write(api.observed(live, ""), methods, cause));
                 return;
             } catch (StaleObjectException e) {
                 if (attempt == MAX_ATTEMPTS) {
@@ -67,10 +81,10 @@ record TaskShutdown(
         }
     }
 
-    private void write(HasMetadata resource, MethodStates methods) {
+    private void write(HasMetadata resource, MethodStates methods, Problem cause) {
         Instant now = clock.instant();
         Tasks tasks = new Tasks(methods.tasks(), resource, methods.external().guard()::requireNewWorkPermitted);
-        Report report = tasks.advance(now).and(Report.of(STOPPED));
+        Report report = tasks.advance(now).and(Report.of(cause));
         statusWriter.write(resource, tasks.reportedStatus().orElse(null), tasks.conditions(), report.problems(), now);
     }
 }
