@@ -47,6 +47,8 @@ podDisruptionBudget:
 
 # Namespaces to watch. Empty means all namespaces, which requires cluster-wide permissions.
 watchNamespaces: []
+# A label selector, such as team=shop. Resources are reconciled only in the namespaces that match it.
+watchNamespaceSelector: ""
 
 # Spring Boot configuration properties, as in application.yaml.
 configuration: {}

@@ -46,6 +46,10 @@ spec:
           value: {{ ternary "-XX:MaxRAMPercentage=50" .Values.javaOptions $former | quote }}
         - name: DAVIT_OPERATOR_NAMESPACES
           value: {{ join "," .Values.watchNamespaces | quote }}
+        {{- with .Values.watchNamespaceSelector }}
+        - name: DAVIT_OPERATOR_NAMESPACESELECTOR
+          value: {{ quote . }}
+        {{- end }}
         - name: DAVIT_OPERATOR_LEADERELECTION_ENABLED
           value: {{ .Values.leaderElection | quote }}
         - name: DAVIT_OPERATOR_LEADERELECTION_LEASENAME

@@ -4,7 +4,7 @@
 {{- $labels := include "davit.labels" . }}
 {{- $name := include "davit.name" . }}
 {{- $account := include "davit.serviceAccount" . }}
-{{- if or $cluster (not .Values.watchNamespaces) }}
+{{- if or $cluster .Values.watchNamespaceSelector (not .Values.watchNamespaces) }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -13,6 +13,12 @@ metadata:
 rules:
 {{- with $cluster }}
 {{ trim . }}
+{{- end }}
+{{- if .Values.watchNamespaceSelector }}
+# The namespaces that match watchNamespaceSelector.
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [list, watch]
 {{- end }}
 {{- if not .Values.watchNamespaces }}
 {{ trim $watched }}

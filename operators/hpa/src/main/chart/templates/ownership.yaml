@@ -4,6 +4,9 @@ The operator scales workloads only while no other controller writes the status o
 Its target has zero replicas, so that it is healthy and scales nothing. The target is a ReplicationController because the operator's Deployment would
 adopt a ReplicaSet with these labels. Its pod template is never run; it only has to pass admission wherever the operator's does.
 */}}
+{{- if .Values.watchNamespaceSelector }}
+{{- fail "watchNamespaceSelector is not supported, because the operator would scale nothing once the namespace of its canary lost the label; use watchNamespaces" }}
+{{- end }}
 {{- $namespace := .Values.watchNamespaces | default (list .Release.Namespace) | sortAlpha | first -}}
 apiVersion: v1
 kind: ReplicationController

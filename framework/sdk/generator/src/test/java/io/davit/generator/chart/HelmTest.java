@@ -85,6 +85,19 @@ class HelmTest {
     }
 
     @Test
+    void passesTheNamespaceSelectorAndGrantsTheWatchOfNamespaces() throws Exception {
+        String chart = writeSampleChart(Samples.WEBPAGE);
+        String selector = "watchNamespaceSelector=team=shop";
+
+        assertThat(helm.run("template", "shop", chart)).doesNotContain("NAMESPACESELECTOR", "[namespaces]");
+        assertThat(helm.run("template", "shop", chart, "--set", selector))
+                .containsSubsequence("DAVIT_OPERATOR_NAMESPACESELECTOR", "\"team=shop\"");
+        assertThat(renderRoles(chart, selector)).containsSubsequence("kind: ClusterRole", "[namespaces]", "[webpages]");
+        assertThat(renderRoles(chart, selector + ",watchNamespaces={east}"))
+                .containsSubsequence("kind: ClusterRole", "[namespaces]", "namespace: east", "[webpages]");
+    }
+
+    @Test
     void grantsAccessToStateKeySecretInReleaseNamespace() throws Exception {
         assertThat(helm.run(
                         "template",
