@@ -3,10 +3,12 @@ package io.davit.test;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.explain.Explanation;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,12 +17,36 @@ import org.jspecify.annotations.Nullable;
  * @param permissions null if permissions are not checked
  * @param verifiesCaches whether being idle includes having received all watch events, which costs one list request per
  *     watch
+ * @param createdNamespaces null if the operators stay in their namespace
  */
 record ApplicationOperators(
         Operators operators,
         SharedCluster cluster,
         @Nullable TestedPermissions permissions,
-        boolean verifiesCaches) implements RunningOperators {
+        boolean verifiesCaches,
+        @Nullable CreatedNamespaces createdNamespaces)
+        implements RunningOperators {
+
+    ApplicationOperators(
+            Operators operators,
+            SharedCluster cluster,
+            @Nullable TestedPermissions permissions,
+            boolean verifiesCaches) {
+        this(operators, cluster, permissions, verifiesCaches, null);
+    }
+
+    @Override
+    public GenericKubernetesResource apply(ObjectRef object, Supplier<GenericKubernetesResource> request) {
+        if (createdNamespaces != null) {
+            createdNamespaces.serve(object);
+        }
+        return request.get();
+    }
+
+    @Override
+    public Optional<String> explainUnwatched(String namespace) {
+        return createdNamespaces == null ? Optional.empty() : createdNamespaces.explainUnwatched(namespace);
+    }
 
     @Override
     public boolean isIdle() {

@@ -36,6 +36,9 @@ final class FailureDiagnostics {
         try {
             GenericKubernetesResource object = genericClient.resource(objectRef).get();
             joiner.add(object == null ? describeOtherObjects(objectRef) : toYaml(object));
+            Optional.ofNullable(objectRef.namespace())
+                    .flatMap(testRun.operators()::explainUnwatched)
+                    .ifPresent(joiner::add);
             List<ObjectRef> explained = testRun.operators().explain(objectRef).isPresent()
                     ? List.of(objectRef)
                     : recentlyAppliedResources();

@@ -267,6 +267,14 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     @Override
+    public Optional<String> explainUnwatched(String other) {
+        return other.equals(namespace)
+                ? Optional.empty()
+                : Optional.of(
+                        "While faults are explored, the operators reconcile resources only in the test's namespace.");
+    }
+
+    @Override
     public void advanceClock(Duration by) {
         application.clock().advance(by);
     }

@@ -157,13 +157,24 @@ final class OperatorServiceAccount implements DisposableBean {
                 .flatMap(scope -> permissions.stream()
                         .filter(permission -> permission.scope() == scope)
                         .limit(1))
-                .forEach(this::awaitPermission);
+                .forEach(permission -> awaitPermission(permission, name));
+    }
+
+    /** Grants the permissions in one more watched namespace. A RoleBinding in it would not last through its deletion. */
+    void grantInOtherNamespace(String namespace) {
+        permissions.stream()
+                .filter(each -> each.scope() == PermissionScope.WATCHED)
+                .findFirst()
+                .ifPresent(permission -> {
+                    create(clusterRoleBinding(name + "-in-" + namespace, name));
+                    awaitPermission(permission, namespace);
+                });
     }
 
     /** Some clusters apply a new role with a delay, and deny the first requests. */
-    private void awaitPermission(Permission permission) {
+    private void awaitPermission(Permission permission, String namespace) {
         long end = System.nanoTime() + RBAC_PROPAGATION_TIMEOUT.toNanos();
-        while (!isGranted(permission)) {
+        while (!isGranted(permission, namespace)) {
             if (System.nanoTime() > end) {
                 throw new IllegalStateException("the cluster did not apply the role of the service account %s/%s in %s"
                         .formatted(SERVICE_ACCOUNT_NAMESPACE, name, RBAC_PROPAGATION_TIMEOUT));
@@ -177,7 +188,7 @@ final class OperatorServiceAccount implements DisposableBean {
         }
     }
 
-    private boolean isGranted(Permission permission) {
+    private boolean isGranted(Permission permission, String namespace) {
         String[] resource = permission.resource().split("/", 2);
         return adminClient
                 .authorization()
@@ -187,7 +198,7 @@ final class OperatorServiceAccount implements DisposableBean {
                         .withNewSpec()
                         .withUser(username(name))
                         .withNewResourceAttributes()
-                        .withNamespace(name)
+                        .withNamespace(namespace)
                         .withVerb(permission.verbs().getFirst())
                         .withGroup(permission.group())
                         .withResource(resource[0])

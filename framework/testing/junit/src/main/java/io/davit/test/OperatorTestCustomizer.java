@@ -9,7 +9,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -36,6 +35,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
         Map<String, Object> properties = new ConcurrentHashMap<>(Map.of(
                 NAMESPACES_PROPERTY,
                 namespace,
+                "davit.operator.namespace-selector",
+                "",
                 "davit.operator.enabled",
                 true,
                 "davit.operator.leader-election.enabled",
@@ -139,7 +140,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                 testClass, base.endsWith("/") ? base.substring(0, base.length() - 1) : base, !recorded);
     }
 
-    private TestRun createTestRun(SharedCluster cluster, BeanFactory beans) {
+    private TestRun createTestRun(SharedCluster cluster, ConfigurableListableBeanFactory beans) {
+        AppliedObjects appliedObjects = new AppliedObjects();
         return new TestRun(
                 testClass,
                 new GenericResourceClient(
@@ -152,8 +154,9 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                         beans.getBean(Operators.class),
                         cluster,
                         beans.getBean(TestedPermissions.class),
-                        !(cluster instanceof EmbeddedCluster)),
-                new AppliedObjects(),
+                        !(cluster instanceof EmbeddedCluster),
+                        new CreatedNamespaces(beans, appliedObjects)),
+                appliedObjects,
                 new Invariants());
     }
 }

@@ -28,6 +28,11 @@ interface RunningOperators {
     /** Returns the explanation of the resource's last reconciliation, or empty if there was none. */
     Optional<Explanation> explain(ObjectRef resource);
 
+    /** Says why the operators ignore the resources of a namespace, if they do. */
+    default Optional<String> explainUnwatched(String namespace) {
+        return Optional.empty();
+    }
+
     void advanceClock(Duration by);
 
     /** Runs an apply of the test. A fault may be injected around it. */

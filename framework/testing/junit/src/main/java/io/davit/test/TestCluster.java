@@ -128,7 +128,10 @@ public interface TestCluster {
     @Deprecated
     List<String> unusedRights();
 
-    /** Returns a view of the same cluster with another default namespace. */
+    /**
+     * Returns a view of the same cluster with another default namespace. If the test has created that namespace with
+     * {@link #apply}, the operators restart and serve it when the test applies the first of their resources there.
+     */
     TestCluster in(String namespace);
 
     /** Returns the default namespace. */

@@ -128,4 +128,14 @@ class OperatorPermissionsTest {
                 .noneMatch(
                         permission -> permission.startsWith("create secrets") || permission.contains("get services"));
     }
+
+    @Test
+    void failureSaysThatTheOperatorsAreLimitedToTheTestsNamespaces(TestCluster cluster, @Autowired TestRun run) {
+        FailureDiagnostics diagnostics = new FailureDiagnostics(run);
+
+        assertThat(diagnostics.describe(new ObjectRef("v1", "Secret", "default", "login")))
+                .contains("The operators do not reconcile resources in namespace default");
+        assertThat(diagnostics.describe(new ObjectRef("v1", "Secret", cluster.namespace(), "login")))
+                .doesNotContain("do not reconcile");
+    }
 }
