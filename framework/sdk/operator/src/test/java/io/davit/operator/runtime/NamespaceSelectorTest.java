@@ -30,12 +30,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Each kind of controller serves the namespaces that match {@code davit.operator.namespace-selector}. */
+@Tag("slow")
 class NamespaceSelectorTest {
 
     private static final String SELECTOR = "davit.operator.namespace-selector=team=shop";
