@@ -93,7 +93,8 @@ final class CrdSources {
                                         .normalize()
                                         .toUri()),
                         PackagedCrds.directoriesOnClassPath(kind).stream())
-                .filter(directory -> !"file".equals(directory.getScheme()) || !outputs.contains(PackagedCrds.toPath(directory)))
+                .filter(directory ->
+                        !"file".equals(directory.getScheme()) || !outputs.contains(PackagedCrds.toPath(directory)))
                 .toList();
     }
 
