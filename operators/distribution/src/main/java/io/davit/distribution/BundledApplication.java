@@ -133,6 +133,7 @@ record BundledApplication(ImageBuildConfig build, String name, Path directory) {
                     .setEntrypoint("davit")
                     .setProgramArguments("up", "--bind-address", "0.0.0.0")
                     .setWorkingDirectory(AbsoluteUnixPath.get(DATA_DIRECTORY))
+                    .addEnvironmentVariable("DAVIT_IMAGE_JAVA_OPTIONS", "-Djava.net.preferIPv6Addresses=system")
                     .addEnvironmentVariable("DAVIT_JAVA_OPTIONS", "-XX:MaxRAMPercentage=60")
                     .addExposedPort(Port.tcp(6443));
         } else {

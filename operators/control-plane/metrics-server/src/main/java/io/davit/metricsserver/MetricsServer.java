@@ -3,6 +3,7 @@ package io.davit.metricsserver;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.davit.model.internal.Loopback;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
@@ -12,8 +13,6 @@ import io.davit.pki.Keyring;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -72,7 +71,7 @@ public final class MetricsServer implements Controller {
         Keyring keyring =
                 Keyring.inMemory(HostNames.of(List.of(ApiServiceRegistration.SERVICE_HOST)), Clock.systemUTC());
         RequestHeaderAuthentication authentication = RequestHeaderAuthentication.load(cluster.client());
-        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpsServer server = HttpsServer.create(Loopback.ipv4(0), 0);
         server.setHttpsConfigurator(
                 new HttpsConfigurator(ClientTls.trusting(authentication.caCertificates(), keyring.serving())) {
                     @Override

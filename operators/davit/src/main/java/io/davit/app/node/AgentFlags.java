@@ -8,9 +8,9 @@ import io.davit.cri.linux.HostInfo;
 import io.davit.cri.linux.NodeException;
 import io.davit.cri.settings.EvictionThresholds;
 import io.davit.cri.settings.NodeSettings;
+import io.davit.model.internal.Loopback;
 import io.davit.model.name.Ip;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,9 +103,7 @@ public final class AgentFlags {
                 nodeAddress,
                 nodeDirectory(data),
                 runtimeEndpoint.socketPath(),
-                loopbackOnly
-                        ? new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)
-                        : new InetSocketAddress(nodeAddress, KUBELET_PORT),
+                loopbackOnly ? Loopback.ipv4(0) : new InetSocketAddress(nodeAddress, KUBELET_PORT),
                 resolvConf != null ? resolvConf : Path.of("/etc/resolv.conf"),
                 cgroupRoot,
                 maxPods,

@@ -1,5 +1,6 @@
 package io.davit.dns;
 
+import io.davit.model.internal.Loopback;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -51,7 +51,7 @@ final class DnsServer implements AutoCloseable {
      * @param port 0 picks a port that is free for both protocols
      */
     static DnsServer open(int port, DnsQueryHandler dnsQueryHandler) throws IOException {
-        return open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), dnsQueryHandler);
+        return open(Loopback.ipv4(port), dnsQueryHandler);
     }
 
     static DnsServer open(InetSocketAddress address, DnsQueryHandler dnsQueryHandler) throws IOException {

@@ -1,5 +1,6 @@
 package io.davit.loadbalancer;
 
+import io.davit.model.internal.Loopback;
 import io.davit.network.service.Frontend;
 import io.davit.network.state.IpAddresses;
 import io.davit.network.state.NetworkInformers;
@@ -10,7 +11,6 @@ import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -94,9 +94,7 @@ public final class LoadBalancerController implements Controller {
                     .flatMap(LoadBalancerController::tcpFrontends)
                     .map(Frontend::nodePort)
                     .filter(port -> port > 0)
-                    .forEach(port -> desired.put(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                            client -> router.routeToNodePort(client, port)));
+                    .forEach(port -> desired.put(Loopback.ipv4(port), client -> router.routeToNodePort(client, port)));
             try {
                 nodePortListeners.sync(key, desired);
                 return true;

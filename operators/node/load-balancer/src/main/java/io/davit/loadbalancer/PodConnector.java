@@ -1,10 +1,10 @@
 package io.davit.loadbalancer;
 
+import io.davit.model.internal.Loopback;
 import io.davit.network.ConnectionTrace.PodPort;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.PortForward;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -99,7 +99,7 @@ final class PodConnector {
     /** Returns a loopback address that forwards one connection to a pod's port. */
     InetSocketAddress openTunnel(PodPort to) throws IOException {
         ServerSocketChannel listener = ServerSocketChannel.open();
-        listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+        listener.bind(Loopback.ipv4(0), 1);
         listener.socket().setSoTimeout(ACCEPT_TIMEOUT_MILLIS);
         Thread.ofVirtual().name("balancer-door").start(() -> {
             try (listener) {

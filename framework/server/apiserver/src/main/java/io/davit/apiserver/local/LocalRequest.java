@@ -1,7 +1,7 @@
 package io.davit.apiserver.local;
 
+import io.davit.model.internal.Loopback;
 import io.netty.channel.EventLoop;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +24,7 @@ public final class LocalRequest extends AbstractServerHttpRequest {
     /** The real target is in a header, as for requests from the network. */
     private static final URI ROOT_URI = URI.create("/");
 
-    private static final InetSocketAddress LOOPBACK_ADDRESS =
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    private static final InetSocketAddress LOOPBACK_ADDRESS = Loopback.ipv4(0);
 
     private final byte[] body;
     private final EventLoop eventLoop;

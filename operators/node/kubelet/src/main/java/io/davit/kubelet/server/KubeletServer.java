@@ -1,5 +1,6 @@
 package io.davit.kubelet.server;
 
+import io.davit.model.internal.Loopback;
 import io.davit.pki.ClientTls;
 import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
@@ -21,7 +22,6 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -76,7 +76,7 @@ public final class KubeletServer implements AutoCloseable {
      * @param caCertificates the client CAs; other clients authenticate with a token
      */
     public static KubeletServer start(KubeletApi kubeletApi, List<X509Certificate> caCertificates) {
-        return start(kubeletApi, caCertificates, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return start(kubeletApi, caCertificates, Loopback.ipv4(0));
     }
 
     /** Starts the server at the given address. */

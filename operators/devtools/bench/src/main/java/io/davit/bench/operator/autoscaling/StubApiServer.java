@@ -2,9 +2,8 @@ package io.davit.bench.operator.autoscaling;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.davit.model.internal.Loopback;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Locale;
@@ -38,7 +37,7 @@ final class StubApiServer implements AutoCloseable {
                 "horizontalpodautoscalers",
                         listJson("autoscaling/v2", "HorizontalPodAutoscalerList", 1, this::autoscalerJson),
                 "pods", listJson("v1", "PodList", PODS_PER_AUTOSCALER, this::podJson));
-        this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        this.server = HttpServer.create(Loopback.ipv4(0), 0);
         server.setExecutor(executor);
         server.createContext("/", this::handle);
         server.start();
