@@ -94,7 +94,7 @@ spec:
                     - endpoint
                     type: object
                   previousSecretRef:
-                    description: A Secret in this namespace with the key to rotate away from. Once the location is Ready, that key no longer opens it, and this field can be removed.
+                    description: A Secret in this namespace with the key to rotate away from. Once the location is Ready, that key no longer opens it, and this field can be removed. A bucket with versioning keeps its file as a noncurrent version.
                     properties:
                       name:
                         type: string
@@ -168,6 +168,10 @@ spec:
               s3:
                 description: Stores backups in a bucket of Amazon S3 or an S3-compatible server.
                 properties:
+                  asOf:
+                    description: Reads a bucket with versioning as it was at this time, such as before its files were deleted or overwritten. Requires readOnly.
+                    format: date-time
+                    type: string
                   bucket:
                     description: The name of the bucket.
                     type: string
@@ -222,6 +226,8 @@ spec:
               rule: '[has(self.directory), has(self.s3), has(self.azure), has(self.gcs), has(self.git)].filter(x, x).size() == 1'
             - message: a Git location cannot be read-only, because nothing is restored from it
               rule: '!has(self.git) || !has(self.readOnly) || !self.readOnly'
+            - message: 's3.asOf requires readOnly: true'
+              rule: '!has(self.s3) || !has(self.s3.asOf) || has(self.readOnly) && self.readOnly'
           status:
             default:
               observedGeneration: -1
@@ -274,8 +280,17 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               deletesDenied:
-                description: True if the storage denies deleting new files, as with a retention lock. Expired runs are kept until it allows their deletion.
+                description: True if the storage denies deleting new files, or locks them. Expired runs are kept until it allows their deletion.
                 type: boolean
+              objectLock:
+                description: The S3 Object Lock that new files get. It is Unknown if the credentials may not read locks. Reported only if versioned is true.
+                enum:
+                - Compliance
+                - Governance
+                - LegalHold
+                - None
+                - Unknown
+                type: string
               observedGeneration:
                 description: The metadata.generation that this status reflects.
                 format: int64
@@ -287,9 +302,12 @@ spec:
                 minimum: -2147483648
                 type: integer
               storedBytes:
-                description: The total size of the data in the location, in bytes.
+                description: The total size of the data in the location, in bytes, without noncurrent versions.
                 format: int64
                 type: integer
+              versioned:
+                description: Whether the bucket keeps deleted and overwritten files as noncurrent versions. Reported only for a writable location in S3.
+                type: boolean
             type: object
         required:
         - spec

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 @JsonClassDescription("A storage location for backups, and its encryption key.")
@@ -30,6 +31,9 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
     @ValidationRule(
             value = "!has(self.git) || !has(self.readOnly) || !self.readOnly",
             message = "a Git location cannot be read-only, because nothing is restored from it")
+    @ValidationRule(
+            value = "!has(self.s3) || !has(self.s3.asOf) || has(self.readOnly) && self.readOnly",
+            message = "s3.asOf requires readOnly: true")
     public record Spec(
             @JsonPropertyDescription("Stores backups in a subdirectory of the operator's backup directory, which is"
                     + " typically a mounted volume.")
@@ -133,7 +137,38 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @Pattern(regexp = "^[!-~]+$")
             @JsonPropertyDescription("The ID, ARN or alias of the key for SSE-KMS. Defaults to the AWS managed key.")
             @Nullable
-            String kmsKeyId) {
+            String kmsKeyId,
+
+            @JsonPropertyDescription("Reads a bucket with versioning as it was at this time, such as before its files"
+                    + " were deleted or overwritten. Requires readOnly.")
+            @Nullable
+            Instant asOf) {
+
+        /** Creates settings for the bucket's current content. */
+        public S3(
+                String bucket,
+                @Nullable String prefix,
+                @Nullable String endpoint,
+                @Nullable String region,
+                @Nullable LocalObjectReference secretRef,
+                @Nullable String caBundle,
+                @Nullable Boolean forcePathStyle,
+                @Nullable String storageClass,
+                @Nullable String serverSideEncryption,
+                @Nullable String kmsKeyId) {
+            this(
+                    bucket,
+                    prefix,
+                    endpoint,
+                    region,
+                    secretRef,
+                    caBundle,
+                    forcePathStyle,
+                    storageClass,
+                    serverSideEncryption,
+                    kmsKeyId,
+                    null);
+        }
 
         /** Creates settings with the bucket's default storage class and encryption. */
         public S3(
@@ -236,7 +271,8 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             Kms kms,
 
             @JsonPropertyDescription("A Secret in this namespace with the key to rotate away from. Once the location is"
-                    + " Ready, that key no longer opens it, and this field can be removed.")
+                    + " Ready, that key no longer opens it, and this field can be removed. A bucket with versioning"
+                    + " keeps its file as a noncurrent version.")
             @Nullable
             LocalObjectReference previousSecretRef) {
 
@@ -250,18 +286,43 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @NotBlank @JsonPropertyDescription("The socket of the KMS plugin, such as unix:///run/kms.sock.")
             String endpoint) {}
 
+    public enum ObjectLock {
+        None,
+        Governance,
+        Compliance,
+        LegalHold,
+        Unknown
+    }
+
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
-            @JsonPropertyDescription("The total size of the data in the location, in bytes.") @Nullable
+            @JsonPropertyDescription(
+                    "The total size of the data in the location, in bytes, without noncurrent versions.")
+            @Nullable
             Long storedBytes,
 
             @JsonPropertyDescription("The number of runs in the location, across all Backups.") @Nullable
             Integer runs,
 
-            @JsonPropertyDescription("True if the storage denies deleting new files, as with a retention lock. Expired"
+            @JsonPropertyDescription("True if the storage denies deleting new files, or locks them. Expired"
                     + " runs are kept until it allows their deletion.")
             @Nullable
-            Boolean deletesDenied) {
+            Boolean deletesDenied,
+
+            @JsonPropertyDescription("Whether the bucket keeps deleted and overwritten files as noncurrent versions."
+                    + " Reported only for a writable location in S3.")
+            @Nullable
+            Boolean versioned,
+
+            @JsonPropertyDescription("The S3 Object Lock that new files get. It is Unknown if the credentials may not"
+                    + " read locks. Reported only if versioned is true.")
+            @Nullable
+            ObjectLock objectLock) {
+
+        /** Creates the status of a location that does not report versioning. */
+        public Status(@Nullable Long storedBytes, @Nullable Integer runs, @Nullable Boolean deletesDenied) {
+            this(storedBytes, runs, deletesDenied, null, null);
+        }
 
         /** Creates the status of a location that allows deletes. */
         public Status(@Nullable Long storedBytes, @Nullable Integer runs) {

@@ -87,6 +87,7 @@ final class SnapshotRetention {
             List<Run> expired = new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC)
                     .expiredRuns(ownedSnapshots, now).stream()
                             .filter(run -> changes.stream().noneMatch(change -> change.retains(run)))
+                            .filter(run -> !repository.isRetentionLocked(run.id()))
                             .toList();
             pruneChangeLogs(repository, snapshotsWithUnsharedChangeLog(ownership), expired);
             for (Run run : expired) {

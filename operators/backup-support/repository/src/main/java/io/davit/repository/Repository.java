@@ -1,7 +1,9 @@
 package io.davit.repository;
 
 import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.Protection;
 import io.davit.repository.blobstore.ReadOnlyBlobStore;
+import io.davit.repository.blobstore.RepositoryPrefixes;
 import io.davit.repository.crypto.DerivedKeys;
 import io.davit.repository.crypto.EncryptedDocuments;
 import io.davit.repository.crypto.KeyEncryptionKey;
@@ -31,7 +33,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -44,7 +45,6 @@ import java.util.function.Predicate;
 public final class Repository implements AutoCloseable {
 
     private static final Duration GC_GRACE_PERIOD = Duration.ofDays(1);
-    private static final String PROBE_PREFIX = "probe/";
 
     private final BlobStore blobStore;
     private final InstantSource clock;
@@ -271,8 +271,11 @@ public final class Repository implements AutoCloseable {
     /**
      * Makes a run unverified. Call this before deleting the newest run of a series: a verification record that outlives
      * its manifest marks the run as lost.
+     *
+     * @throws RepositoryException with {@link Reason#Denied}, and without changing the run, if it is locked
      */
     public void deleteVerification(RunId id) {
+        requireDeletable(id);
         blobStore
                 .list(RunStorageId.VERIFICATIONS_FOLDER + storageIdFactory.runPrefix(id))
                 .forEach(file -> blobStore.delete(file.name()));
@@ -281,6 +284,7 @@ public final class Repository implements AutoCloseable {
     /** Deletes a run if it exists, even a corrupt one. Its data is reclaimed by {@link #collectGarbage}. */
     public void delete(RunId id) {
         for (RunStorageId storageId : catalog.listStorageIds(storageIdFactory.runPrefix(id))) {
+            retentionLocks().requireNoLock(id, storageId);
             DeletionCounter deletions = new DeletionCounter(blobStore, storageId.seriesPrefix());
             boolean counted = deletions.increment();
             blobStore.delete(storageId.manifestFile());
@@ -379,24 +383,42 @@ public final class Repository implements AutoCloseable {
         return new PackRepairer(blobStore, derivedKeys, catalog, run);
     }
 
-    /**
-     * Writes and deletes a test file. No further one is written while an earlier one cannot be deleted.
-     *
-     * @return false if the store denies deletes
-     */
-    public boolean probeWriteAccess() {
-        if (!blobStore.list(PROBE_PREFIX).stream().allMatch(file -> blobStore.deleteIfAllowed(file.name()))) {
-            return false;
-        }
-        String probe = PROBE_PREFIX + UUID.randomUUID();
-        blobStore.create(probe, new byte[1]);
-        return blobStore.deleteIfAllowed(probe);
+    /** Writes and deletes a test file. */
+    public WriteProbe probeWriteAccess() {
+        return retentionLocks().probe();
     }
 
-    /** Returns whether the store denies deleting the run. Tries its writer's marker, which a committed run does not need. */
+    /**
+     * Returns whether the store would keep any part of the run from being deleted. Call this only for a run that is to be
+     * deleted, because it tries that with redundant files.
+     */
     public boolean isRetentionLocked(RunId id) {
-        return !catalog.listStorageIds(storageIdFactory.runPrefix(id)).stream()
-                .allMatch(storageId -> blobStore.deleteIfAllowed(storageId.markerFile()));
+        try {
+            requireDeletable(id);
+            return false;
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Denied) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    private void requireDeletable(RunId id) {
+        for (RunStorageId storageId : catalog.listStorageIds(storageIdFactory.runPrefix(id))) {
+            retentionLocks().requireNoLock(id, storageId);
+            retentionLocks().rehearseDeletion(storageId);
+        }
+    }
+
+    private RetentionLocks retentionLocks() {
+        return new RetentionLocks(blobStore, catalog, clock);
+    }
+
+    /** Returns whether the store keeps the file of a replaced key as a noncurrent version. */
+    public boolean keepsReplacedKeys() {
+        return blobStore.list(RepositoryPrefixes.KEYS_PREFIX).stream()
+                .anyMatch(file -> blobStore.protection(file.name()) instanceof Protection.Versioned);
     }
 
     /** Returns the total size of the blob store's contents. */

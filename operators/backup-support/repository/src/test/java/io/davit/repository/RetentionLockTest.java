@@ -21,11 +21,12 @@ class RetentionLockTest {
     private static final RunId RUN_ID = new RunId("shop/nightly", "monday");
 
     private boolean locked = true;
+    private boolean verificationsLocked;
 
     private final InMemoryBlobStore store = new InMemoryBlobStore() {
         @Override
         public void delete(String name) {
-            if (locked) {
+            if (locked || (verificationsLocked && name.startsWith("verifications/"))) {
                 throw new RepositoryException(RepositoryException.Reason.Denied, "locked");
             }
             super.delete(name);
@@ -37,12 +38,31 @@ class RetentionLockTest {
     @Test
     void writeProbesLeaveOneFileUntilRetentionLockExpires() {
         assertThat(List.of(repository.probeWriteAccess(), repository.probeWriteAccess(), repository.probeWriteAccess()))
-                .containsOnly(false);
+                .allMatch(WriteProbe::deletesDenied);
         assertThat(store.list("probe/")).hasSize(1);
 
         locked = false;
-        assertThat(repository.probeWriteAccess()).isTrue();
+        assertThat(repository.probeWriteAccess().deletesDenied()).isFalse();
         assertThat(store.list("probe/")).isEmpty();
+    }
+
+    @Test
+    void keepsRunWholeUntilTheLockOfItsNewestFileExpires() {
+        locked = false;
+        verificationsLocked = true;
+        try (RunWriter writer = repository.beginRun(RUN_ID)) {
+            writer.add("data", new byte[1]);
+            writer.commit(Json.object());
+        }
+        repository.recordVerification(RUN_ID, new Verification(Instant.EPOCH, true, 1, "intact"));
+        var files = store.list("");
+
+        assertThat(repository.isRetentionLocked(RUN_ID)).isTrue();
+        assertThat(store.list("")).isEqualTo(files);
+
+        verificationsLocked = false;
+        assertThat(repository.isRetentionLocked(RUN_ID)).isFalse();
+        assertThat(repository.runs()).singleElement().matches(Run::isVerified);
     }
 
     @Test

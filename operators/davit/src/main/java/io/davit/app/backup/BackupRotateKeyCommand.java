@@ -42,6 +42,13 @@ final class BackupRotateKeyCommand implements Runnable {
         KeyEncryptionKey previous = repositoryOption.resolveKey();
         try (Repository repository = repositoryOption.open()) {
             repository.rotateKey(previous, next);
+            if (repository.keepsReplacedKeys()) {
+                spec.commandLine()
+                        .getErr()
+                        .println(
+                                "Warning: the bucket keeps the previous key's files in keys/ as noncurrent versions. Until those are deleted, that key still gives access to all runs.");
+                spec.commandLine().getErr().flush();
+            }
         }
         spec.commandLine().getOut().println("The location now opens with the new key instead of the previous one.");
         spec.commandLine().getOut().flush();

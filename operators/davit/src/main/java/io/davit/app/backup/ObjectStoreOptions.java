@@ -17,6 +17,9 @@ import io.davit.repository.blobstore.S3UploadOptions;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +69,23 @@ final class ObjectStoreOptions {
     @Option(names = "--sse-kms-key-id", paramLabel = "KEY", description = "The KMS key for --sse aws:kms.")
     private @Nullable String kmsKeyId;
 
+    @Option(
+            names = "--as-of",
+            paramLabel = "TIME",
+            description = "Reads an S3 bucket with versioning as it was at this time, such as 2026-03-01T12:00:00Z.")
+    private @Nullable String asOf;
+
+    /** Returns the time at which the location is read; empty for its current content. */
+    Optional<Instant> asOf() {
+        try {
+            return Optional.ofNullable(asOf)
+                    .map(text -> OffsetDateTime.parse(text).toInstant());
+        } catch (DateTimeParseException e) {
+            throw new CommandException(
+                    "--as-of must be a time with its zone, such as 2026-03-01T12:00:00Z, not '%s'".formatted(asOf), e);
+        }
+    }
+
     /** Opens a location of the form {@code SCHEME://PATH}. */
     BlobStore open(String location) {
         // Messages quote the location, so it must not carry a SAS token.
@@ -109,7 +129,11 @@ final class ObjectStoreOptions {
                                 bucket.region(),
                                 credentials,
                                 bucket.caBundle().orElse(null),
-                                pathStyle),
+                                pathStyle,
+                                null,
+                                null,
+                                null,
+                                asOf().orElse(null)),
                         null,
                         encryption,
                         true);
@@ -157,7 +181,14 @@ final class ObjectStoreOptions {
     }
 
     private BlobStore openS3(String[] path) {
-        return new S3BlobStore(s3Bucket(path), new S3UploadOptions(null, serverSideEncryption, kmsKeyId));
+        Instant time = asOf().orElse(null);
+        if (time == null) {
+            return new S3BlobStore(s3Bucket(path), new S3UploadOptions(null, serverSideEncryption, kmsKeyId));
+        }
+        if (time.isAfter(Instant.now())) {
+            throw new CommandException("--as-of must be in the past, but %s is not".formatted(time));
+        }
+        return S3BlobStore.asOf(s3Bucket(path), time);
     }
 
     private S3Bucket s3Bucket(String[] path) {

@@ -12,6 +12,7 @@ import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.blobstore.ReadOnlyBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.error.RepositoryException;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,16 +56,33 @@ public final class RepositoryOption {
     private @Nullable String kmsEndpoint;
 
     public Repository open() {
-        KeyEncryptionKey key = resolveKey();
-        return Repository.openExisting(openBlobStore(), key, InstantSource.system());
+        return open(resolveKey(), openBlobStore());
     }
 
     Repository openReadOnly() {
-        KeyEncryptionKey key = resolveKey();
-        return Repository.openExisting(
-                new ReadOnlyBlobStore(openBlobStore(), "a recovery only reads the location"),
-                key,
-                InstantSource.system());
+        return open(resolveKey(), new ReadOnlyBlobStore(openBlobStore(), "a recovery only reads the location"));
+    }
+
+    private Repository open(KeyEncryptionKey key, BlobStore blobStore) {
+        try {
+            return Repository.openExisting(blobStore, key, InstantSource.system());
+        } catch (RepositoryException e) {
+            if (!isS3() || !(e.isDataLoss() || e.reason() == RepositoryException.Reason.WrongKey)) {
+                throw e;
+            }
+            String advice = objectStoreOptions
+                    .asOf()
+                    .map(time ->
+                            ". That is its state at %s. Try another time, with the key of that time. This needs versioning, and versions that have not expired"
+                                    .formatted(time))
+                    .orElse(
+                            ". If its files were deleted or overwritten, and the bucket has versioning, add --as-of with an earlier time");
+            throw new RepositoryException(e.reason(), e.getMessage() + advice, e);
+        }
+    }
+
+    private boolean isS3() {
+        return location != null && location.startsWith("s3://");
     }
 
     /** Returns whether a pod can use the location, which it cannot if it needs a directory or a socket of this machine. */
@@ -115,6 +133,9 @@ public final class RepositoryOption {
     }
 
     private BlobStore openBlobStore() {
+        if (objectStoreOptions.asOf().isPresent() && !isS3()) {
+            throw new CommandException("--as-of applies only to S3");
+        }
         if (location != null && location.contains("://")) {
             return objectStoreOptions.open(location);
         }

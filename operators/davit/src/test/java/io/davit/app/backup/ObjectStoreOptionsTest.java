@@ -76,6 +76,23 @@ class ObjectStoreOptionsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "s3://backups, yesterday, --as-of must be a time with its zone",
+        "s3://backups, 2999-01-01T00:00:00Z, --as-of must be in the past",
+        "gs://backups, 2020-01-01T00:00:00Z, --as-of applies only to S3",
+        "., 2020-01-01T00:00:00Z, --as-of applies only to S3"
+    })
+    void rejectsATimeAtWhichItCannotRead(String location, String time, String message) {
+        StringWriter output = new StringWriter();
+        int status = Davit.commandLine("backup")
+                .setErr(new PrintWriter(output, true))
+                .execute("backup", "list", "--key-file", KEY_FILE, "--location", location, "--as-of", time);
+
+        assertThat(status).isNotZero();
+        assertThat(output.toString()).contains(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "gs://, has no bucket: use gs://BUCKET/PREFIX",
         "azure://davit, has no container: use azure://ACCOUNT/CONTAINER/PREFIX",
         "azure://davit?sig=hidden, must not contain a query",

@@ -2,6 +2,7 @@ package io.davit.locations.location;
 
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.backup.BackupLocation.ObjectLock;
 import io.davit.crds.backup.Restore;
 import io.davit.locations.BackupException;
 import io.davit.operator.Events;
@@ -9,7 +10,10 @@ import io.davit.operator.Resources;
 import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
+import io.davit.repository.WriteProbe;
 import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.Protection;
+import io.davit.repository.blobstore.Protection.Lock;
 import io.davit.repository.blobstore.ReadOnlyBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.error.RepositoryException;
@@ -65,7 +69,8 @@ public final class LocationResolver {
     public BackupLocation.Status check(BackupLocation location) {
         try (Repository repository = open(location, openBlobStore(location))) {
             boolean writable = !repository.isReadOnly();
-            boolean deletesDenied = writable && !repository.probeWriteAccess();
+            WriteProbe probe =
+                    writable ? repository.probeWriteAccess() : new WriteProbe(false, new Protection.Unknown());
             if (writable) {
                 encryptionKeys
                         .loadPreviousKey(location)
@@ -79,9 +84,23 @@ public final class LocationResolver {
             if (!problems.isEmpty()) {
                 throw problems.getFirst();
             }
+            Protection protection = probe.protection();
             return new BackupLocation.Status(
-                    repository.storedBytes(), repository.runs().size(), deletesDenied ? true : null);
+                    repository.storedBytes(),
+                    repository.runs().size(),
+                    probe.deletesDenied() ? true : null,
+                    protection instanceof Protection.Unknown ? null : protection instanceof Protection.Versioned,
+                    protection instanceof Protection.Versioned(Lock lock) ? toStatus(lock) : null);
         }
+    }
+
+    private static ObjectLock toStatus(Lock lock) {
+        return switch (lock) {
+            case Lock.None _ -> ObjectLock.None;
+            case Lock.Unreadable _ -> ObjectLock.Unknown;
+            case Lock.LegalHold _ -> ObjectLock.LegalHold;
+            case Lock.Retention retention -> retention.compliance() ? ObjectLock.Compliance : ObjectLock.Governance;
+        };
     }
 
     /** Returns the named location. A missing one is a retryable failure, because it may not have been created yet. */

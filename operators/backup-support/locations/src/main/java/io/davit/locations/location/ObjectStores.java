@@ -86,7 +86,8 @@ final class ObjectStores {
                 && !bucket.equals(fallback)
                 && isAccessDenied(bucket)
                 && !isAccessDenied(fallback);
-        return new S3BlobStore(useFallback ? fallback : bucket, upload);
+        S3Bucket chosen = useFallback ? fallback : bucket;
+        return settings.asOf() == null ? new S3BlobStore(chosen, upload) : S3BlobStore.asOf(chosen, settings.asOf());
     }
 
     private static boolean isAccessDenied(S3Bucket bucket) {

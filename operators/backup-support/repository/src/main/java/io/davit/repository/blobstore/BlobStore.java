@@ -57,6 +57,11 @@ public interface BlobStore extends AutoCloseable {
         }
     }
 
+    /** Returns what the store would keep of a file. Where it keeps versions, a lock does not make {@link #delete} fail. */
+    default Protection protection(String name) {
+        return new Protection.Unknown();
+    }
+
     /** Returns the number of concurrent requests that gives the best throughput. */
     default int concurrency() {
         return 1;

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,10 @@ public final class S3BlobStore implements BlobStore {
     private final S3UploadOptions uploadOptions;
     private final int maxAttempts;
     private final S3Client client;
+
+    /** Null unless the store is read as it was at an earlier time. */
+    private final @Nullable S3Versions versions;
+
     private volatile @Nullable String cachedFolder;
     private volatile ConditionalWriteSupport conditionalWriteSupport = ConditionalWriteSupport.UNKNOWN;
 
@@ -76,21 +81,29 @@ public final class S3BlobStore implements BlobStore {
     }
 
     public S3BlobStore(S3Bucket bucket, S3UploadOptions uploadOptions) {
-        this(bucket, uploadOptions, RequestLimits.MAX_ATTEMPTS);
+        this(bucket, uploadOptions, RequestLimits.MAX_ATTEMPTS, null);
     }
 
     /**
      * @param attempts the maximum number of attempts per request, with backoff between them
      */
     S3BlobStore(S3Bucket bucket, int attempts) {
-        this(bucket, S3UploadOptions.DEFAULT, attempts);
+        this(bucket, S3UploadOptions.DEFAULT, attempts, null);
     }
 
-    private S3BlobStore(S3Bucket bucket, S3UploadOptions uploadOptions, int maxAttempts) {
+    private S3BlobStore(S3Bucket bucket, S3UploadOptions uploadOptions, int maxAttempts, @Nullable Instant asOf) {
         this.bucket = bucket;
         this.uploadOptions = uploadOptions;
         this.maxAttempts = maxAttempts;
         this.client = buildClient(bucket, maxAttempts);
+        this.versions = asOf == null ? null : new S3Versions(client, bucket.name(), asOf);
+    }
+
+    /** Returns a read-only view of a versioned bucket as it was at a time, by the server's clock. */
+    public static BlobStore asOf(S3Bucket bucket, Instant time) {
+        return new ReadOnlyBlobStore(
+                new S3BlobStore(bucket, S3UploadOptions.DEFAULT, RequestLimits.MAX_ATTEMPTS, time),
+                "%s is read as it was at %s, so it cannot be changed".formatted(bucket, time));
     }
 
     @Override
@@ -130,8 +143,7 @@ public final class S3BlobStore implements BlobStore {
         return execute(
                 "read",
                 name,
-                () -> client.getObjectAsBytes(get -> get.bucket(bucket.name()).key(objectKey(name)))
-                        .asByteArrayUnsafe());
+                () -> client.getObjectAsBytes(getRequest(name).build()).asByteArrayUnsafe());
     }
 
     @Override
@@ -152,9 +164,7 @@ public final class S3BlobStore implements BlobStore {
     private <T> T getRange(String name, long from, int length, Function<GetObjectRequest, T> send, T empty) {
         return execute("read", name, () -> {
             try {
-                return send.apply(GetObjectRequest.builder()
-                        .bucket(bucket.name())
-                        .key(objectKey(name))
+                return send.apply(getRequest(name)
                         .range("bytes=" + from + "-" + (from + length - 1))
                         .build());
             } catch (S3Exception e) {
@@ -166,9 +176,24 @@ public final class S3BlobStore implements BlobStore {
         });
     }
 
+    private GetObjectRequest.Builder getRequest(String name) {
+        GetObjectRequest.Builder request =
+                GetObjectRequest.builder().bucket(bucket.name()).key(objectKey(name));
+        return versions == null
+                ? request
+                : request.versionId(versions.find(objectKey(name))
+                        .orElseThrow(() -> new ObjectStoreErrors(toString(), "read", name).missingFile())
+                        .id());
+    }
+
     @Override
     public List<BlobInfo> list(String prefix) {
         int prefixLength = execute("list", prefix, this::resolveFolder).length();
+        if (versions instanceof S3Versions past) {
+            return execute("list the versions of", prefix, () -> past.list(objectKey(prefix))).values().stream()
+                    .map(file -> new BlobInfo(file.key().substring(prefixLength), file.size()))
+                    .toList();
+        }
         return execute(
                 "list",
                 prefix,
@@ -187,6 +212,11 @@ public final class S3BlobStore implements BlobStore {
                 "delete",
                 name,
                 () -> client.deleteObject(delete -> delete.bucket(bucket.name()).key(objectKey(name))));
+    }
+
+    @Override
+    public Protection protection(String name) {
+        return execute("inspect", name, () -> new S3Locks(client, bucket.name()).read(objectKey(name)));
     }
 
     @Override
@@ -221,6 +251,10 @@ public final class S3BlobStore implements BlobStore {
 
     private boolean hasRepository(String prefix) {
         try {
+            if (versions != null) {
+                return versions.list(prefix + RepositoryPrefixes.KEYS_PREFIX).keySet().stream()
+                        .anyMatch(key -> key.startsWith(prefix));
+            }
             return client
                     .listObjectsV2(list -> list.bucket(bucket.name()).prefix(prefix + RepositoryPrefixes.KEYS_PREFIX))
                     .contents()

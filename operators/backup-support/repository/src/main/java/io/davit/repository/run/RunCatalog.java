@@ -216,6 +216,22 @@ public final class RunCatalog {
                 .max(BY_TIME);
     }
 
+    /** Returns the files that hold a run's latest verification; none if any record is corrupt. */
+    public List<String> latestVerificationFiles(RunStorageId storageId) {
+        try {
+            List<String> files = listRunVerificationFiles(storageId);
+            Optional<Verification> latest = latestVerification(files);
+            return files.stream()
+                    .filter(file -> latestVerification(List.of(file)).equals(latest))
+                    .toList();
+        } catch (RepositoryException e) {
+            if (!e.isDataLoss()) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
     private List<String> listRunVerificationFiles(RunStorageId storageId) {
         return blobStore.list(storageId.verificationPrefix()).stream()
                 .map(BlobInfo::name)

@@ -26,6 +26,16 @@ public final class S3Gateway implements AutoCloseable {
 
     /** @param directory for everything that it keeps */
     public static S3Gateway start(Path directory) throws IOException, InterruptedException {
+        return start(directory, "--sidecar", "facts");
+    }
+
+    /** Starts a server that supports versioning and Object Lock. The directory's file system needs extended attributes. */
+    static S3Gateway startWithVersioning(Path directory) throws IOException, InterruptedException {
+        return start(directory, "--versioning-dir", "versions");
+    }
+
+    private static S3Gateway start(Path directory, String flag, String folder)
+            throws IOException, InterruptedException {
         int port = FreePort.next();
         Files.createDirectories(directory.resolve("buckets/backups"));
         ProcessBuilder command = new ProcessBuilder(
@@ -34,8 +44,8 @@ public final class S3Gateway implements AutoCloseable {
                 "127.0.0.1:" + port,
                 "--quiet",
                 "posix",
-                "--sidecar",
-                Files.createDirectories(directory.resolve("facts")).toString(),
+                flag,
+                Files.createDirectories(directory.resolve(folder)).toString(),
                 directory.resolve("buckets").toString());
         command.environment().put("ROOT_ACCESS_KEY", "test");
         command.environment().put("ROOT_SECRET_KEY", "test-secret");
