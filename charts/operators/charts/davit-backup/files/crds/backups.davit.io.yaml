@@ -75,7 +75,7 @@ spec:
                     items:
                       properties:
                         claimNames:
-                          description: 'The PersistentVolumeClaims to mount, each at /volumes/NAME. Defaults to all.'
+                          description: 'The PersistentVolumeClaims to mount, each at /volumes/NAME. Defaults to all, or to none if dumps is set.'
                           items:
                             pattern: '\S'
                             type: string
@@ -85,6 +85,12 @@ spec:
                           items:
                             type: string
                           minItems: 1
+                          type: array
+                        dumps:
+                          description: 'The names of the command sources whose dumps to provide, each as the file /dumps/NAME. The check also gets /scratch, with the capacity of the PVCs that they cover.'
+                          items:
+                            pattern: '\S'
+                            type: string
                           type: array
                         image:
                           description: The container image.
@@ -97,9 +103,21 @@ spec:
                           maxLength: 40
                           pattern: '\S'
                           type: string
+                        networkProbeImage:
+                          description: 'The BusyBox image that tests whether the network is closed before the command starts. Defaults to docker.io/library/busybox:1.37.'
+                          type: string
                         runAsUser:
                           description: 'The user ID to run as, under the restricted Pod Security Standard. Defaults to the image''s user.'
                           format: int64
+                          minimum: 1
+                          type: integer
+                        skipNetworkProbe:
+                          description: If true, the command starts without that test. In a cluster that does not enforce NetworkPolicies, it can then reach production.
+                          type: boolean
+                        timeoutSeconds:
+                          description: 'How long the command may run. Defaults to the rest of the drill''s deadline, and is at most a day.'
+                          format: int32
+                          maximum: 2147483647
                           minimum: 1
                           type: integer
                         tolerations:

@@ -17,7 +17,7 @@ public record Drill(
         @Nullable
         List<Check> checks) {
 
-    /** A command that must succeed on the restored volumes. */
+    /** A command that must succeed on the restored volumes or dumps. */
     public record Check(
             @NotBlank
             @Size(max = 40)
@@ -31,7 +31,8 @@ public record Drill(
             @NotEmpty @JsonPropertyDescription("The command and its arguments. It does not run in a shell.")
             List<String> command,
 
-            @JsonPropertyDescription("The PersistentVolumeClaims to mount, each at /volumes/NAME. Defaults to all.")
+            @JsonPropertyDescription("The PersistentVolumeClaims to mount, each at /volumes/NAME. Defaults to all,"
+                    + " or to none if dumps is set.")
             @Nullable
             List<@NotBlank String> claimNames,
 
@@ -44,5 +45,38 @@ public record Drill(
 
             @JsonPropertyDescription("The tolerations of the pod, for volumes that only tainted nodes can reach.")
             @Nullable
-            List<Toleration> tolerations) {}
+            List<Toleration> tolerations,
+
+            @JsonPropertyDescription("The names of the command sources whose dumps to provide, each as the file"
+                    + " /dumps/NAME. The check also gets /scratch, with the capacity of the PVCs that they cover.")
+            @Nullable
+            List<@NotBlank String> dumps,
+
+            @Positive
+            @JsonPropertyDescription("How long the command may run. Defaults to the rest of the drill's deadline, and"
+                    + " is at most a day.")
+            @Nullable
+            Integer timeoutSeconds,
+
+            @JsonPropertyDescription("The BusyBox image that tests whether the network is closed before the command"
+                    + " starts. Defaults to docker.io/library/busybox:1.37.")
+            @Nullable
+            String networkProbeImage,
+
+            @JsonPropertyDescription("If true, the command starts without that test. In a cluster that does not enforce"
+                    + " NetworkPolicies, it can then reach production.")
+            @Nullable
+            Boolean skipNetworkProbe) {
+
+        /** Creates a check of volumes, with the default timeout and network probe. */
+        public Check(
+                String name,
+                String image,
+                List<String> command,
+                @Nullable List<String> claimNames,
+                @Nullable Long runAsUser,
+                @Nullable List<Toleration> tolerations) {
+            this(name, image, command, claimNames, runAsUser, tolerations, null, null, null, null);
+        }
+    }
 }

@@ -65,10 +65,9 @@ record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clo
 
     @Override
     public Restore.Status restore(Restore restore, RunReader run, Consumer<Restore.Status> progress) {
-        ClusterRestorer restorer = new ClusterRestorer(client, api, dataMover);
         return restore.getSpec().drill() == null
-                ? restorer.restore(restore, run, progress)
-                : new DrillRunner(client, api, restorer, restore).run(run, progress);
+                ? new ClusterRestorer(client, api, dataMover).restore(restore, run, progress)
+                : new DrillRunner(client, api, dataMover, clock, restore).run(run, progress);
     }
 
     @Override

@@ -105,7 +105,14 @@ final class RestoreTask {
                                 : hooks.stream()
                                         .map(RestoreTask::toAbortedHookStatus)
                                         .toList())
-                .withFailure(failure);
+                .withFailure(withLastStep(failure, before.progress()));
+    }
+
+    /** A deadline's own message does not say what was taking so long. */
+    private static Failure withLastStep(Failure failure, @Nullable String progress) {
+        return progress == null || !failure.reason().equals("DeadlineExceeded")
+                ? failure
+                : new Failure(failure.time(), failure.reason(), failure.message() + "; last step: " + progress);
     }
 
     private static RestoreHooks.Status toAbortedHookStatus(RestoreHooks.Status hook) {

@@ -1,117 +1,110 @@
 package io.davit.backup.drill;
 
+import io.davit.backup.content.DataPath;
 import io.davit.crds.backup.Drill;
 import io.davit.locations.BackupException;
 import io.davit.locations.Disruptions;
+import io.davit.locations.command.ExecPods;
 import io.davit.locations.command.HelperPodSpecs;
 import io.davit.locations.command.PodUser;
-import io.fabric8.kubernetes.api.model.ContainerState;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /** Runs one check of a drill as a Job. */
 final class CheckJob {
-
-    private static final String FAILURE_REASON = "CheckFailed";
-    private static final int START_TIMEOUT_MINUTES = 10;
-    private static final int MAX_OUTPUT_LENGTH = 1_000;
 
     private final KubernetesClient client;
     private final ScratchNamespace scratch;
     private final Drill.Check check;
     private final List<String> claimNames;
+    private final List<DataPath> dumps;
 
-    /** @param restored the names of the drill's PVCs */
-    CheckJob(KubernetesClient client, ScratchNamespace scratch, Drill.Check check, List<String> restored) {
+    /** @param data the volumes and dumps of the drill */
+    CheckJob(KubernetesClient client, ScratchNamespace scratch, Drill.Check check, List<DataPath> data) {
         this.client = client;
         this.scratch = scratch;
         this.check = check;
-        this.claimNames = check.claimNames() == null || check.claimNames().isEmpty() ? restored : check.claimNames();
-        if (claimNames.isEmpty() || !restored.containsAll(claimNames)) {
-            throw failure("needs the PVCs %s, but the run has %s".formatted(claimNames, restored));
+        List<String> dumpNames = Objects.requireNonNullElse(check.dumps(), List.of());
+        List<DataPath> available =
+                data.stream().filter(path -> !path.isVolume()).toList();
+        if (!names(available).containsAll(dumpNames)) {
+            throw CheckMonitor.failure(
+                    check, "needs the dumps %s, but the run has %s".formatted(dumpNames, names(available)));
         }
+        this.dumps = available.stream()
+                .filter(dump -> dumpNames.contains(dump.name()))
+                .toList();
+
+        List<String> restored = names(data.stream().filter(DataPath::isVolume).toList());
+        List<String> requested = Objects.requireNonNullElse(check.claimNames(), List.of());
+        this.claimNames = requested.isEmpty() && dumps.isEmpty() ? restored : requested;
+        if (claimNames.isEmpty() && dumps.isEmpty()) {
+            throw CheckMonitor.failure(
+                    check,
+                    "has nothing to check: the run has no volumes"
+                            + (available.isEmpty() ? "" : ". Set dumps to " + names(available)));
+        }
+        if (!restored.containsAll(claimNames)) {
+            throw CheckMonitor.failure(check, "needs the PVCs %s, but the run has %s".formatted(claimNames, restored));
+        }
+    }
+
+    private static List<String> names(List<DataPath> data) {
+        return data.stream().map(DataPath::name).toList();
     }
 
     String name() {
         return check.name();
     }
 
+    List<DataPath> dumps() {
+        return dumps;
+    }
+
+    boolean skipsNetworkProbe() {
+        return Boolean.TRUE.equals(check.skipNetworkProbe());
+    }
+
     /** @throws BackupException unless the command succeeds */
-    void run() {
-        Job desired = build();
+    void run(ExecPods pods, DumpVolume dumpVolume, CheckMonitor monitor, Consumer<String> progress) {
+        PodSpec pod = buildPod();
         scratch.requireIsolated(
-                Disruptions.retry(() -> client.resource(desired).dryRun().create())
+                Disruptions.retry(() -> client.resource(buildJob(pod)).dryRun().create())
                         .getSpec()
                         .getTemplate()
                         .getMetadata()
                         .getLabels());
-        Job job = client.resource(desired).create();
-        for (int minutes = 1; !awaitEnd(job); minutes++) {
-            if (minutes >= START_TIMEOUT_MINUTES
-                    && containerStates(job).allMatch(state -> state.getWaiting() != null)) {
-                throw failure("did not start: see kubectl get events -n " + scratch.name());
+        if (!dumps.isEmpty()) {
+            progress.accept("copying the dumps for check " + name());
+            dumpVolume.addTo(pod, dumps);
+        }
+        progress.accept("starting check " + name());
+        try (NetworkProbe probe = skipsNetworkProbe() ? null : new NetworkProbe(pods, scratch, check)) {
+            if (probe != null) {
+                probe.addTo(pod);
             }
-        }
-        Job ended = client.resource(job).get();
-        if (ended == null || !hasCondition(ended, "Complete")) {
-            throw failure(containerStates(job)
-                    .flatMap(state -> Stream.ofNullable(state.getTerminated()))
-                    .findFirst()
-                    .map(end -> {
-                        String output =
-                                Objects.requireNonNullElse(end.getMessage(), "").strip();
-                        return "failed with exit code %d: %s"
-                                .formatted(
-                                        end.getExitCode(),
-                                        output.substring(Math.max(0, output.length() - MAX_OUTPUT_LENGTH)));
-                    })
-                    .orElse("was deleted or evicted"));
+            monitor.awaitSuccess(check, client.resource(buildJob(pod)).create(), progress);
         }
     }
 
-    /** Returns false if the Job is still active after a minute. */
-    private boolean awaitEnd(Job job) {
-        try {
-            client.resource(job)
-                    .waitUntilCondition(
-                            now -> now == null || hasCondition(now, "Complete") || hasCondition(now, "Failed"),
-                            1,
-                            TimeUnit.MINUTES);
-            return true;
-        } catch (KubernetesClientTimeoutException e) {
-            return false;
-        }
+    static Volume volume(String name, String claimName) {
+        return new VolumeBuilder()
+                .withName(name)
+                .withNewPersistentVolumeClaim(claimName, false)
+                .build();
     }
 
-    private static boolean hasCondition(Job job, String type) {
-        return job.getStatus() != null
-                && job.getStatus().getConditions().stream()
-                        .anyMatch(each ->
-                                each.getType().equals(type) && each.getStatus().equals("True"));
-    }
-
-    private Stream<ContainerState> containerStates(Job job) {
-        return client
-                .pods()
-                .inNamespace(scratch.name())
-                .withLabelSelector(job.getSpec().getSelector())
-                .list()
-                .getItems()
-                .stream()
-                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-                .map(ContainerStatus::getState);
-    }
-
-    private Job build() {
+    private PodSpec buildPod() {
         Pod pod = HelperPodSpecs.buildIdlePod(scratch.name(), check.image(), List.of());
         if (check.runAsUser() != null) {
             pod = HelperPodSpecs.withRestrictedSecurityContext(
@@ -125,10 +118,7 @@ final class CheckJob {
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .endContainer();
         for (int i = 0; i < claimNames.size(); i++) {
-            spec.addNewVolume()
-                    .withName("volume-" + i)
-                    .withNewPersistentVolumeClaim(claimNames.get(i), false)
-                    .endVolume()
+            spec.addToVolumes(volume("volume-" + i, claimNames.get(i)))
                     .editFirstContainer()
                     .addNewVolumeMount()
                     .withName("volume-" + i)
@@ -136,6 +126,10 @@ final class CheckJob {
                     .endVolumeMount()
                     .endContainer();
         }
+        return spec.build();
+    }
+
+    private Job buildJob(PodSpec pod) {
         return new JobBuilder()
                 .withNewMetadata()
                 .withNamespace(scratch.name())
@@ -145,19 +139,10 @@ final class CheckJob {
                 .withNewSpec()
                 .withBackoffLimit(0)
                 .withNewTemplate()
-                .withNewMetadata()
-                .withLabels(scratch.labels())
-                // A sidecar would wait for the network, and bring a token.
-                .addToLabels("sidecar.istio.io/inject", "false")
-                .addToAnnotations("linkerd.io/inject", "disabled")
-                .endMetadata()
-                .withSpec(spec.build())
+                .withMetadata(scratch.isolate(new ObjectMeta()))
+                .withSpec(pod)
                 .endTemplate()
                 .endSpec()
                 .build();
-    }
-
-    private BackupException failure(String problem) {
-        return new BackupException(FAILURE_REASON, "check " + check.name() + " " + problem);
     }
 }

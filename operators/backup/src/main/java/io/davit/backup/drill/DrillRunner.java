@@ -8,13 +8,19 @@ import io.davit.backup.restore.RunContents;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.locations.BackupException;
+import io.davit.locations.command.DataMover;
+import io.davit.locations.command.ExecPods;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,15 +36,20 @@ public final class DrillRunner {
     private final KubernetesClient client;
     private final ClusterClient api;
     private final ClusterRestorer restorer;
+    private final ExecPods pods;
+    private final InstantSource clock;
     private final Restore restore;
     private final Restore.Spec spec;
     private final String source;
     private final String target;
 
-    public DrillRunner(KubernetesClient client, ClusterClient api, ClusterRestorer restorer, Restore restore) {
+    public DrillRunner(
+            KubernetesClient client, ClusterClient api, DataMover dataMover, InstantSource clock, Restore restore) {
         this.client = client;
         this.api = api;
-        this.restorer = restorer;
+        this.restorer = new ClusterRestorer(client, api, dataMover);
+        this.pods = new ExecPods(client, restore.getMetadata().getUid(), null, dataMover);
+        this.clock = clock;
         this.restore = restore;
         this.spec = restore.getSpec();
         this.source = Objects.requireNonNull(spec.namespaces()).getFirst();
@@ -50,6 +61,7 @@ public final class DrillRunner {
             throw new BackupException(
                     "DrillNotPossible", "spec.namespaceMapping must map %s to a scratch namespace".formatted(source));
         }
+        CheckMonitor monitor = new CheckMonitor(client, clock, spec.activeDeadlineSeconds());
         List<DataPath> data = selectData(run);
         List<DataPath> volumes = data.stream().filter(DataPath::isVolume).toList();
         try (ScratchNamespace scratch =
@@ -57,11 +69,7 @@ public final class DrillRunner {
             List<CheckJob> checks = Stream.ofNullable(
                             Objects.requireNonNull(spec.drill()).checks())
                     .flatMap(List::stream)
-                    .map(check -> new CheckJob(
-                            client,
-                            scratch,
-                            check,
-                            volumes.stream().map(DataPath::name).toList()))
+                    .map(check -> new CheckJob(client, scratch, check, data))
                     .toList();
             Restore.Status objects = step(
                     newSpec()
@@ -70,34 +78,49 @@ public final class DrillRunner {
                             .dryRun(),
                     run,
                     progress);
-            if (volumes.isEmpty() && Objects.equals(objects.total(), 0L)) {
-                throw new BackupException(
-                        "DrillNotPossible", "the run has no objects or volumes of namespace " + source);
+            if (data.isEmpty() && Objects.equals(objects.total(), 0L)) {
+                throw new BackupException("DrillNotPossible", "the run has no objects or data of namespace " + source);
             }
             Restore.Status result = objects.withChanges(null).withWarnings(null);
+            DrillVolumes claims = new DrillVolumes(
+                    api, run, scratch, Objects.requireNonNullElse(spec.storageClassMapping(), Map.of()));
             if (!volumes.isEmpty()) {
-                new DrillVolumes(api, run, scratch, Objects.requireNonNullElse(spec.storageClassMapping(), Map.of()))
-                        .create(volumes);
+                claims.create(volumes);
                 result = step(newSpec().only(volumes).onConflict(volumes, ConflictPolicy.Fail), run, progress);
             }
+            Restore.Status restored = result;
+            DumpVolume dumpVolume = new DumpVolume(client, pods, run, scratch, claims);
             for (CheckJob check : checks) {
-                progress.accept(result.withHooks("running check " + check.name(), null));
-                check.run();
+                check.run(pods, dumpVolume, monitor, step -> progress.accept(restored.withHooks(step, null)));
             }
-            progress.accept(result.withHooks("cleaning up", null));
-            return result.withHooks(
-                            "validated %d objects, restored %d volumes, passed %d checks"
-                                    .formatted(objects.total(), volumes.size(), checks.size()),
-                            null)
-                    .withWarnings(Stream.concat(
-                                    data.stream()
-                                            .filter(path -> !path.isVolume())
-                                            .map(
-                                                    dump -> dump
-                                                            + " is not drilled, because its restore command could reach production"),
-                                    Stream.ofNullable(result.warnings()).flatMap(List::stream))
-                            .toList());
+            progress.accept(restored.withHooks("cleaning up", null));
+            return summarize(restored, objects, data, checks);
         }
+    }
+
+    private static Restore.Status summarize(
+            Restore.Status restored, Restore.Status objects, List<DataPath> data, List<CheckJob> checks) {
+        Set<DataPath> dumps =
+                checks.stream().flatMap(check -> check.dumps().stream()).collect(Collectors.toSet());
+        List<String> warnings = new ArrayList<>();
+        data.stream()
+                .filter(path -> !path.isVolume() && !dumps.contains(path))
+                .forEach(dump ->
+                        warnings.add("%s is not drilled: add a check with dumps: [%s]".formatted(dump, dump.name())));
+        checks.stream()
+                .filter(CheckJob::skipsNetworkProbe)
+                .forEach(check ->
+                        warnings.add("check %s ran without proof that its network was closed".formatted(check.name())));
+        warnings.addAll(Objects.requireNonNullElse(restored.warnings(), List.of()));
+        return restored.withHooks(
+                        "validated %d objects, restored %d volumes%s, passed %d checks"
+                                .formatted(
+                                        objects.total(),
+                                        data.stream().filter(DataPath::isVolume).count(),
+                                        dumps.isEmpty() ? "" : " and " + dumps.size() + " dumps",
+                                        checks.size()),
+                        null)
+                .withWarnings(warnings);
     }
 
     private List<DataPath> selectData(RunReader run) {

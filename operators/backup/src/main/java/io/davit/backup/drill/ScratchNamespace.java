@@ -10,7 +10,6 @@ import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -114,6 +113,16 @@ public final class ScratchNamespace implements AutoCloseable {
                 .build();
     }
 
+    /** Returns the metadata of a pod that is under the drill's NetworkPolicy, and is deleted with the drill. */
+    ObjectMeta isolate(ObjectMeta pod) {
+        return pod.edit()
+                .addToLabels(labels())
+                // A sidecar would wait for the network, and bring a token.
+                .addToLabels("sidecar.istio.io/inject", "false")
+                .addToAnnotations("linkerd.io/inject", "disabled")
+                .build();
+    }
+
     Map<String, String> labels() {
         return Map.of(DRILL_LABEL, restoreUid);
     }
@@ -123,16 +132,15 @@ public final class ScratchNamespace implements AutoCloseable {
                 .inNamespace(name)
                 .withName(POLICY_NAME)
                 .get();
+        NetworkPolicy desired = new NetworkPolicyBuilder()
+                .withMetadata(metadata(POLICY_NAME))
+                .withSpec(NetworkProbe.policyFor(labels()))
+                .build();
         if (existing == null) {
-            client.resource(new NetworkPolicyBuilder()
-                            .withMetadata(metadata(POLICY_NAME))
-                            .withNewSpec()
-                            .withPodSelector(new LabelSelector(List.of(), labels()))
-                            .withPolicyTypes("Ingress", "Egress")
-                            .endSpec()
-                            .build())
-                    .create();
-        } else if (!restoreUid.equals(existing.getMetadata().getLabels().get(DRILL_LABEL))) {
+            client.resource(desired).create();
+        } else if (restoreUid.equals(existing.getMetadata().getLabels().get(DRILL_LABEL))) {
+            client.resource(desired).update();
+        } else {
             throw new Waiting("InUse", "another drill holds NetworkPolicy %s/%s".formatted(name, POLICY_NAME));
         }
     }
@@ -142,7 +150,8 @@ public final class ScratchNamespace implements AutoCloseable {
         for (NetworkPolicy policy :
                 client.resources(NetworkPolicy.class).inNamespace(name).list().getItems()) {
             NetworkPolicySpec spec = policy.getSpec();
-            if (!(spec.getIngress().isEmpty() && spec.getEgress().isEmpty())
+            if (!policy.getMetadata().getName().equals(POLICY_NAME)
+                    && !(spec.getIngress().isEmpty() && spec.getEgress().isEmpty())
                     && (spec.getPodSelector() == null || LabelSelectors.matches(spec.getPodSelector(), podLabels))) {
                 throw new BackupException(
                         "NotIsolated",

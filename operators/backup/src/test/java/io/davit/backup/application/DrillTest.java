@@ -49,12 +49,36 @@ spec:
   matchConditions: [{name: index, expression: "has(object.metadata.generateName) && object.metadata.generateName.startsWith('drill-index')"}]
   mutations:
   - patchType: JSONPatch
-    jsonPatch: {expression: "[JSONPatch{op: 'add', path: '/metadata/annotations/simulated.davit.io~1exit-code', value: '1'}]"}
+    jsonPatch: {expression: "[JSONPatch{op: 'add', path: '/metadata/annotations/simulated.davit.io~1exit-code.commands', value: '1'}]"}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicyBinding
 metadata: {name: failing-check}
 spec: {policyName: failing-check}
+""";
+
+    /** The check "hang" never ends, and the network probe of the check "open" finds its network open. */
+    private static final String DUMP_CHECKS_POLICY = """
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata: {name: dump-checks}
+spec:
+  reinvocationPolicy: Never
+  matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]}
+  matchConditions: [{name: checks, expression: "has(object.metadata.generateName) && object.metadata.generateName.matches('^drill-(hang|open)')"}]
+  mutations:
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: >-
+        object.metadata.generateName.startsWith('drill-hang')
+        ? [JSONPatch{op: 'add', path: '/metadata/annotations/simulated.davit.io~1run-for.commands', value: '9h'},
+           JSONPatch{op: 'add', path: '/metadata/annotations/simulated.davit.io~1log', value: 'waiting for a lock'}]
+        : [JSONPatch{op: 'add', path: '/metadata/annotations/simulated.davit.io~1exit-code.network-probe', value: '3'}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata: {name: dump-checks}
+spec: {policyName: dump-checks}
 """;
 
     private TestCluster cluster;
@@ -122,18 +146,85 @@ spec: {podSelector: {}, egress: [{}]}
         cluster.awaitReason(drill("exposed"), "NotIsolated");
     }
 
+    @Test
+    void givesACheckItsDumpBehindAProvenPolicyAndReportsItIfItHangs(KubernetesClient client) {
+        scratch = cluster.in(cluster.namespace() + "-dumps");
+        Stream.of(DUMP_CHECKS_POLICY.split("---\n")).forEach(manifest -> cluster.apply(manifest));
+        client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName(scratch.namespace())
+                        .addToLabels("davit.io/drills", "allowed")
+                        .endMetadata()
+                        .build())
+                .create();
+        Workload checks = new Workload(scratch, client);
+        checks.grantRole("cluster-admin");
+        Workload shop = new Workload(cluster, client);
+        shop.grantRole("edit");
+        shop.createPvcAndStartPod("orders", "", "accessModes: [ReadWriteOnce]");
+        cluster.awaitReady(shop.backUp("dumps", """
+sources: [{command: {name: orders, podSelector: {matchLabels: {app: shop}}, dump: [echo, rows], restore: [cat], claimNames: [orders]}}]"""));
+
+        Restore hung = drill("hung", "dumps", "name: hang, dumps: [orders], timeoutSeconds: 600");
+        cluster.await(
+                Restore.class,
+                "hung",
+                each -> each.getStatus() != null
+                        && "running check hang: waiting for a lock"
+                                .equals(each.getStatus().progress()));
+        Pod check = podWithLabel("job-name");
+        String target = podWithLabel("davit.io/drill-probe-target").getStatus().getPodIP();
+        // Simulated nodes ignore the subPath of a PVC.
+        assertThat(exec(client, check, "cat /dumps/dumps/orders")).isEqualTo("rows");
+        assertThat(exec(client, check, "wget -qO- %s:18081 2>&1; true".formatted(target)))
+                .contains("timed out");
+        assertThat(exec(client, check, "wget -qO- %s:18080 2>&1; true".formatted(target)))
+                .doesNotContain("timed out");
+        cluster.advance(Duration.ofMinutes(11));
+        assertThat(cluster.awaitReason(hung, "CheckFailed").getMessage())
+                .containsPattern("check hang did not finish within \\d+ seconds: waiting for a lock");
+        assertScratchIsEmpty(client);
+
+        assertThat(cluster.awaitReason(drill("open", "dumps", "name: open, dumps: [orders]"), "NotIsolated")
+                        .getMessage())
+                .contains("check open was not started, because its network was still open");
+        assertThat(cluster.awaitReason(drill("misspelled", "dumps", "name: load, dumps: [order]"), "CheckFailed")
+                        .getMessage())
+                .contains("needs the dumps [order], but the run has [orders]");
+
+        cluster.awaitReady(drill("unprobed", "dumps", "name: open, dumps: [orders], skipNetworkProbe: true"));
+        Restore.Status status = cluster.get(Restore.class, "unprobed").getStatus();
+        assertThat(status.progress()).endsWith("restored 0 volumes and 1 dumps, passed 1 checks");
+        assertThat(status.warnings()).containsExactly("check open ran without proof that its network was closed");
+    }
+
+    private Pod podWithLabel(String label) {
+        return scratch.list(Pod.class).stream()
+                .filter(pod -> pod.getMetadata().getLabels().containsKey(label))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String exec(KubernetesClient client, Pod pod, String script) {
+        return new Workload(scratch, client).exec(pod.getMetadata().getName(), "commands", script);
+    }
+
     private Restore drill(String name) {
+        return drill(name, "nightly", "name: index");
+    }
+
+    private Restore drill(String name, String backup, String check) {
         return cluster.apply("""
 apiVersion: davit.io/v1
 kind: Restore
 metadata: {name: %s}
 spec:
-  backup: nightly
+  backup: %4$s
   dryRun: true
   namespaces: [%2$s]
   namespaceMapping: {%2$s: %3$s}
-  drill: {checks: [{name: index, image: app, command: [sh, -c, 'cat /volumes/db/index']}]}
-""".formatted(name, cluster.namespace(), scratch.namespace()));
+  drill: {checks: [{%5$s, image: app, command: [check]}]}
+""".formatted(name, cluster.namespace(), scratch.namespace(), backup, check));
     }
 
     private void assertScratchIsEmpty(KubernetesClient client) {

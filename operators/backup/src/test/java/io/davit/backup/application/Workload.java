@@ -54,7 +54,11 @@ record Workload(TestCluster cluster, KubernetesClient client) {
     }
 
     String exec(String pod, String script) {
-        PodContainer container = new PodContainer(cluster.namespace(), pod, "app");
+        return exec(pod, "app", script);
+    }
+
+    String exec(String pod, String containerName, String script) {
+        PodContainer container = new PodContainer(cluster.namespace(), pod, containerName);
         try (RunningCommand running = RunningCommand.start(client, container, List.of("sh", "-c", script), false)) {
             return new String(running.output().readAllBytes(), StandardCharsets.UTF_8).strip();
         } catch (IOException e) {

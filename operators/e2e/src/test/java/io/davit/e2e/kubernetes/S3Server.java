@@ -27,13 +27,14 @@ final class S3Server {
     private void startServerProcess() throws IOException, InterruptedException {
         node.run("""
                 command -v versitygw
-                ROOT_ACCESS_KEY=%s ROOT_SECRET_KEY=%s setsid versitygw --port %s:7070 --quiet posix %s >>%s 2>&1 &
+                ROOT_ACCESS_KEY=%s ROOT_SECRET_KEY=%s setsid versitygw --port %s:7070 --quiet posix --versioning-dir %s %s >>%s 2>&1 &
                 echo $! >/run/versitygw.pid
                 curl --silent --retry 30 --retry-connrefused --retry-delay 1 %s
                 """.formatted(
                         ACCESS_KEY,
                         SECRET_KEY,
                         Node.ADDRESS,
+                        quote(Files.createDirectories(bucketsDirectory.resolveSibling("versions"))),
                         quote(bucketsDirectory),
                         quote(node.directory().resolve("s3.log")),
                         ENDPOINT));
@@ -67,6 +68,14 @@ final class S3Server {
                 .replace("https://s3.example.com", ENDPOINT));
         node.awaitCondition("backuplocation/offsite", "Ready");
         return store;
+    }
+
+    /** Returns a shell command that sends a request with this body. */
+    static String requestCommand(String method, String path, String body) {
+        return ("curl -sSf --aws-sigv4 aws:amz:us-east-1:s3 --user %1$s:%2$s -X %3$s --data-binary %4$s"
+                        + " -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD'"
+                        + " -H \"Content-MD5: $(printf %%s %4$s | openssl md5 -binary | base64)\" \"%5$s/%6$s\"")
+                .formatted(ACCESS_KEY, SECRET_KEY, method, quote(body), ENDPOINT, path);
     }
 
     /** Returns the URL of a folder in the bucket, as restic takes it. */

@@ -95,7 +95,7 @@ public final class AcknowledgedCommand implements AutoCloseable {
                 + quote(command.stream().map(AcknowledgedCommand::quote).collect(Collectors.joining(" ", "exec ", "")));
     }
 
-    static String quote(String word) {
+    public static String quote(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 

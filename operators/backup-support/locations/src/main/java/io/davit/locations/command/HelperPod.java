@@ -34,6 +34,16 @@ public final class HelperPod implements AutoCloseable {
         return ExecPods.resolveContainer(pod, HelperPodSpecs.CONTAINER_NAME);
     }
 
+    public String podIp() {
+        return client.resource(pod)
+                .waitUntilCondition(
+                        now -> now != null && now.getStatus().getPodIP() != null,
+                        STATUS_UPDATE_TIMEOUT_SECONDS,
+                        TimeUnit.SECONDS)
+                .getStatus()
+                .getPodIP();
+    }
+
     public String nodeName() {
         return pod.getSpec().getNodeName();
     }
