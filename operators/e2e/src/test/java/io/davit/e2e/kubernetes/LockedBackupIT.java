@@ -58,8 +58,6 @@ spec:
         node.start(System.getProperty("kubernetes.newest"));
         node.importImage("davit-backup");
         node.importArchive(quote(directory.resolve("postgres.tar")));
-        node.run("ctr -a %s -n k8s.io images tag --force docker.io/library/busybox:latest docker.io/library/busybox:1.37"
-                .formatted(quote(directory.resolve("containerd/containerd.sock"))));
         node.run("setsid %s %s >%2$s/provisioner.log 2>&1 &"
                 .formatted(Checkout.scriptPath("provisioner"), quote(directory)));
         node.run(Guide.readPage("runbook-disaster.md").commandContaining("helm install"));
