@@ -324,6 +324,12 @@ spec:
                   pattern: '\S'
                   type: string
                 type: array
+              reusePersistentVolumes:
+                description: 'The names of PersistentVolumes to restore although their disks may be lost or in use by another cluster, or * for all. They get the reclaim policy Retain. By default, their PVCs get new volumes.'
+                items:
+                  pattern: '\S'
+                  type: string
+                type: array
               run:
                 description: 'The name of the BackupRun to restore. Defaults to the latest verified run that has the requested volumes. Required if it is unclear which cluster''s runs are meant.'
                 type: string
@@ -348,6 +354,27 @@ spec:
                       type: string
                     type: object
                 type: object
+              stages:
+                description: Restores only a part of the stages, so that a later Restore can continue.
+                properties:
+                  deferredData:
+                    description: Volumes and dumps that a later Restore brings back, such as volumes/shop/data or commands/shop/orders. They are not restored, and the workloads that need them fail.
+                    items:
+                      pattern: '\S'
+                      type: string
+                    type: array
+                  requireStoppedClients:
+                    default: false
+                    description: If true, a dump fails while a Deployment or StatefulSet in its namespace, other than a database, has replicas.
+                    type: boolean
+                  stopAfter:
+                    description: The last stage to carry out. Volumes restores the configuration and the volumes, and starts no pod. Databases also starts the pods that dumps are restored into, but restores no dump. Workloads leaves out only quotas, APIServices, admission policies and webhooks. Defaults to all stages.
+                    enum:
+                    - Databases
+                    - Volumes
+                    - Workloads
+                    type: string
+                type: object
               statusOf:
                 description: The resources whose status is also restored, such as certificates.example.com.
                 items:
@@ -363,6 +390,8 @@ spec:
             - backup
             type: object
             x-kubernetes-validations:
+            - message: hooks run after the last stage, and so cannot be combined with stages.stopAfter
+              rule: '!has(self.hooks) || !has(self.stages) || !has(self.stages.stopAfter)'
             - message: a drill requires dryRun, one entry in namespaces and a namespaceMapping for it, and allows no hooks, selector, resources, objects or patches
               rule: '!has(self.drill) || self.dryRun && !has(self.hooks) && has(self.namespaces) && size(self.namespaces) == 1 && has(self.namespaceMapping) && !has(self.selector) && !has(self.resources) && !has(self.objects) && !has(self.patches)'
           status:

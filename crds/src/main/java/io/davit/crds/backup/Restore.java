@@ -36,6 +36,35 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
         Fail
     }
 
+    /** The stages after which a Restore can stop, in their order. */
+    public enum Stage {
+        Volumes,
+        Databases,
+        Workloads
+    }
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public record Stages(
+            @JsonPropertyDescription("The last stage to carry out. Volumes restores the configuration and the volumes,"
+                    + " and starts no pod. Databases also starts the pods that dumps are restored into, but"
+                    + " restores no dump. Workloads leaves out only quotas, APIServices, admission policies and"
+                    + " webhooks. Defaults to all stages.")
+            @Nullable
+            Stage stopAfter,
+
+            @JsonPropertyDescription("Volumes and dumps that a later Restore brings back, such as volumes/shop/data or"
+                    + " commands/shop/orders. They are not restored, and the workloads that need them fail.")
+            @Nullable
+            List<@NotBlank String> deferredData,
+
+            @Default("false")
+            @JsonPropertyDescription("If true, a dump fails while a Deployment or StatefulSet in its namespace, other"
+                    + " than a database, has replicas.")
+            boolean requireStoppedClients) {}
+
+    @ValidationRule(
+            value = "!has(self.hooks) || !has(self.stages) || !has(self.stages.stopAfter)",
+            message = "hooks run after the last stage, and so cannot be combined with stages.stopAfter")
     @ValidationRule(
             value = "!has(self.drill) || self.dryRun && !has(self.hooks) && has(self.namespaces)"
                     + " && size(self.namespaces) == 1 && has(self.namespaceMapping) && !has(self.selector)"
@@ -135,7 +164,62 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @JsonPropertyDescription("Adds a drill to a dry run: the volumes are restored into new PVCs in the mapped"
                     + " namespace, checked, and deleted.")
             @Nullable
-            Drill drill) {
+            Drill drill,
+
+            @JsonPropertyDescription("Restores only a part of the stages, so that a later Restore can continue.")
+            @Nullable
+            Stages stages,
+
+            @JsonPropertyDescription("The names of PersistentVolumes to restore although their disks may be lost or in"
+                    + " use by another cluster, or * for all. They get the reclaim policy Retain. By default,"
+                    + " their PVCs get new volumes.")
+            @Nullable
+            List<@NotBlank String> reusePersistentVolumes) {
+
+        /** Creates a spec that carries out all stages, and reuses no PersistentVolume. */
+        public Spec(
+                String backup,
+                @Nullable String run,
+                @Nullable LocalObjectReference locationRef,
+                @Nullable List<String> namespaces,
+                @Nullable Map<String, String> namespaceMapping,
+                @Nullable LabelSelector selector,
+                @Nullable List<String> resources,
+                @Nullable List<String> excludedResources,
+                ConflictPolicy conflictPolicy,
+                @Nullable Map<String, ConflictPolicy> conflictPolicies,
+                @Nullable List<String> statusOf,
+                boolean dryRun,
+                @Nullable List<String> objects,
+                @Nullable Map<String, String> storageClassMapping,
+                @Nullable Map<String, String> imageRegistryMapping,
+                @Nullable List<RestorePatch> patches,
+                @Nullable RestoreHooks hooks,
+                @Nullable Integer activeDeadlineSeconds,
+                @Nullable Drill drill) {
+            this(
+                    backup,
+                    run,
+                    locationRef,
+                    namespaces,
+                    namespaceMapping,
+                    selector,
+                    resources,
+                    excludedResources,
+                    conflictPolicy,
+                    conflictPolicies,
+                    statusOf,
+                    dryRun,
+                    objects,
+                    storageClassMapping,
+                    imageRegistryMapping,
+                    patches,
+                    hooks,
+                    activeDeadlineSeconds,
+                    drill,
+                    null,
+                    null);
+        }
 
         /** Creates a spec that is not a drill. */
         public Spec(

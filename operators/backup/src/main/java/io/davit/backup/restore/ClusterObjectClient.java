@@ -11,8 +11,12 @@ import io.davit.locations.BackupException;
 import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.crypto.Spool;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +30,7 @@ final class ClusterObjectClient {
 
     private static final String JSON_MEDIA_TYPE = "application/json";
     private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
-    private static final String FIELD_MANAGER_QUERY = "fieldManager=davit-restore";
+    private static final String FIELD_MANAGER_QUERY = "fieldManager=" + ManagedFields.RESTORE_MANAGER;
     private static final int MAX_POLLS = 300;
 
     private final ClusterClient api;
@@ -81,6 +85,15 @@ final class ClusterObjectClient {
             SpooledList.read(api, resource, query -> url + "?" + query, "", spool)
                     .forEach(visitor);
         }
+    }
+
+    /** Returns the names of the matching objects with the same resource and namespace as the given path. */
+    List<String> listNames(ObjectPath samplePath, String labelSelector) {
+        String url =
+                samplePath.listUrl() + "?labelSelector=" + URLEncoder.encode(labelSelector, StandardCharsets.UTF_8);
+        return api.list(url, PartialObjectMetadata.class).stream()
+                .map(object -> object.getMetadata().getName())
+                .toList();
     }
 
     Optional<ObjectNode> get(ObjectPath object) {

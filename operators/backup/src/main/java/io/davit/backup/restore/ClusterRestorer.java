@@ -16,6 +16,7 @@ import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores a run into a cluster.
+ * Restores a run into a cluster, in {@linkplain RestoreStage stages}.
  *
  * <p>Objects are created or replaced rather than applied, because server-side apply would keep fields added since the
  * backup, such as the bad ConfigMap key that prompted the restore.
@@ -42,6 +43,7 @@ public final class ClusterRestorer {
     private final ClusterClient api;
     private final DataMover dataMover;
     private final int maxListedChanges;
+    private final @Nullable String podOwner;
 
     /**
      * @param api a client for the same cluster as {@code client}
@@ -51,10 +53,16 @@ public final class ClusterRestorer {
     }
 
     public ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover dataMover) {
-        this(client, api, dataMover, RestoreProgress.MAX_LISTED_CHANGES);
+        this(client, api, dataMover, RestoreProgress.MAX_LISTED_CHANGES, null);
     }
 
-    private ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover dataMover, int maxListedChanges) {
+    private ClusterRestorer(
+            KubernetesClient client,
+            ClusterClient api,
+            DataMover dataMover,
+            int maxListedChanges,
+            @Nullable String podOwner) {
+        this.podOwner = podOwner;
         this.maxListedChanges = maxListedChanges;
         this.client = client;
         this.api = api;
@@ -63,7 +71,12 @@ public final class ClusterRestorer {
 
     /** Returns a restorer whose status lists every change, and so may be too large for the API server. */
     public ClusterRestorer withUnlimitedChangeList() {
-        return new ClusterRestorer(client, api, dataMover, Integer.MAX_VALUE);
+        return new ClusterRestorer(client, api, dataMover, Integer.MAX_VALUE, podOwner);
+    }
+
+    /** Returns a restorer that replaces the data movers that a killed process with the same owner has left behind. */
+    public ClusterRestorer withPodOwner(String owner) {
+        return new ClusterRestorer(client, api, dataMover, maxListedChanges, owner);
     }
 
     /** Returns whether an earlier attempt restored the objects and data, so that only hooks remain. */
@@ -98,15 +111,32 @@ public final class ClusterRestorer {
         if (!dryRun && awaitTerminatingNamespaces(planned, clusterObjects, initialProgress)) {
             planned = plan.planAll(run);
         }
-        RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), maxListedChanges, progress);
+        Databases databases = Databases.of(run);
+        List<String> planWarnings = new ArrayList<>();
+        planned = SupersededObjects.omit(planned);
+        planned = HelmHistories.omitMixed(planned, restoreFilter, clusterObjects, planWarnings::add);
+        planned = PersistentVolumeFilter.of(run, databases, restore.getSpec(), api)
+                .omitUnsafe(planned, objectPreparer);
         Set<String> objects =
                 planned.stream().map(each -> each.sourcePath().toString()).collect(Collectors.toSet());
-        Map<DataPath, String> missingVolumes = MissingVolumes.of(run, restoreFilter, objects, restoreProgress::warn);
+        List<DataPath> deferred = restoreFilter.deferredData();
+        Map<DataPath, String> missingVolumes = MissingVolumes.of(run, restoreFilter, objects, planWarnings::add);
+        deferred.forEach(missingVolumes::remove);
         List<DataPath> paths = data.keySet().stream()
                 .sorted()
                 .flatMap(entry -> DataPath.parseDescriptorPath(entry).stream())
-                .filter(path -> restoreFilter.includes(path, objects) && !missingVolumes.containsKey(path))
+                .filter(path -> restoreFilter.includes(path, objects)
+                        && !missingVolumes.containsKey(path)
+                        && !deferred.contains(path))
                 .toList();
+        RestoreStages stages = new RestoreStages(
+                planned,
+                databases,
+                Stream.concat(paths.stream(), deferred.stream()).toList(),
+                restoreFilter,
+                objectPreparer);
+        RestoreProgress restoreProgress = new RestoreProgress(name, stages.all().size(), maxListedChanges, progress);
+        planWarnings.forEach(restoreProgress::warn);
         UnmatchedFilters.requireNamedObjectsExist(restoreFilter, planned, paths);
         hooks.requireRunnable(targetNamespaces(planned, paths, restoreFilter));
         planned.stream()
@@ -131,7 +161,15 @@ public final class ClusterRestorer {
                 restore.getMetadata().getUid(), () -> UUID.randomUUID().toString());
         RestoreTransferTracker transfer = dryRun
                 ? RestoreTransferTracker.noop(CLOCK)
-                : RestoreTransferTracker.of(planned, paths, data, run.run(), CLOCK, restoreProgress::recordTransfer);
+                : RestoreTransferTracker.of(
+                        stages.all(),
+                        paths.stream()
+                                .filter(path -> stages.included().contains(RestoreStage.of(path, databases)))
+                                .toList(),
+                        data,
+                        run.run(),
+                        CLOCK,
+                        restoreProgress::recordTransfer);
         ExecPods pods = newExecPods(restore, uid);
         DataMoverPlacement placement = new DataMoverPlacement(
                 api,
@@ -143,34 +181,27 @@ public final class ClusterRestorer {
                 api,
                 pods,
                 placement,
+                objectPreparer,
+                restore,
                 uid,
+                paths,
+                databases,
                 run,
                 data,
                 restoreFilter,
                 restoreProgress,
                 transfer,
-                migration,
-                dryRun);
+                migration);
         missingVolumes.forEach(dataRestorer::recordMissingVolume);
-        RestorableVolumes volumes = RestorableVolumes.of(paths, dataRestorer::snapshotSize, name, uid);
-        planned = planned.stream()
-                .map(each -> volumes.omitPvIfReplaced(each, objectPreparer))
-                .toList();
+        RestorableVolumes volumes = RestorableVolumes.of(paths, databases, dataRestorer::snapshotSize, name, uid);
         VolumeBinding binding = new VolumeBinding(clusterObjects, volumes, planned, restoreProgress);
         ObjectWriter writer =
                 new ObjectWriter(clusterObjects, objectPreparer, restoreFilter, owners, plan, binding, restoreProgress);
-        RestoreExecutor restoreExecutor = new RestoreExecutor(
-                planned,
-                clusterObjects,
-                writer,
-                restoreProgress,
-                transfer,
-                dryRun,
-                object ->
-                        dataRestorer.blockingReason(object, () -> objectPreparer.readMigrated(object.entry()), paths));
-        restoreExecutor.restoreAll(() -> dataRestorer.restoreVolumes(paths, restore));
-        dataRestorer.awaitCrossClusterSnapshotPvcs(paths);
-        dataRestorer.runRestoreCommands(paths, restore);
+        new RestoreExecutor(stages, clusterObjects, writer, restoreProgress, transfer, dryRun, dataRestorer)
+                .restoreAll();
+        if (restoreFilter.stages().stopAfter() == null) {
+            dataRestorer.awaitCrossClusterSnapshotPvcs();
+        }
         transfer.reportFinalCount();
         return hooks.run(restoreProgress.finish(dryRun), dataRestorer::findFirstFailedDataPath);
     }
@@ -192,7 +223,7 @@ public final class ClusterRestorer {
         ExecPods.Requester requester = metadata.getUid() == null
                 ? null
                 : new ExecPods.Requester("Restore", metadata.getNamespace(), metadata.getName());
-        return new ExecPods(client, uid, requester, dataMover);
+        return new ExecPods(client, Objects.requireNonNullElse(podOwner, uid), requester, dataMover);
     }
 
     /** Returns the entries that are not API objects. */

@@ -8,49 +8,37 @@ import io.davit.backup.content.VolumeArchive;
 import io.davit.backup.migration.Migration;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.backup.restore.RestoreProgress.Outcome;
-import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.locations.BackupException;
 import io.davit.locations.CapacityException;
 import io.davit.locations.Disruptions;
 import io.davit.locations.FailureCause;
-import io.davit.locations.command.AcknowledgedCommand;
 import io.davit.locations.command.DataMover;
 import io.davit.locations.command.ExecPods;
-import io.davit.locations.command.HelperPod;
-import io.davit.locations.command.HelperPodSpecs;
 import io.davit.locations.command.ParallelTransfers;
-import io.davit.locations.command.PodContainer;
-import io.davit.locations.command.PodUser;
 import io.davit.locations.command.ResticTransfer;
-import io.davit.locations.command.RunningCommand;
 import io.davit.locations.command.Tar;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.restic.StoredVolume;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -58,20 +46,30 @@ import org.jspecify.annotations.Nullable;
  * Restores the files of volumes and runs restore commands.
  *
  * <p>Data in use is overwritten only if the policy says so: by default, files are written only to empty
- * volumes, and commands run only in pods started since. Files are never written while a pod mounts the volume, and no
- * workload is restored onto a volume whose files are missing.
+ * volumes, and commands run only in new databases. Files are never written while a pod mounts the volume, and no
+ * workload is restored while its files or its database's dump are missing.
  */
 final class DataRestorer {
 
     private static final Duration POD_WAIT_TIMEOUT = Duration.ofMinutes(5);
 
-    private final KubernetesClient client;
     private final ClusterClient api;
     private final ExecPods execPods;
     private final RestoreMovers movers;
     private final VolumeMarks marks;
     private final VolumeFiller filler;
     private final SnapshotRestorer snapshotRestorer;
+    private final DumpRestorer dumpRestorer;
+    private final ObjectPreparer objectPreparer;
+    private final Databases databases;
+
+    /** The volumes and dumps to restore. */
+    private final List<DataPath> data;
+
+    private final Set<DataPath> deferredPaths;
+
+    /** The data that an interrupted attempt already restored. Applications may have changed it since. */
+    private final Set<String> previouslyRestored;
 
     private final RunReader runReader;
     private final Map<String, Entry> dataEntriesByPath;
@@ -81,7 +79,7 @@ final class DataRestorer {
     private final Migration migration;
     private final boolean dryRun;
 
-    /** The volumes whose requested data is not there. */
+    /** The volumes and dumps whose requested data is not there. */
     private final Set<DataPath> incompletePaths = new CopyOnWriteArraySet<>();
 
     /** The first failure in each target namespace. */
@@ -94,15 +92,17 @@ final class DataRestorer {
             ClusterClient api,
             ExecPods execPods,
             DataMoverPlacement placement,
+            ObjectPreparer objectPreparer,
+            Restore restore,
             String restoreUid,
+            List<DataPath> data,
+            Databases databases,
             RunReader runReader,
             Map<String, Entry> dataEntriesByPath,
             RestoreFilter restoreFilter,
             RestoreProgress restoreProgress,
             RestoreTransferTracker transferTracker,
-            Migration migration,
-            boolean dryRun) {
-        this.client = client;
+            Migration migration) {
         this.api = api;
         this.execPods = execPods;
         this.marks = new VolumeMarks(api, runReader.run().id(), restoreUid);
@@ -116,18 +116,28 @@ final class DataRestorer {
         this.restoreProgress = restoreProgress;
         this.transferTracker = transferTracker;
         this.migration = migration;
-        this.dryRun = dryRun;
+        this.dryRun = restore.getSpec().dryRun();
+        this.objectPreparer = objectPreparer;
+        this.data = data;
+        this.databases = databases;
+        this.previouslyRestored = previouslyRestoredPaths(restore);
+        this.deferredPaths = Set.copyOf(restoreFilter.deferredData());
+        this.incompletePaths.addAll(deferredPaths);
+        deferredPaths.forEach(
+                path -> firstFailureByNamespace.put(restoreFilter.targetNamespace(path.namespace()), path));
+        this.dumpRestorer = new DumpRestorer(client, api, execPods, restore, marks, databases, restoreProgress);
     }
 
-    /**
-     * Returns the reason an object must not be written yet: its pods could start on a volume whose files are missing.
-     *
-     * @param content reads the object from the run
-     */
-    Optional<String> blockingReason(PlannedAction object, Supplier<JsonNode> content, List<DataPath> data) {
+    /** Returns the reason an object must not be written yet: its pods would start without their data. */
+    Optional<String> blockingReason(PlannedAction object) {
+        if (!Set.of(Action.CREATE, Action.UPDATE, Action.RECREATE).contains(object.action())) {
+            return Optional.empty();
+        }
+        if (RestoreOrder.stepOf(object.sourcePath().resource()) == RestoreOrder.WEBHOOK_STEP) {
+            return webhookBlockingReason(object);
+        }
         String namespace = object.targetPath().namespace();
-        if (namespace == null
-                || !Set.of(Action.CREATE, Action.UPDATE, Action.RECREATE).contains(object.action())) {
+        if (namespace == null) {
             return Optional.empty();
         }
         if (object.sourcePath().resource().equals("persistentvolumeclaims")) {
@@ -135,7 +145,7 @@ final class DataRestorer {
                     DataPath.VOLUMES_KIND,
                     String.valueOf(object.sourcePath().namespace()),
                     object.sourcePath().name());
-            if (object.action() == Action.CREATE && incompletePaths.contains(path)) {
+            if (object.action() == Action.CREATE && incompletePaths.contains(path) && !deferredPaths.contains(path)) {
                 return Optional.of("it would be empty: see the failure of " + path);
             }
             return object.action() == Action.CREATE && data.contains(path) && !isSnapshot(path)
@@ -148,12 +158,56 @@ final class DataRestorer {
         if (nearby.isEmpty()) {
             return Optional.empty();
         }
-        JsonNode workload = content.get();
+        JsonNode workload = objectPreparer.readMigrated(object.entry());
         return nearby.stream()
-                .filter(path -> PvcReferences.mountsPvc(workload, path.name()))
+                .filter(path -> path.isVolume()
+                        ? PvcReferences.mountsPvc(workload, path.name())
+                        : databases.isClient(object.sourcePath(), workload))
                 .findFirst()
-                .map(path -> "it would start without the files of PVC %s: fix the failure of %s, then restore again"
-                        .formatted(path.name(), path));
+                .map(this::describeMissingData);
+    }
+
+    private String describeMissingData(DataPath path) {
+        if (deferredPaths.contains(path)) {
+            return "it is held back until %s is restored".formatted(path);
+        }
+        return path.isVolume()
+                ? "it would start without the files of PVC %s: fix the failure of %s, then restore again"
+                        .formatted(path.name(), path)
+                : "it would start without its database's data: fix the failure of %s, then restore again and overwrite the database"
+                        .formatted(path);
+    }
+
+    /** A webhook whose server is held back would reject the requests of the next restore. */
+    private Optional<String> webhookBlockingReason(PlannedAction configuration) {
+        if (incompletePaths.isEmpty() || configuration.action() != Action.CREATE) {
+            return Optional.empty();
+        }
+        List<String> namespaces = objectPreparer.readMigrated(configuration.entry()).findValues("service").stream()
+                .map(service -> service.path("namespace").asText())
+                .toList();
+        return incompletePaths.stream()
+                .filter(path -> namespaces.contains(restoreFilter.targetNamespace(path.namespace())))
+                .findFirst()
+                .map("its server may not start without %s: restore that, then restore again"::formatted);
+    }
+
+    boolean hasData(RestoreStage stage) {
+        return !dataOf(stage).isEmpty();
+    }
+
+    void restore(RestoreStage stage) {
+        if (stage == RestoreStage.VOLUMES) {
+            restoreVolumes(dataOf(stage));
+        } else {
+            dataOf(stage).forEach(this::restoreDump);
+        }
+    }
+
+    private List<DataPath> dataOf(RestoreStage stage) {
+        return data.stream()
+                .filter(path -> RestoreStage.of(path, databases) == stage)
+                .toList();
     }
 
     private Optional<String> inUseReason(String namespace, String pvc, Duration timeout) {
@@ -177,11 +231,10 @@ final class DataRestorer {
         }
     }
 
-    void restoreVolumes(List<DataPath> data, Restore restore) {
-        Set<String> done = previouslyRestoredPaths(restore);
+    private void restoreVolumes(List<DataPath> volumes) {
         Map<String, Deque<DataPath>> groups = new LinkedHashMap<>();
-        for (DataPath path : data.stream().filter(DataPath::isVolume).toList()) {
-            if (done.contains(path.toString())) {
+        for (DataPath path : volumes) {
+            if (previouslyRestored.contains(path.toString())) {
                 restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
                 transferTracker.finish(path);
             } else if (dryRun || isSnapshot(path)) {
@@ -219,11 +272,12 @@ final class DataRestorer {
     }
 
     /** Waits for the PVCs whose snapshots another cluster took: its retention does not know that they need them. */
-    void awaitCrossClusterSnapshotPvcs(List<DataPath> data) {
-        for (DataPath path : data) {
+    void awaitCrossClusterSnapshotPvcs() {
+        for (DataPath path : DataPath.listAll(runReader)) {
             String namespace = restoreFilter.targetNamespace(path.namespace());
             if (!dryRun
                     && !incompletePaths.contains(path)
+                    && (data.contains(path) || isRestoredByEarlierStage(path))
                     && isSnapshot(path)
                     && !snapshotRestorer.wasTakenInThisCluster(snapshotDescriptor(path), path.namespace())) {
                 restoreProgress.beginStep(
@@ -233,7 +287,15 @@ final class DataRestorer {
         }
     }
 
-    /** Returns the data that an interrupted attempt already restored. Applications may have changed it since. */
+    private boolean isRestoredByEarlierStage(DataPath path) {
+        return path.isVolume()
+                && restoreFilter.resourceFilter().excluded().contains(path.toString())
+                && findPvc(path)
+                        .filter(pvc ->
+                                VolumeMarks.isRestoredFrom(pvc, runReader.run().id()) && !VolumeBinding.isBound(pvc))
+                        .isPresent();
+    }
+
     private static Set<String> previouslyRestoredPaths(Restore restore) {
         Restore.Status before = restore.getStatus();
         return before == null || before.changes() == null
@@ -244,21 +306,30 @@ final class DataRestorer {
                         .collect(Collectors.toSet());
     }
 
-    void runRestoreCommands(List<DataPath> data, Restore restore) {
-        Set<String> done = previouslyRestoredPaths(restore);
-        String created = restore.getMetadata().getCreationTimestamp();
-        Instant startTime = created == null ? Instant.now() : Instant.parse(created);
-        for (DataPath path : data) {
-            if (path.kind().equals(DataPath.COMMANDS_KIND)) {
-                if (done.contains(path.toString())) {
-                    restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
-                } else {
-                    restoreProgress.beginStep("restoring " + path);
-                    runAndRecordFailure(path, () -> runRestoreCommand(path, startTime));
-                }
-                transferTracker.finish(path);
-            }
+    private void restoreDump(DataPath path) {
+        if (previouslyRestored.contains(path.toString())) {
+            recordRestored(path, List.of());
+        } else {
+            incompletePaths.add(path);
+            restoreProgress.beginStep("restoring " + path);
+            runAndRecordFailure(
+                    path, () -> runRestoreCommand(databases.find(path).orElseThrow()));
         }
+        transferTracker.finish(path);
+    }
+
+    private void runRestoreCommand(Database database) throws IOException {
+        DataPath path = database.dump();
+        DumpRestorer.Result result = dumpRestorer.restore(
+                database,
+                Set.copyOf(incompletePaths),
+                () -> transferTracker.countingStream(runReader.open(requireEntry(path.dataPath()))));
+        switch (result) {
+            case DumpRestorer.Result.Restored(String detail) ->
+                restoreProgress.recordOutcome(path.toString(), Outcome.Restored, detail);
+            case DumpRestorer.Result.Skipped(String reason) -> recordSkipped(path, reason);
+        }
+        incompletePaths.remove(path);
     }
 
     /** Returns data that could not be restored into a target namespace. */
@@ -418,46 +489,6 @@ final class DataRestorer {
         return readDescriptor(path, JsonNode.class).path("snapshot");
     }
 
-    private void runRestoreCommand(DataPath path, Instant startTime) throws IOException {
-        Command descriptor = readDescriptor(path, Command.class);
-        String namespace = restoreFilter.targetNamespace(path.namespace());
-        List<String> command = descriptor.restore();
-        if (command == null || command.isEmpty()) {
-            recordSkipped(path, "its Backup has no restore command");
-            return;
-        }
-        ConflictPolicy policy = restoreFilter.dataConflictPolicy(path);
-        boolean overwrite = policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate;
-        if (descriptor.podSelector() == null && !overwrite) {
-            recordSkippedCommand(path, "live data would be overwritten");
-        } else if (dryRun) {
-            restoreProgress.recordOutcome(
-                    path.toString(), Outcome.Restored, overwrite ? "" : "only if its pod is created after the Restore");
-        } else if (descriptor.podSelector() != null) {
-            Pod pod = execPods.awaitReadyPod(namespace, descriptor.podSelector(), POD_WAIT_TIMEOUT);
-            if (!overwrite
-                    && Instant.parse(pod.getMetadata().getCreationTimestamp()).isBefore(startTime)) {
-                recordSkippedCommand(path, "its pod existed before the restore");
-                return;
-            }
-            streamToCommand(ExecPods.resolveContainer(pod, descriptor.container()), command, path);
-            restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
-        } else {
-            Pod desired = HelperPodSpecs.buildIdlePod(
-                    namespace,
-                    migration.mapImage(Objects.requireNonNull(descriptor.image())),
-                    Objects.requireNonNullElse(descriptor.env(), List.of()));
-            try (HelperPod pod = execPods.start(desired, PodUser.NOBODY, POD_WAIT_TIMEOUT)) {
-                streamToCommand(pod.container(), command, path);
-            }
-            restoreProgress.recordOutcome(path.toString(), Outcome.Restored, "");
-        }
-    }
-
-    private void recordSkippedCommand(DataPath path, String reason) {
-        recordSkipped(path, reason + ": to restore it anyway, set conflictPolicies: {commands: Update}");
-    }
-
     private <T> T readDescriptor(DataPath path, Class<T> type) {
         Entry entry = requireEntry(path.descriptorPath());
         return api.fromTree(ObjectJson.read(entry.path(), runReader.read(entry)), type);
@@ -469,19 +500,5 @@ final class DataRestorer {
             throw new BackupException("Missing", "the run has no " + path);
         }
         return entry;
-    }
-
-    private void streamToCommand(PodContainer container, List<String> command, DataPath path) throws IOException {
-        boolean hasShell = AcknowledgedCommand.isSupported(client, container);
-        if (!hasShell) {
-            restoreProgress.warn("%s: %s has no sh, so the input may be truncated; use an image with a shell"
-                    .formatted(path, container));
-        }
-        try (InputStream data = transferTracker.countingStream(runReader.open(requireEntry(path.dataPath())));
-                RunningCommand running = hasShell
-                        ? AcknowledgedCommand.startWithInput(client, container, command)
-                        : RunningCommand.start(client, container, command, true)) {
-            running.sendInput(data);
-        }
     }
 }

@@ -125,6 +125,12 @@ final class ObjectPreparer {
         if (released || resource.equals("services")) {
             object.set("spec", readMigrated(planned.entry()).withObject("/spec"));
         }
+        if (resource.equals(VolumeBinding.PVS_RESOURCE)
+                && restoreFilter.reuses(planned.sourcePath().name())
+                && !VolumeBinding.isRetained(object)) {
+            object.withObject("/spec").put("persistentVolumeReclaimPolicy", "Retain");
+            warnings.accept("has the reclaim policy Retain, because another cluster may still need its disk");
+        }
         List<String> shared = mapNamespaces(planned.sourcePath(), object);
         if (!shared.isEmpty()) {
             warnings.accept("the copy of the Helm release omits what belongs to the original: " + abbreviate(shared));

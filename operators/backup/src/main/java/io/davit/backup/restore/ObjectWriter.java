@@ -296,9 +296,7 @@ final class ObjectWriter {
                 planned.ownerReferences(),
                 differences.isEmpty() ? Action.KEEP : Action.UPDATE,
                 String.join(", ", differences),
-                new LiveObject(
-                        ClusterObjectClient.uid(existing),
-                        existing.path("metadata").path("ownerReferences")),
+                LiveObject.of(existing),
                 planned.migrationChanges());
         return attemptRestore(again);
     }
@@ -390,22 +388,27 @@ final class ObjectWriter {
         }
     }
 
-    /** Runs after all objects exist: sets the remaining owner references and restores managed fields. */
+    /** Runs once the object's owners exist: sets the remaining owner references and restores managed fields. */
     Optional<Result> restoreOwnersAndManagedFields(Result result) {
         PlannedAction planned = result.planned();
-        if (result.outcome() == Outcome.Skipped) {
+        boolean written = result.outcome() != Outcome.Kept && result.outcome() != Outcome.Skipped;
+        boolean unfinished =
+                planned.liveObject() != null && planned.liveObject().managedByRestore();
+        if (result.outcome() == Outcome.Skipped && !unfinished) {
             // It may have been orphaned deliberately.
             return Optional.empty();
         }
         try {
             ArrayNode references =
                     ownerReferenceMapper.restorableReferences(planned.ownerReferences(), planned.targetPath());
-            if (OwnerReferenceMapper.merge(result.ownerReferences(), references).size()
-                    > result.ownerReferences().size()) {
+            boolean lacksOwners = OwnerReferenceMapper.merge(result.ownerReferences(), references)
+                            .size()
+                    > result.ownerReferences().size();
+            if (lacksOwners) {
                 restoreOwnerReferences(result, references);
             }
-            if (result.outcome() != Outcome.Kept) {
-                restoreManagedFields(planned);
+            if (written || unfinished || lacksOwners) {
+                restoreManagedFields(planned, written);
             }
             return Optional.empty();
         } catch (KubernetesClientException e) {
@@ -415,7 +418,11 @@ final class ObjectWriter {
             }
             rethrowIfServerUnavailable(planned, e);
             return Optional.of(Result.notRestored(
-                    planned, Outcome.Failed, "cannot restore its owner references: " + e.getMessage(), false));
+                    planned,
+                    Outcome.Failed,
+                    "its owner references and field managers are not restored; restore again: "
+                            + FailureCause.describe(e),
+                    TRANSIENT_CODES.contains(e.getCode()) || e.getCode() == ClusterObjectClient.HTTP_CONFLICT));
         }
     }
 
@@ -435,25 +442,36 @@ final class ObjectWriter {
     /**
      * Restores managed fields, so that the original manager's next server-side apply does not conflict with the
      * restore.
+     *
+     * @param written false if an earlier restore wrote the object, so that others may have changed it since
      */
-    private void restoreManagedFields(PlannedAction planned) {
-        ArrayNode managers = ObjectJson.newObject().arrayNode();
-        for (JsonNode manager :
-                objectPreparer.readMigrated(planned.entry()).path("metadata").path("managedFields")) {
-            if (!manager.has("subresource")) {
-                managers.add(manager);
-            }
+    private void restoreManagedFields(PlannedAction planned, boolean written) {
+        ArrayNode backedUp = ManagedFields.restorable(objectPreparer.readMigrated(planned.entry()));
+        if (backedUp.isEmpty()) {
+            return;
         }
-        if (!managers.isEmpty()) {
-            String mapped = ownerReferenceMapper.replaceUids(
-                    new String(ObjectJson.write(managers), StandardCharsets.UTF_8), planned.ownerReferences());
-            ObjectNode patch = ObjectJson.newObject();
-            patch.withObject("/metadata").set("managedFields", ObjectJson.parseNode(mapped));
-            try {
-                clusterObjects.mergePatch(planned.targetPath(), "", patch);
-            } catch (KubernetesClientException e) {
-                // The object is still restored; its manager has to force one apply.
+        JsonNode managers = ObjectJson.parseNode(ownerReferenceMapper.replaceUids(
+                new String(ObjectJson.write(backedUp), StandardCharsets.UTF_8), planned.ownerReferences()));
+        ObjectNode patch = ObjectJson.newObject();
+        patch.withObject("/metadata")
+                .set(
+                        "managedFields",
+                        written
+                                ? managers
+                                : clusterObjects
+                                        .get(planned.targetPath())
+                                        .<JsonNode>map(live -> ManagedFields.handBack(live, managers))
+                                        .orElse(managers));
+        try {
+            clusterObjects.mergePatch(planned.targetPath(), "", patch);
+        } catch (KubernetesClientException e) {
+            if (!REJECTION_CODES.contains(e.getCode())) {
+                throw e;
             }
+            restoreProgress.warn(
+                    planned.targetPath(),
+                    "its next server-side apply needs --force-conflicts, because its field managers were rejected: "
+                            + FailureCause.describe(e));
         }
     }
 }

@@ -66,6 +66,18 @@ record PlannedAction(
         static final Changes NONE = new Changes(List.of(), List.of(), false);
     }
 
-    /** The live object of the same name. */
-    record LiveObject(String uid, JsonNode ownerReferences) {}
+    /**
+     * The live object of the same name.
+     *
+     * @param managedByRestore whether an earlier restore has written it, and has not given it back to its field managers
+     */
+    record LiveObject(String uid, JsonNode ownerReferences, boolean managedByRestore) {
+
+        static LiveObject of(JsonNode object) {
+            return new LiveObject(
+                    ClusterObjectClient.uid(object),
+                    object.at("/metadata/ownerReferences").deepCopy(),
+                    ManagedFields.isManagedByRestore(object));
+        }
+    }
 }

@@ -1,11 +1,9 @@
 package io.davit.backup.restore;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
-import io.davit.backup.restore.PlannedAction.Action;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -16,20 +14,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The volume data available for the PVCs of a restore.
  *
  * @param pvcsWithData the PVCs whose files or snapshots are restored, as {@code namespace/name} in the backup
+ * @param pvcsWithDump the PVCs whose data a restored dump covers
  * @param snapshotSizes the PVCs that are created from a snapshot, with its size
  * @param runName the name of the run
  * @param restoreId unique to each restore, so that restores do not share VolumeSnapshots
  */
 record RestorableVolumes(
-        Set<String> pvcsWithData, Map<String, Quantity> snapshotSizes, String runName, String restoreId) {
+        Set<String> pvcsWithData,
+        Set<String> pvcsWithDump,
+        Map<String, Quantity> snapshotSizes,
+        String runName,
+        String restoreId) {
 
     static RestorableVolumes of(
-            List<DataPath> data, Function<DataPath, Optional<Quantity>> snapshotSize, String runName, String restore) {
+            List<DataPath> data,
+            Databases databases,
+            Function<DataPath, Optional<Quantity>> snapshotSize,
+            String runName,
+            String restore) {
         Set<String> withData = new HashSet<>();
         Map<String, Quantity> withSnapshot = new HashMap<>();
         for (DataPath path : data) {
@@ -39,7 +47,13 @@ record RestorableVolumes(
                 snapshotSize.apply(path).ifPresent(size -> withSnapshot.put(pvc, size));
             }
         }
-        return new RestorableVolumes(withData, withSnapshot, runName, restore);
+        Set<String> withDump = data.stream()
+                .flatMap(path -> databases.find(path).stream())
+                .filter(Database::isRestorable)
+                .flatMap(database -> database.coveredVolumes().stream())
+                .map(DataPath::qualifiedName)
+                .collect(Collectors.toSet());
+        return new RestorableVolumes(withData, withDump, withSnapshot, runName, restore);
     }
 
     boolean hasData(ObjectPath pvc) {
@@ -50,19 +64,8 @@ record RestorableVolumes(
         return snapshotSizes.containsKey(pvc.namespace() + "/" + pvc.name());
     }
 
-    /** Omits a PV whose data is restored into a new volume: its storage may be lost, or in use by the original. */
-    PlannedAction omitPvIfReplaced(PlannedAction planned, ObjectPreparer objectPreparer) {
-        if (planned.action() != Action.CREATE
-                || !planned.sourcePath().resource().equals(VolumeBinding.PVS_RESOURCE)) {
-            return planned;
-        }
-        JsonNode volume = objectPreparer.readMigrated(planned.entry());
-        String pvc = volume.at("/spec/claimRef/namespace").asText() + "/"
-                + volume.at("/spec/claimRef/name").asText();
-        return snapshotSizes.containsKey(pvc)
-                        || (pvcsWithData.contains(pvc) && VolumeBinding.isDynamicallyProvisioned(volume))
-                ? planned.withAction(Action.OMIT, "its data is restored into a new volume")
-                : planned;
+    boolean hasDump(ObjectPath pvc) {
+        return pvcsWithDump.contains(pvc.namespace() + "/" + pvc.name());
     }
 
     /** Marks a new PVC as awaiting its data. */

@@ -9,17 +9,14 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
-/** Restores the planned objects step by step, concurrently within each step. */
+/** Restores the planned objects and the data stage by stage, and the objects of each step concurrently. */
 final class RestoreExecutor {
 
     private static final int CONCURRENCY = 16;
@@ -30,7 +27,6 @@ final class RestoreExecutor {
      */
     private static final List<Integer> RETRY_DELAYS_MILLIS = List.of(500, 1_000, 2_000, 4_000, 8_000);
 
-    private final List<PlannedAction> plannedActions;
     private final ClusterObjectClient clusterObjects;
     private final ObjectWriter objectWriter;
     private final RestoreProgress restoreProgress;
@@ -38,8 +34,8 @@ final class RestoreExecutor {
 
     private final boolean dryRun;
 
-    /** Returns the reason an object must not be written, if any. */
-    private final Function<PlannedAction, Optional<String>> blockingReason;
+    private final DataRestorer dataRestorer;
+    private final RestoreStages stages;
 
     /**
      * Resources, and groups written as {@code *.example.com}, that become available once other objects are restored.
@@ -47,25 +43,28 @@ final class RestoreExecutor {
     private final Set<String> notYetServedResources = new HashSet<>();
 
     private final Set<String> newNamespaces = new HashSet<>();
-    private final List<Result> results = new ArrayList<>();
+    private final List<PlannedAction> postponed = new ArrayList<>();
+
+    /** The objects whose owner references and managed fields remain to be restored. */
+    private final List<Result> unfinished = new ArrayList<>();
 
     RestoreExecutor(
-            List<PlannedAction> plannedActions,
+            RestoreStages stages,
             ClusterObjectClient clusterObjects,
             ObjectWriter objectWriter,
             RestoreProgress restoreProgress,
             RestoreTransferTracker transferTracker,
             boolean dryRun,
-            Function<PlannedAction, Optional<String>> blockingReason) {
-        this.blockingReason = blockingReason;
-        this.plannedActions = plannedActions;
+            DataRestorer dataRestorer) {
+        this.dataRestorer = dataRestorer;
+        this.stages = stages;
         this.clusterObjects = clusterObjects;
         this.objectWriter = objectWriter;
         this.restoreProgress = restoreProgress;
         this.transferTracker = transferTracker;
 
         this.dryRun = dryRun;
-        for (PlannedAction each : plannedActions) {
+        for (PlannedAction each : stages.all()) {
             switch (each.targetPath().resource()) {
                 case "customresourcedefinitions.apiextensions.k8s.io" ->
                     notYetServedResources.add(each.targetPath().name());
@@ -78,42 +77,52 @@ final class RestoreExecutor {
         }
     }
 
-    /**
-     * @param restoreVolumeFiles restores volume files, before any workload uses them
-     */
-    void restoreAll(Runnable restoreVolumeFiles) {
-        Map<Integer, List<PlannedAction>> steps = plannedActions.stream()
-                .collect(Collectors.groupingBy(
-                        each -> RestoreOrder.stepOf(each.sourcePath().resource()), TreeMap::new, Collectors.toList()));
-        steps.putIfAbsent(RestoreOrder.NAMESPACE_STEP, List.of());
-        steps.putIfAbsent(RestoreOrder.LAST_STEP_BEFORE_PODS, List.of());
-        List<PlannedAction> postponed = new ArrayList<>();
-        steps.forEach((step, objects) -> {
-            if (!objects.isEmpty()) {
-                restoreProgress.beginStep(
-                        "restoring " + objects.getFirst().targetPath().resource());
+    void restoreAll() {
+        stages.included().forEach(this::restoreStage);
+        retryPostponed(true);
+        finishObjects();
+    }
+
+    private void restoreStage(RestoreStage stage) {
+        switch (stage) {
+            case DEFINITIONS -> {
+                restoreObjects(stage);
+                createMissingNamespaces();
             }
-            postponed.addAll(restore(objects, !dryRun));
-            switch (step) {
-                case RestoreOrder.CRD_STEP -> awaitCrds(objects);
-                case RestoreOrder.NAMESPACE_STEP -> createMissingNamespaces();
-                case RestoreOrder.LAST_STEP_BEFORE_PODS -> restoreVolumeFiles.run();
-                default -> {
-                    // needs no follow-up
+            case CONFIGURATION, DATABASES, WORKLOADS, OPERATED_CLIENTS -> restoreObjects(stage);
+            case VOLUMES, DUMPS, OPERATED_DUMPS -> {
+                if (dataRestorer.hasData(stage)) {
+                    retryPostponed(false);
+                    dataRestorer.restore(stage);
                 }
             }
-        });
-        retryPostponed(postponed);
-        if (!dryRun) {
-            restoreOwnersAndManagedFields();
+            // Nothing is left to write once a policy could deny it, or a webhook that is still starting.
+            case POLICIES -> {
+                if (postponed.isEmpty()) {
+                    finishObjects();
+                }
+                restoreObjects(stage);
+            }
+            case WEBHOOKS -> {
+                retryPostponed(true);
+                finishObjects();
+                restoreObjects(stage);
+            }
         }
     }
 
-    /**
-     * @return the objects to retry later
-     */
-    private List<PlannedAction> restore(List<PlannedAction> objects, boolean canPostpone) {
-        List<PlannedAction> postponed = new ArrayList<>();
+    private void restoreObjects(RestoreStage stage) {
+        stages.steps(stage).forEach((step, objects) -> {
+            restoreProgress.beginStep(
+                    "restoring " + objects.getFirst().targetPath().resource());
+            restore(objects, !dryRun);
+            if (step == RestoreOrder.CRD_STEP) {
+                awaitCrds(objects);
+            }
+        });
+    }
+
+    private void restore(List<PlannedAction> objects, boolean canPostpone) {
         Queue<PlannedAction> reassigned = new ConcurrentLinkedQueue<>();
         List<Result> all = new ArrayList<>(objects.stream()
                 .gather(Gatherers.mapConcurrent(CONCURRENCY, object -> restoreOrQueuePortConflict(object, reassigned)))
@@ -129,11 +138,12 @@ final class RestoreExecutor {
                     && mayBecomeServed(result.planned().targetPath())) {
                 postponed.add(result.planned());
             } else {
-                results.add(result);
+                if (!dryRun && !result.uid().isEmpty()) {
+                    unfinished.add(result);
+                }
                 restoreProgress.recordOutcome(result.planned(), result.outcome(), result.detail());
             }
         }
-        return postponed;
     }
 
     private boolean mayBecomeServed(ObjectPath object) {
@@ -153,7 +163,7 @@ final class RestoreExecutor {
     }
 
     private Result restore(PlannedAction object, boolean allowPortReassignment) {
-        Optional<String> blocker = blockingReason.apply(object);
+        Optional<String> blocker = dataRestorer.blockingReason(object);
         if (blocker.isPresent()) {
             return Result.notRestored(object, Outcome.Failed, blocker.get(), false);
         }
@@ -172,13 +182,16 @@ final class RestoreExecutor {
                 object.entry(), () -> objectWriter.restore(object, allowPortReassignment));
     }
 
-    private void retryPostponed(List<PlannedAction> postponed) {
-        List<PlannedAction> left = postponed;
-        for (int i = 0; i < RETRY_DELAYS_MILLIS.size() && !left.isEmpty(); i++) {
-            restoreProgress.beginStep("retrying %d objects".formatted(left.size()));
+    /** @param lastChance whether the objects that are still rejected have failed */
+    private void retryPostponed(boolean lastChance) {
+        for (int i = 0; i < RETRY_DELAYS_MILLIS.size() && !postponed.isEmpty(); i++) {
+            List<PlannedAction> objects = List.copyOf(postponed);
+            postponed.clear();
+            restoreProgress.beginStep("retrying %d objects, such as %s, whose webhook or API is unavailable"
+                    .formatted(objects.size(), objects.getFirst().targetPath()));
             ClusterObjectClient.sleep(RETRY_DELAYS_MILLIS.get(i));
             clusterObjects.refreshDiscovery();
-            left = restore(left, i < RETRY_DELAYS_MILLIS.size() - 1);
+            restore(objects, !lastChance || i < RETRY_DELAYS_MILLIS.size() - 1);
         }
     }
 
@@ -192,7 +205,7 @@ final class RestoreExecutor {
 
     /** Creates the target namespaces that are not in the run. */
     private void createMissingNamespaces() {
-        Set<String> all = plannedActions.stream()
+        Set<String> all = stages.all().stream()
                 .map(each -> each.targetPath().namespace())
                 .filter(namespace -> namespace != null)
                 .collect(Collectors.toSet());
@@ -221,17 +234,36 @@ final class RestoreExecutor {
         }
     }
 
-    private void restoreOwnersAndManagedFields() {
-        restoreProgress.beginStep("restoring owner references and managed fields");
-        results.stream()
-                .filter(result -> !result.uid().isEmpty())
-                .gather(Gatherers.mapConcurrent(
-                        CONCURRENCY,
-                        result -> InFlightBytesLimiter.withPermits(
-                                result.planned().entry(),
-                                () -> Disruptions.retry(() -> objectWriter.restoreOwnersAndManagedFields(result)))))
-                .flatMap(Optional::stream)
-                .forEach(failed -> restoreProgress.recordOutcome(
-                        failed.planned().targetPath().toString(), failed.outcome(), failed.detail()));
+    /** Restores the owner references and managed fields of the objects that have been restored so far. */
+    private void finishObjects() {
+        for (int attempt = 0; !unfinished.isEmpty(); attempt++) {
+            if (attempt == 0) {
+                restoreProgress.beginStep("restoring owner references and managed fields");
+            } else {
+                restoreProgress.beginStep("retrying the managed fields of %d objects, whose webhook is unavailable"
+                        .formatted(unfinished.size()));
+                ClusterObjectClient.sleep(RETRY_DELAYS_MILLIS.get(attempt - 1));
+            }
+            boolean canRetry = attempt < RETRY_DELAYS_MILLIS.size();
+            List<Result> again = unfinished.stream()
+                    .gather(Gatherers.mapConcurrent(CONCURRENCY, result -> finishObject(result, canRetry)))
+                    .flatMap(Optional::stream)
+                    .toList();
+            unfinished.clear();
+            unfinished.addAll(again);
+        }
+    }
+
+    /** Returns the object if it is to be retried. */
+    private Optional<Result> finishObject(Result result, boolean canRetry) {
+        Optional<Result> failure = InFlightBytesLimiter.withPermits(
+                result.planned().entry(),
+                () -> Disruptions.retry(() -> objectWriter.restoreOwnersAndManagedFields(result)));
+        if (canRetry && failure.filter(Result::retriable).isPresent()) {
+            return Optional.of(result);
+        }
+        failure.ifPresent(failed -> restoreProgress.recordOutcome(
+                failed.planned().targetPath().toString(), failed.outcome(), failed.detail()));
+        return Optional.empty();
     }
 }

@@ -6,6 +6,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.ResourceFilter;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
+import io.davit.locations.BackupException;
 import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespaces empty for all
  * @param objects such as {@code deployments.apps/shop/web}; empty for all
  * @param statusResources the resources whose status is restored
+ * @param reusedPvs the names of the PVs that the user has asked for, or {@code *}
  */
 record RestoreFilter(
         Set<String> namespaces,
@@ -30,7 +33,9 @@ record RestoreFilter(
         ResourceFilter resourceFilter,
         ConflictPolicy defaultConflictPolicy,
         Map<String, ConflictPolicy> conflictPolicies,
-        Set<String> statusResources) {
+        Set<String> statusResources,
+        Set<String> reusedPvs,
+        Restore.Stages stages) {
 
     private static final String NAMESPACES_RESOURCE = "namespaces";
     private static final String DAVIT_GROUP = "davit.io";
@@ -55,7 +60,28 @@ record RestoreFilter(
                 ResourceFilter.of(spec.resources(), spec.excludedResources()),
                 Objects.requireNonNullElse(spec.conflictPolicy(), ConflictPolicy.Skip),
                 Objects.requireNonNullElse(spec.conflictPolicies(), Map.of()),
-                Set.copyOf(Objects.requireNonNullElse(spec.statusOf(), List.of())));
+                Set.copyOf(Objects.requireNonNullElse(spec.statusOf(), List.of())),
+                Set.copyOf(Objects.requireNonNullElse(spec.reusePersistentVolumes(), List.of())),
+                Objects.requireNonNullElse(spec.stages(), new Restore.Stages(null, null, false)));
+    }
+
+    /** Returns whether the user has asked for a PV, whatever has become of its disk. */
+    boolean reuses(String pvName) {
+        return reusedPvs.contains("*")
+                || reusedPvs.contains(pvName)
+                || objects.contains(VolumeBinding.PVS_RESOURCE + "/" + pvName);
+    }
+
+    /** Returns the data that a later Restore brings back. */
+    List<DataPath> deferredData() {
+        return Stream.ofNullable(stages.deferredData())
+                .flatMap(List::stream)
+                .map(name -> DataPath.parse(name)
+                        .orElseThrow(() -> new BackupException(
+                                "Invalid",
+                                "stages.deferredData: %s is not a name such as volumes/shop/data or commands/shop/orders"
+                                        .formatted(name))))
+                .toList();
     }
 
     /**

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Defines the restore order, in which resources follow their dependencies.
+ * Defines the order within a {@linkplain RestoreStage stage}, in which resources follow their dependencies.
  *
  * <p>Pods precede the ReplicaSets that adopt them, which precede Deployments. Resources that reject or mutate requests
  * come last.
@@ -17,11 +17,16 @@ final class RestoreOrder {
     static final int CRD_STEP = 0;
     static final int NAMESPACE_STEP = 1;
 
-    /**
-     * The last step before pods, which includes all built-in resources that no other step lists. Afterwards, pods lack
-     * only their volume data.
-     */
-    static final int LAST_STEP_BEFORE_PODS = 12;
+    /** The step of all built-in resources that no other step lists. */
+    private static final int OTHER_BUILT_IN_STEP = 12;
+
+    /** The last step before pods. Afterwards, pods lack only their data. */
+    static final int LAST_STEP_BEFORE_PODS = 13;
+
+    /** The step of the resources that limit or reject requests, other than webhooks. */
+    static final int POLICY_STEP = 19;
+
+    static final int WEBHOOK_STEP = 20;
 
     private static final List<Set<String>> RESOURCES_BY_STEP = List.of(
             Set.of("customresourcedefinitions.apiextensions.k8s.io"),
@@ -45,9 +50,9 @@ final class RestoreOrder {
             Set.of("configmaps"),
             Set.of("limitranges"),
             Set.of(),
+            Set.of("services", "endpoints", "endpointslices.discovery.k8s.io"),
             Set.of("pods"),
             Set.of("replicasets.apps", "controllerrevisions.apps"),
-            Set.of("services", "endpoints", "endpointslices.discovery.k8s.io"),
             Set.of(
                     "deployments.apps",
                     "statefulsets.apps",
@@ -86,6 +91,6 @@ final class RestoreOrder {
     /** @param resource such as {@code deployments.apps} */
     static int stepOf(String resource) {
         return STEP_BY_RESOURCE.getOrDefault(
-                resource, ExtensionResources.isExtension(resource) ? CUSTOM_RESOURCE_STEP : LAST_STEP_BEFORE_PODS);
+                resource, ExtensionResources.isExtension(resource) ? CUSTOM_RESOURCE_STEP : OTHER_BUILT_IN_STEP);
     }
 }

@@ -197,11 +197,7 @@ final class RestorePlanner {
 
     private PlannedAction planCreate(
             Candidate candidate, ObjectNode backedUp, @Nullable ObjectNode existing, Changes migration) {
-        LiveObject present = existing == null
-                ? null
-                : new LiveObject(
-                        ClusterObjectClient.uid(existing),
-                        existing.path("metadata").path("ownerReferences").deepCopy());
+        LiveObject present = existing == null ? null : LiveObject.of(existing);
         JsonNode owners = backedUp.path("metadata").path("ownerReferences").deepCopy();
         return new PlannedAction(
                 candidate.entry(),

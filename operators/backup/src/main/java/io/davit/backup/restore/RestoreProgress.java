@@ -1,5 +1,6 @@
 package io.davit.backup.restore;
 
+import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the outcomes of a restore and reports progress periodically. */
@@ -30,6 +32,10 @@ final class RestoreProgress {
     private final Map<Outcome, List<Change>> changesByOutcome = new EnumMap<>(Outcome.class);
     private final Map<Outcome, Long> objectCountsByOutcome = new EnumMap<>(Outcome.class);
     private final Set<String> warnings = new LinkedHashSet<>();
+
+    /** Always listed, and reported at once: they are the only record that keeps a dump from being restored twice. */
+    private final List<Change> restoredDumps = new ArrayList<>();
+
     private boolean warningsTruncated;
     private @Nullable Transfer transfer;
     private String progressMessage = "";
@@ -117,6 +123,11 @@ final class RestoreProgress {
         List<Change> same = changesByOutcome.computeIfAbsent(outcome, ignored -> new ArrayList<>());
         Change change = new Change(
                 object, actionName(outcome), detail.isEmpty() ? null : detail, fields.isEmpty() ? null : fields);
+        if (outcome == Outcome.Restored && object.startsWith(DataPath.COMMANDS_KIND + "/")) {
+            restoredDumps.add(change);
+            report();
+            return;
+        }
         if (!hasNoDetails(change) && same.size() == maxListedChanges) {
             same.stream().filter(RestoreProgress::hasNoDetails).findFirst().ifPresent(same::remove);
         }
@@ -159,8 +170,9 @@ final class RestoreProgress {
                 .flatMap(each -> each.getValue().stream()
                         .sorted(Comparator.comparing(RestoreProgress::hasNoDetails)
                                 .thenComparing(Change::object)))
-                .limit(maxListedChanges)
-                .toList();
+                .limit(Math.max(1, maxListedChanges - restoredDumps.size()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        first.addAll((int) Math.min(count(Outcome.Failed), first.size()), restoredDumps);
         return new Restore.Status(
                         progressMessage,
                         runName,

@@ -25,6 +25,9 @@ public final class RestoreSpecBuilder {
     private @Nullable Map<String, String> storageClassMapping;
     private @Nullable Map<String, String> imageRegistryMapping;
     private @Nullable List<String> objects;
+    private @Nullable List<String> statusOf;
+    private @Nullable List<String> reusedPvs;
+    private Restore.@Nullable Stages stages;
     private @Nullable Drill drill;
     private @Nullable Integer deadlineSeconds;
     private boolean dryRun;
@@ -56,6 +59,27 @@ public final class RestoreSpecBuilder {
 
     public RestoreSpecBuilder imageRegistryMapping(@Nullable Map<String, String> mapping) {
         imageRegistryMapping = mapping;
+        return this;
+    }
+
+    public RestoreSpecBuilder statusOf(List<String> resources) {
+        statusOf = resources;
+        return this;
+    }
+
+    public RestoreSpecBuilder reusePersistentVolumes(List<String> names) {
+        reusedPvs = names;
+        return this;
+    }
+
+    /**
+     * Restores in stages, and no dump while its clients run.
+     *
+     * @param stopAfter null for all stages
+     */
+    public RestoreSpecBuilder stages(Restore.@Nullable Stage stopAfter, Collection<DataPath> deferred) {
+        stages = new Restore.Stages(
+                stopAfter, deferred.stream().map(DataPath::toString).toList(), true);
         return this;
     }
 
@@ -101,7 +125,7 @@ public final class RestoreSpecBuilder {
                 excludedResources,
                 ConflictPolicy.Skip,
                 conflictPolicies,
-                null,
+                statusOf,
                 dryRun,
                 objects,
                 storageClassMapping,
@@ -109,6 +133,8 @@ public final class RestoreSpecBuilder {
                 null,
                 null,
                 deadlineSeconds,
-                drill);
+                drill,
+                stages,
+                reusedPvs);
     }
 }

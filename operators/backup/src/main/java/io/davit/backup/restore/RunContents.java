@@ -1,6 +1,7 @@
 package io.davit.backup.restore;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectJson;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads entries of a run as model classes. */
@@ -32,6 +35,31 @@ public final class RunContents {
         return DataPath.listAll(run).stream()
                 .filter(path -> filter.includes(path, Set.of()))
                 .toList();
+    }
+
+    /** Returns the objects that a restore without a selector asks for. */
+    public static List<ObjectPath> requestedObjects(RunReader run, Restore.Spec request) {
+        RestoreFilter filter = RestoreFilter.of(request);
+        try (var entries = run.entries()) {
+            return entries.flatMap(entry -> ObjectPath.parse(entry.path()).stream())
+                    .filter(filter::includes)
+                    .toList();
+        }
+    }
+
+    /** Returns whether a restore without a selector or named objects asks for this data, even if the run lacks it. */
+    public static boolean isRequested(DataPath data, Restore.Spec request) {
+        return RestoreFilter.of(request).includes(data, Set.of());
+    }
+
+    /** Visits the matching objects, one at a time. */
+    public static void forEachObject(
+            RunReader run, Predicate<ObjectPath> filter, BiConsumer<ObjectPath, JsonNode> visitor) {
+        try (var entries = run.entries()) {
+            entries.forEach(entry -> ObjectPath.parse(entry.path())
+                    .filter(filter)
+                    .ifPresent(path -> visitor.accept(path, ObjectJson.read(entry.path(), run.read(entry)))));
+        }
     }
 
     /** Returns the dumps, sorted, with their commands. */

@@ -3,15 +3,12 @@ package io.davit.backup.restore;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.locations.location.ClusterIdentity;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.restic.StoredVolume;
 import io.davit.repository.restic.VolumeReader;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunReader;
-import io.fabric8.kubernetes.api.model.Namespace;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.Optional;
@@ -37,39 +34,10 @@ final class ScheduleSuspendingRunReader implements RunReader {
     /** Wraps the run, unless it has no schedules or is known to come from this cluster. */
     static RunReader wrapIfFromOtherCluster(RunReader run, ClusterClient api) {
         try (Stream<Entry> entries = run.entries()) {
-            return entries.anyMatch(ScheduleSuspendingRunReader::isSchedule) && !isFromThisCluster(run, api)
+            return entries.anyMatch(ScheduleSuspendingRunReader::isSchedule) && !RunOrigin.isThisCluster(run, api)
                     ? new ScheduleSuspendingRunReader(run)
                     : run;
         }
-    }
-
-    /**
-     * Returns whether the run comes from this cluster. If it records no cluster, a namespace with an unchanged UID is
-     * proof.
-     */
-    private static boolean isFromThisCluster(RunReader run, ClusterClient api) {
-        try (Stream<Entry> entries = run.entries()) {
-            return run.run()
-                    .cluster()
-                    .map(id -> api.get(Namespace.class, null, "kube-system")
-                            .filter(system -> system.getMetadata().getUid().equals(ClusterIdentity.kubeSystemUid(id)))
-                            .isPresent())
-                    .orElseGet(() -> entries.anyMatch(entry -> isSameLiveNamespace(run, entry, api)));
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == 403) {
-                return false;
-            }
-            throw e;
-        }
-    }
-
-    private static boolean isSameLiveNamespace(RunReader run, Entry entry, ClusterClient api) {
-        return ObjectPath.parse(entry.path())
-                .filter(path -> path.resource().equals("namespaces"))
-                .flatMap(path -> api.get(Namespace.class, null, path.name()))
-                .filter(existing -> ClusterObjectClient.uid(ObjectJson.read(entry.path(), run.read(entry)))
-                        .equals(existing.getMetadata().getUid()))
-                .isPresent();
     }
 
     /** Returns the warning for a restored object that is a suspended schedule of another cluster. */

@@ -43,6 +43,7 @@ final class VolumeBinding {
     private final RestorableVolumes restorableVolumes;
     private final RestoreProgress restoreProgress;
     private final Set<String> restoredPvNames;
+    private final Set<String> omittedPvNames;
     private @Nullable List<UnclaimedVolume> unclaimedVolumes;
 
     private record UnclaimedVolume(String name, String storageClass, BigDecimal bytes) {}
@@ -55,9 +56,14 @@ final class VolumeBinding {
         this.clusterObjects = clusterObjects;
         this.restorableVolumes = restorableVolumes;
         this.restoreProgress = restoreProgress;
-        this.restoredPvNames = planned.stream()
-                .filter(each -> each.action() == Action.CREATE
-                        && each.targetPath().resource().equals(PVS_RESOURCE))
+        this.restoredPvNames = pvNames(planned, Action.CREATE);
+        this.omittedPvNames = pvNames(planned, Action.OMIT);
+    }
+
+    private static Set<String> pvNames(List<PlannedAction> planned, Action action) {
+        return planned.stream()
+                .filter(each ->
+                        each.action() == action && each.targetPath().resource().equals(PVS_RESOURCE))
                 .map(each -> each.targetPath().name())
                 .collect(Collectors.toSet());
     }
@@ -98,7 +104,9 @@ final class VolumeBinding {
         boolean free = isUnclaimed(volume) && !planned.isNamespaceMapped();
         boolean released = isReleasedBy(planned.targetPath(), volume);
         boolean hasData = restorableVolumes.hasData(planned.sourcePath());
-        if (released && hasData && isDynamicallyProvisioned(volume)) {
+        if (released
+                && (hasData || restorableVolumes.hasDump(planned.sourcePath()))
+                && isDynamicallyProvisioned(volume)) {
             return replaceVolume(planned, backup, pvc, "keeps its current files", false);
         }
         if (!free && !released && !isReservedFor(planned.targetPath(), volume) && !restoredPvNames.contains(name)) {
@@ -123,7 +131,10 @@ final class VolumeBinding {
             PlannedAction planned, JsonNode backup, ObjectNode pvc, String blocker, boolean originalPvUnclaimed) {
         restorableVolumes.markAwaitingData(planned, pvc);
         String name = backup.at(VOLUME_NAME_POINTER).asText();
-        String cause = "PV %s %s".formatted(name, blocker);
+        String cause = "PV %s %s"
+                .formatted(
+                        name,
+                        omittedPvNames.contains(name) ? "is not restored without reusePersistentVolumes" : blocker);
         boolean hasData = restorableVolumes.hasData(planned.sourcePath());
         JsonNode annotations = backup.at("/metadata/annotations");
         boolean provisioned = annotations.has("volume.kubernetes.io/storage-provisioner")
@@ -144,7 +155,7 @@ final class VolumeBinding {
         }
         Optional<String> other = dynamic ? findUnclaimedVolume(backup) : Optional.empty();
         if (dynamic && other.isEmpty()) {
-            if (!hasData) {
+            if (!hasData && !restorableVolumes.hasDump(planned.sourcePath())) {
                 restoreProgress.warn(
                         planned.targetPath(),
                         "gets an empty volume: %s, and its files are not restored".formatted(cause));

@@ -31,6 +31,11 @@ public final class VolumeMarks {
         return get(pvc, AWAITS_FILES_ANNOTATION) == null && run.toString().equals(get(pvc, RESTORED_FROM_ANNOTATION));
     }
 
+    /** Returns whether a restore of any run has written the PVC's data completely. */
+    public static boolean isRestored(PersistentVolumeClaim pvc) {
+        return get(pvc, AWAITS_FILES_ANNOTATION) == null && get(pvc, RESTORED_FROM_ANNOTATION) != null;
+    }
+
     /** Returns whether a restore of this run has created the PVC or begun to write it, and has not finished. */
     public static boolean awaits(PersistentVolumeClaim pvc, RunId run) {
         return run.name().equals(get(pvc, AWAITS_FILES_ANNOTATION));

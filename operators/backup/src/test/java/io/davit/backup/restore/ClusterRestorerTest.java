@@ -228,7 +228,7 @@ class ClusterRestorerTest {
         ClusterRestorer clusterRestorer = new ClusterRestorer(client, api);
 
         assertThatThrownBy(() -> clusterRestorer.restore(newRestore(ConflictPolicy.Fail, null, false), run, status -> {
-                    if (String.valueOf(status.progress()).equals("restoring services")) {
+                    if (String.valueOf(status.progress()).equals("restoring deployments.apps")) {
                         throw new IllegalStateException("killed");
                     }
                 }))

@@ -1,0 +1,43 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.content.DataPath;
+import io.davit.crds.backup.Restore;
+import org.jspecify.annotations.Nullable;
+
+/** The stages of a restore, in their order. No workload starts before the data that it may need is back. */
+enum RestoreStage {
+    /** CRDs and namespaces. */
+    DEFINITIONS,
+    /** All built-in objects that run no pods and reject no requests. */
+    CONFIGURATION,
+    VOLUMES,
+    /** The pods that dumps are restored into, with their controllers. */
+    DATABASES,
+    DUMPS,
+    /** The other workloads, Jobs and custom resources. */
+    WORKLOADS,
+    /** The dumps of databases that cannot start without their operators. */
+    OPERATED_DUMPS,
+    /** The workloads in the namespaces of those databases. */
+    OPERATED_CLIENTS,
+    /** Quotas, APIServices and admission policies. */
+    POLICIES,
+    WEBHOOKS;
+
+    /** Returns the last stage of a Restore. */
+    static RestoreStage last(Restore.@Nullable Stage stopAfter) {
+        return switch (stopAfter) {
+            case Volumes -> VOLUMES;
+            case Databases -> DATABASES;
+            case Workloads -> OPERATED_CLIENTS;
+            case null -> WEBHOOKS;
+        };
+    }
+
+    static RestoreStage of(DataPath data, Databases databases) {
+        if (data.isVolume()) {
+            return VOLUMES;
+        }
+        return databases.find(data).filter(Database::operated).isPresent() ? OPERATED_DUMPS : DUMPS;
+    }
+}
