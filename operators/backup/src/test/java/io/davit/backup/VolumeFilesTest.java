@@ -8,9 +8,12 @@ import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.RunWarnings;
 import io.davit.backup.recovery.Recovery;
+import io.davit.backup.recovery.RecoveryPlan;
+import io.davit.backup.recovery.RecoveryRecord;
+import io.davit.backup.recovery.RecoveryRequest;
+import io.davit.backup.recovery.RecoveryResult;
 import io.davit.backup.recovery.RestoreRunner;
 import io.davit.backup.restore.ClusterRestorer;
-import io.davit.backup.restore.RestoreSpecBuilder;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
@@ -501,16 +504,20 @@ spec:
                         true))
                 .hasMessageStartingWith("restored");
         assertThat(cluster.find(Pod.class, "db-0")).isEmpty();
-        assertThat(recover(run, runner, false)).matches(Recovery.Result::isComplete);
+        assertThat(recover(run, runner, false)).matches(RecoveryResult::isComplete);
         execInDatabase("echo later >> /data/file");
 
-        assertThat(recover(run, runner, true).recovered()).hasSize(2);
+        assertThat(recover(run, runner, true).remaining().in(RecoveryPlan.State.RESTORED))
+                .hasSize(2);
         assertThat(execInDatabase("cat /data/file")).isEqualTo("old\nrows\nlater");
     }
 
-    private Recovery.Result recover(InMemoryRun run, RestoreRunner runner, boolean overwrite) {
-        Recovery recovery = new Recovery(api, run, () -> new RestoreSpecBuilder("nightly"), runner, _ -> {});
-        return recovery.carryOut(recovery.plan(), overwrite);
+    private RecoveryResult recover(InMemoryRun run, RestoreRunner runner, boolean overwrite) {
+        RecoveryRecord record = new RecoveryRecord(api, run.id().series(), List.of(namespace), List.of(run.id()));
+        Recovery recovery = new Recovery(api, run, record, runner, new Recovery.Listener() {});
+        return recovery.carryOut(
+                recovery.plan(new RecoveryRequest(List.of(), List.of(), Map.of(), Map.of(), List.of(), List.of())),
+                overwrite);
     }
 
     private String execInDatabase(String script) throws IOException {

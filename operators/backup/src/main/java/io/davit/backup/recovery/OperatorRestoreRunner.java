@@ -10,6 +10,7 @@ import io.davit.locations.command.ExecPods;
 import io.davit.operator.Resources;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.client.StandardStatus;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -25,11 +26,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Has the cluster's backup operator carry out Restores, which continue if this process ends. */
 public final class OperatorRestoreRunner implements RestoreRunner {
 
     private static final String RECOVERY_LABEL = "davit.io/recovery";
+    private static final int QUIET_POLLS = 10;
     private static final int MAX_UNOBSERVED_POLLS = 240;
 
     private final ClusterClient api;
@@ -102,6 +106,10 @@ public final class OperatorRestoreRunner implements RestoreRunner {
     @Override
     public Restore.Status run(RestoreSpecBuilder spec, Consumer<Restore.Status> listener) {
         setUp();
+        return await(api.create(newRestore(spec)), listener);
+    }
+
+    private Restore newRestore(RestoreSpecBuilder spec) {
         Restore restore = new Restore();
         restore.setMetadata(new ObjectMetaBuilder()
                 .withNamespace(metadata.getNamespace())
@@ -110,17 +118,51 @@ public final class OperatorRestoreRunner implements RestoreRunner {
                 .build());
         restore.setSpec(
                 spec.location(new LocalObjectReference(metadata.getName())).build());
-        return await(api.create(restore), listener);
+        return restore;
+    }
+
+    @Override
+    public void requirePermissions(RestoreSpecBuilder spec) {
+        String remedy = "; --no-operator does not need it";
+        prerequisites().forEach(object -> DryRuns.apply(api, object, remedy));
+        Restore restore = newRestore(spec);
+        restore.setMetadata(metadata);
+        if (!DryRuns.apply(api, restore, remedy).path("spec").has("stages")) {
+            throw new BackupException(
+                    "OperatorTooOld",
+                    "%s is from an earlier release, which cannot restore in stages: upgrade it and its CRDs, or add --no-operator"
+                            .formatted(Resources.describe(operator)));
+        }
+    }
+
+    @Override
+    public List<String> leftovers() {
+        Stream<String> running = restores()
+                .filter(restore -> !isFinished(restore.getStatus()))
+                .map(restore -> "Still running %s, in the operator; delete it to cancel it"
+                        .formatted(Resources.describe(restore)));
+        Stream<String> granted = api.get(ClusterRoleBinding.class, null, metadata.getName()).stream()
+                .map(_ -> "Still granted cluster-admin and the key, by the ClusterRoleBinding and the Secret %s/%s"
+                        .formatted(metadata.getNamespace(), metadata.getName()));
+        return Stream.concat(running, granted).toList();
+    }
+
+    private Stream<Restore> restores() {
+        return api.list(Restore.class, metadata.getNamespace())
+                .filter(restore -> metadata.getName()
+                        .equals(restore.getMetadata().getLabels().get(RECOVERY_LABEL)));
+    }
+
+    private static boolean isFinished(Restore.@Nullable Status status) {
+        return status != null && (status.completionTime() != null || status.failure() != null);
     }
 
     @Override
     public void awaitEarlierRestores(Consumer<Restore.Status> listener) {
-        for (Restore restore : api.list(Restore.class, metadata.getNamespace()).toList()) {
-            if (metadata.getName().equals(restore.getMetadata().getLabels().get(RECOVERY_LABEL))) {
-                notices.accept("Continuing with " + Resources.describe(restore));
-                setUp();
-                await(restore, listener);
-            }
+        for (Restore restore : restores().toList()) {
+            notices.accept("Continuing with " + Resources.describe(restore));
+            setUp();
+            await(restore, listener);
         }
     }
 
@@ -133,17 +175,19 @@ public final class OperatorRestoreRunner implements RestoreRunner {
     }
 
     private void setUp() {
-        api.apply(
+        prerequisites().forEach(object -> api.apply(object, Recovery.FIELD_MANAGER));
+    }
+
+    private List<HasMetadata> prerequisites() {
+        BackupLocation location = new BackupLocation();
+        location.setMetadata(metadata);
+        location.setSpec(access.spec());
+        return List.of(
                 new SecretBuilder()
                         .withMetadata(metadata)
                         .withData(access.secretData())
                         .build(),
-                Recovery.FIELD_MANAGER);
-        BackupLocation location = new BackupLocation();
-        location.setMetadata(metadata);
-        location.setSpec(access.spec());
-        api.apply(location, Recovery.FIELD_MANAGER);
-        api.apply(
+                location,
                 new ClusterRoleBindingBuilder()
                         .withNewMetadata()
                         .withName(metadata.getName())
@@ -154,8 +198,7 @@ public final class OperatorRestoreRunner implements RestoreRunner {
                                 "ServiceAccount",
                                 serviceAccountOf(operator),
                                 operator.getMetadata().getNamespace())
-                        .build(),
-                Recovery.FIELD_MANAGER);
+                        .build());
     }
 
     /** Deletes the Restore once the listener has its result. */
@@ -170,10 +213,13 @@ public final class OperatorRestoreRunner implements RestoreRunner {
             Restore.Status status = restore.getStatus();
             if (status != null) {
                 listener.accept(status);
-                if (status.completionTime() != null || status.failure() != null) {
+                if (isFinished(status)) {
                     api.delete(restore);
                     return status;
                 }
+            } else if (polls == QUIET_POLLS) {
+                notices.accept("waiting for %s to begin %s"
+                        .formatted(Resources.describe(operator), Resources.describe(restore)));
             } else if (polls >= MAX_UNOBSERVED_POLLS) {
                 api.delete(restore);
                 cleanUp();

@@ -3,99 +3,90 @@ package io.davit.backup.recovery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectPath;
 import io.davit.backup.recovery.RecoveryPlan.State;
-import io.davit.backup.restore.MissingVolumes;
+import io.davit.backup.recovery.StoredPlan.Action;
+import io.davit.backup.recovery.StoredPlan.Step;
+import io.davit.backup.restore.Database;
+import io.davit.backup.restore.DatabasePods;
+import io.davit.backup.restore.Databases;
 import io.davit.backup.restore.RestoreSpecBuilder;
 import io.davit.backup.restore.RunContents;
 import io.davit.backup.restore.VolumeMarks;
-import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
+import io.davit.crds.backup.Restore.Stage;
+import io.davit.locations.BackupException;
+import io.davit.operator.Resources;
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.client.LabelSelectors;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.LabelSelector;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
-import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Restores a run into a new or rebuilt cluster: first the objects and volumes, then, once the workloads run, the dumps.
- * It can be repeated at any point, and never restores the same data twice.
+ * One attempt to restore a run into a new or rebuilt cluster. It stores its plan before the first change, and carries it
+ * out with up to four Restores, each of which continues where the last one stopped.
+ *
+ * <p>It can be interrupted at any point. It never restores the same data twice, and never erases what an application may
+ * have written since the user's approval.
  */
 public final class Recovery {
 
     static final String FIELD_MANAGER = "davit-recovery";
 
-    /**
-     * @param statuses the final status of each Restore
-     * @param stopped the workloads that stay stopped, because their volumes are incomplete
-     */
-    public record Result(
-            List<Restore.Status> statuses,
-            List<DataPath> recovered,
-            List<DataPath> notRecovered,
-            List<HasMetadata> stopped) {
+    /** Receives the progress of a recovery. */
+    public interface Listener {
 
-        public boolean isComplete() {
-            return notRecovered.isEmpty()
-                    && statuses.stream()
-                            .allMatch(status -> status.failure() == null && Objects.equals(status.failed(), 0L));
-        }
+        default void onStep(String step) {}
+
+        default void onStatus(Restore.Status status) {}
     }
 
     private final ClusterClient api;
     private final RunReader run;
-    private final Supplier<RestoreSpecBuilder> request;
-    private final RestoreRunner runner;
+    private final RunId runId;
     private final RecoveryRecord record;
+    private final RestoreRunner runner;
+    private final Listener listener;
+    private final Databases databases;
+    private final RecoveryPlanner planner;
     private final Workloads workloads;
-    private final Consumer<Restore.Status> progress;
 
-    /**
-     * @param request returns a new spec with the user's namespaces, mappings and exclusions
-     */
-    public Recovery(
-            ClusterClient api,
-            RunReader run,
-            Supplier<RestoreSpecBuilder> request,
-            RestoreRunner runner,
-            Consumer<Restore.Status> progress) {
+    public Recovery(ClusterClient api, RunReader run, RecoveryRecord record, RestoreRunner runner, Listener listener) {
         this.api = api;
         this.run = run;
-        this.request = request;
+        this.runId = run.run().id();
+        this.record = record;
         this.runner = runner;
-        this.progress = progress;
-        this.record = new RecoveryRecord(api, metadataFor(run.run().id(), "kube-system"));
+        this.listener = listener;
+        this.databases = Databases.of(run);
+        this.planner = new RecoveryPlanner(api, run, databases, record);
         this.workloads = new Workloads(api);
     }
 
-    /** Returns the namespace and name of the objects that each attempt to recover a run uses. */
-    public static ObjectMeta metadataFor(RunId run, String namespace) {
-        return new ObjectMetaBuilder()
-                .withNamespace(namespace)
-                .withName("davit-recovery-"
-                        + UUID.nameUUIDFromBytes(run.toString().getBytes(UTF_8))
-                                .toString()
-                                .substring(0, 8))
-                .build();
+    /** Returns the name of the objects that the operator needs to recover a run. */
+    public static String nameFor(RunId run) {
+        return "davit-recovery-" + shortHash(run.toString());
+    }
+
+    static String shortHash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString().substring(0, 8);
     }
 
     /** Lets the Restores of an interrupted attempt finish, because they change the plan. */
@@ -103,142 +94,341 @@ public final class Recovery {
         runner.awaitEarlierRestores(this::observe);
     }
 
-    public RecoveryPlan plan() {
-        Restore.Spec spec = request.get().build();
-        Map<DataPath, Backup.Command> dumps = RunContents.dumps(run);
-        Map<DataPath, State> data = new LinkedHashMap<>();
-        for (DataPath path : RunContents.requestedData(run, spec)) {
-            Backup.Command command = dumps.get(path);
-            data.put(path, command == null ? volumeState(path) : dumpState(path, command));
-        }
-        MissingVolumes.of(run, spec).forEach(path -> data.put(path, State.UNAVAILABLE));
-        return new RecoveryPlan(
-                data,
-                workloads.mounting(data.keySet().stream()
-                        .filter(path -> data.get(path) == State.EXISTING)
-                        .toList()));
+    public RecoveryPlan plan(RecoveryRequest request) {
+        return planner.plan(record.request(runId).map(request::continuing).orElse(request));
     }
 
-    private State volumeState(DataPath volume) {
-        PersistentVolumeClaim pvc = findPvc(volume).orElse(null);
-        if (pvc != null && VolumeMarks.isRestoredFrom(pvc, run.run().id())) {
-            return State.RESTORED;
-        }
-        if (pvc != null && VolumeMarks.isPartlyWritten(pvc) && record.isApproved(volume)) {
-            return State.INTERRUPTED;
-        }
-        return (pvc == null || VolumeMarks.awaits(pvc, run.run().id()))
-                        && workloads.mounting(List.of(volume)).isEmpty()
-                ? State.NEW
-                : State.EXISTING;
-    }
-
-    /** A command with an image of its own restores into a database that may have survived the cluster. */
-    private State dumpState(DataPath dump, Backup.Command command) {
-        if (command.restore() == null || command.restore().isEmpty()) {
-            return State.UNAVAILABLE;
-        }
-        if (record.isRestored(dump)) {
-            return State.RESTORED;
-        }
-        LabelSelector selector = command.podSelector();
-        boolean exists = selector == null
-                || api.list(Pod.class, dump.namespace())
-                        .anyMatch(pod -> LabelSelectors.matches(
-                                selector, pod.getMetadata().getLabels()))
-                || api.list(PersistentVolumeClaim.class, dump.namespace())
-                        .findAny()
-                        .isPresent();
-        return exists && !record.isApproved(dump) ? State.EXISTING : State.NEW;
+    /**
+     * Checks, with dry runs, that the cluster accepts the writes of the recovery itself.
+     *
+     * @throws BackupException if it does not
+     */
+    public void requirePermissions(RecoveryPlan plan, boolean overwrite) {
+        record.requireWritable();
+        runner.requirePermissions(plan.request().toSpec(runId).stages(Stage.Databases, List.of()));
+        plan.workloadsToStop(overwrite).forEach(workloads::requireStoppable);
     }
 
     /** @param overwrite whether to replace what the plan lists as existing */
-    public Result carryOut(RecoveryPlan plan, boolean overwrite) {
-        List<DataPath> replaced = overwrite ? plan.in(State.INTERRUPTED, State.EXISTING) : plan.in(State.INTERRUPTED);
-        List<DataPath> volumes =
-                plan.data().keySet().stream().filter(DataPath::isVolume).toList();
-        // A PVC that the Restore creates can be bound to a volume that the user has not seen in the plan.
-        List<DataPath> recreated = volumes.stream()
-                .filter(path -> replaced.contains(path) && findPvc(path).isPresent())
-                .toList();
-        List<DataPath> dumps = Stream.concat(plan.in(State.NEW).stream(), replaced.stream())
-                .filter(path -> !path.isVolume())
-                .toList();
-        workloads.stop(replaced);
-        record.approve(Stream.concat(recreated.stream(), dumps.stream()).toList());
-
-        List<Restore.Status> statuses = new ArrayList<>();
-        statuses.add(runner.run(
-                newSpec()
-                        .exclude(List.of(DataPath.COMMANDS_KIND))
-                        .exclude(plan.in(State.RESTORED))
-                        .exclude(supersededObjects(volumes))
-                        .onConflict(recreated, ConflictPolicy.Recreate),
-                this::observe));
-        List<HasMetadata> stopped = workloads.restart(
-                volumes,
-                volumes.stream()
-                        .filter(path -> findPvc(path)
-                                .map(pvc -> VolumeMarks.isPartlyWritten(pvc)
-                                        || VolumeMarks.awaits(pvc, run.run().id()))
-                                .orElse(true))
-                        .toList());
-
-        // A volume that has kept its files may be the one that a restore command would write to.
-        Set<String> unsettled = plan().in(State.EXISTING).stream()
-                .filter(DataPath::isVolume)
-                .map(DataPath::namespace)
-                .collect(Collectors.toSet());
-        List<DataPath> runnable = dumps.stream()
-                .filter(dump -> replaced.contains(dump) || !unsettled.contains(dump.namespace()))
-                .toList();
-        if (!runnable.isEmpty() && statuses.getFirst().failure() == null) {
-            statuses.add(
-                    runner.run(newSpec().only(runnable).onConflict(runnable, ConflictPolicy.Update), this::observe));
+    public RecoveryResult carryOut(RecoveryPlan plan, boolean overwrite) {
+        requirePermissions(plan, overwrite);
+        Attempt attempt = new Attempt(plan, overwrite);
+        attempt.storePlan();
+        workloads.stop(plan.workloadsToStop(overwrite), listener::onStep);
+        if (attempt.hasDumps()) {
+            if (attempt.hasVolumes()) {
+                attempt.restore(Stage.Volumes);
+            }
+            attempt.endApprovalsOfDumps();
+            attempt.restore(Stage.Databases);
+            attempt.restart(this::isDatabase);
+            attempt.awaitDatabases();
         }
-        record.withdraw(dumps);
+        if (!attempt.ownWorkloads().isEmpty()) {
+            // A restored webhook may need a stopped workload, and would then reject its restart.
+            attempt.restore(Stage.Workloads);
+            attempt.restart(_ -> true);
+        }
+        attempt.restore(null);
         runner.cleanUp();
-        RecoveryPlan after = plan();
-        return new Result(
-                statuses,
-                after.in(State.RESTORED),
-                after.in(State.NEW, State.EXISTING, State.INTERRUPTED, State.UNAVAILABLE),
-                stopped);
+        return attempt.result();
     }
 
-    /** Returns the backed-up pods and ReplicaSets that would run beside those of a rebuilt workload, on the same volume. */
-    private List<String> supersededObjects(List<DataPath> volumes) {
-        List<HasMetadata> live = workloads.mounting(volumes);
-        List<DataPath> taken = volumes.stream()
-                .filter(volume -> live.stream().anyMatch(workload -> workloads.mountsAny(workload, List.of(volume))))
-                .toList();
-        return taken.stream()
-                .map(DataPath::namespace)
-                .distinct()
-                .flatMap(namespace -> Stream.<HasMetadata>concat(
-                        RunContents.objects(run, Pod.class, namespace),
-                        RunContents.objects(run, ReplicaSet.class, namespace)))
-                .filter(object ->
-                        !object.getMetadata().getOwnerReferences().isEmpty() && workloads.mountsAny(object, taken))
-                .map(object -> object.getFullResourceName() + "/" + Cache.metaNamespaceKeyFunc(object))
+    /** Returns the workloads that an attempt has stopped, and that are not running now. */
+    public List<HasMetadata> stoppedWorkloads(RecoveryRequest request) {
+        return ownWorkloads(request).stream()
+                .filter(workload -> !workloads.hasReplicas(workload))
                 .toList();
     }
 
-    private RestoreSpecBuilder newSpec() {
-        return request.get().run(run.run().id().name());
+    private List<HasMetadata> ownWorkloads(RecoveryRequest request) {
+        return recordedWorkloads(request).filter(Workloads::wasStopped).toList();
     }
 
+    /** Earlier releases did not record the workloads, but stopped only those of the run's volumes. */
+    private Stream<HasMetadata> recordedWorkloads(RecoveryRequest request) {
+        List<DataPath> data = DataPath.listAll(run);
+        return workloads.in(requestedNamespaces(request)).stream()
+                .filter(workload -> record.stopped().contains(Resources.describe(workload))
+                        || (Workloads.wasStopped(workload)
+                                && data.stream().anyMatch(path -> workloads.mounts(workload, path))));
+    }
+
+    /** Returns the namespaces with data, or else those with objects. */
+    private Set<String> requestedNamespaces(RecoveryRequest request) {
+        Set<String> namespaces = Stream.concat(
+                        DataPath.listAll(run).stream().map(DataPath::namespace), record.stoppedNamespaces().stream())
+                .filter(name ->
+                        request.namespaces().isEmpty() || request.namespaces().contains(name))
+                .collect(Collectors.toCollection(TreeSet::new));
+        return !namespaces.isEmpty()
+                ? namespaces
+                : RunContents.requestedObjects(run, request.toSpec(runId).build()).stream()
+                        .map(ObjectPath::namespace)
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.toSet());
+    }
+
+    private boolean isDatabase(HasMetadata workload) {
+        return databases.all().stream()
+                .anyMatch(database -> database.dump()
+                                .namespace()
+                                .equals(workload.getMetadata().getNamespace())
+                        && database.isRunBy(api.toTree(workload)));
+    }
+
+    /** Records each restored dump at once, before the Restore starts its clients. */
     private void observe(Restore.Status status) {
+        if (record.lastRun().equals(Optional.of(runId))) {
+            dataChanges(status, "Restored")
+                    .keySet()
+                    .forEach(path -> databases
+                            .find(path)
+                            .filter(_ -> !isDone(path))
+                            .ifPresent(database ->
+                                    record.update(path, new Step(Action.Done, planner.identity(database)))));
+        }
+        listener.onStatus(status);
+    }
+
+    private boolean isDone(DataPath dump) {
+        return record.step(runId, dump)
+                .filter(step -> step.action() == Action.Done)
+                .isPresent();
+    }
+
+    private static Map<DataPath, String> dataChanges(Restore.Status status, String action) {
+        Map<DataPath, String> details = new LinkedHashMap<>();
         Stream.ofNullable(status.changes())
                 .flatMap(List::stream)
-                .filter(change -> change.action().equals("Restored"))
-                .flatMap(change -> DataPath.parse(change.object()).stream())
-                .filter(path -> !path.isVolume())
-                .forEach(record::markRestored);
-        progress.accept(status);
+                .filter(change -> change.action().equals(action))
+                .forEach(change -> DataPath.parse(change.object())
+                        .ifPresent(path -> details.put(path, Objects.toString(change.detail(), ""))));
+        return details;
     }
 
-    private Optional<PersistentVolumeClaim> findPvc(DataPath volume) {
-        return api.get(PersistentVolumeClaim.class, volume.namespace(), volume.name());
+    /** Follows each volume and dump from one Restore to the next, so that at most one of them writes it. */
+    private final class Attempt {
+
+        private final RecoveryPlan plan;
+        private final List<DataPath> approved;
+
+        /** The data that the next Restore is given. An existing volume is, because it is filled if it is empty. */
+        private final Set<DataPath> pending = new LinkedHashSet<>();
+
+        /** The data that is not back, and that the workloads wait for. */
+        private final Set<DataPath> deferred = new LinkedHashSet<>();
+
+        /** The data that is restored, or that the cluster keeps. */
+        private final Set<DataPath> settled = new HashSet<>();
+
+        private final Map<DataPath, Step> steps = new LinkedHashMap<>();
+        private final Map<DataPath, String> failures = new LinkedHashMap<>();
+        private final List<Restore.Status> statuses = new ArrayList<>();
+
+        Attempt(RecoveryPlan plan, boolean overwrite) {
+            this.plan = plan;
+            this.approved = plan.approved(overwrite);
+            plan.data().forEach((path, state) -> {
+                if (state == State.RESTORED) {
+                    settled.add(path);
+                } else if (approved.contains(path)) {
+                    pending.add(path);
+                    steps.put(path, approvedStep(path, state));
+                } else if (state == State.EXISTING) {
+                    (path.isVolume() && !isPartlyWritten(path) ? pending : deferred).add(path);
+                    steps.put(path, new Step(Action.Keep, ""));
+                } else if (state == State.NOT_BACKED_UP || !path.isVolume()) {
+                    deferred.add(path);
+                }
+            });
+            List<HasMetadata> stopping = plan.workloadsToStop(overwrite);
+            // These have run since an earlier attempt was approved, which stopping them again would hide.
+            record.approvedVolumes(runId).stream()
+                    .filter(volume -> stopping.stream().anyMatch(workload -> workloads.mounts(workload, volume)))
+                    .forEach(volume -> steps.putIfAbsent(volume, new Step(Action.Keep, "")));
+        }
+
+        /** A PVC that the Restore creates can be bound to a volume that the user has not seen in the plan. */
+        private Step approvedStep(DataPath path, State state) {
+            Optional<String> target = path.isVolume()
+                    ? planner.findPvc(path).map(pvc -> pvc.getMetadata().getUid())
+                    : Optional.of("");
+            return target.filter(_ -> state != State.NEW)
+                    .map(uid -> new Step(Action.Overwrite, uid))
+                    .orElse(new Step(Action.Restore, ""));
+        }
+
+        void storePlan() {
+            List<HasMetadata> stopping = approved.stream()
+                    .flatMap(path -> plan.writers().getOrDefault(path, List.of()).stream())
+                    .toList();
+            record.begin(
+                    runId,
+                    plan.request(),
+                    steps,
+                    stopping.stream().map(Resources::describe).toList());
+        }
+
+        boolean hasDumps() {
+            return pending.stream().anyMatch(path -> !path.isVolume());
+        }
+
+        boolean hasVolumes() {
+            return pending.stream().anyMatch(DataPath::isVolume);
+        }
+
+        /**
+         * Records that the databases are about to start, so that only this attempt may still restore their dumps. It
+         * defers the dump of a database that something else has started since the plan.
+         */
+        void endApprovalsOfDumps() {
+            for (DataPath dump : hasFailed() ? List.<DataPath>of() : filter(pending, path -> !path.isVolume())) {
+                if (plan.data().get(dump) != State.EXISTING
+                        && planner.dumpState(databases.find(dump).orElseThrow()) == State.EXISTING) {
+                    defer(dump, "something else has started its database during the recovery");
+                }
+                record.update(dump, new Step(Action.Keep, ""));
+            }
+        }
+
+        private void defer(DataPath dump, String cause) {
+            pending.remove(dump);
+            deferred.add(dump);
+            failures.put(dump, cause);
+        }
+
+        List<HasMetadata> ownWorkloads() {
+            return Recovery.this.ownWorkloads(plan.request());
+        }
+
+        private boolean hasFailed() {
+            return !statuses.isEmpty() && statuses.getLast().failure() != null;
+        }
+
+        /** @param stopAfter null for all stages */
+        void restore(@Nullable Stage stopAfter) {
+            if (hasFailed()) {
+                return;
+            }
+            List<DataPath> written = pending.stream()
+                    .filter(path -> path.isVolume() || stopAfter == null || stopAfter == Stage.Workloads)
+                    .toList();
+            RestoreSpecBuilder spec = plan.request()
+                    .toSpec(runId)
+                    .stages(stopAfter, deferred)
+                    .exclude(settled)
+                    .onConflict(
+                            filter(written, path -> path.isVolume() && isOverwritten(path)), ConflictPolicy.Recreate)
+                    .onConflict(filter(written, path -> !path.isVolume()), ConflictPolicy.Update);
+            Restore.Status status = runner.run(spec, Recovery.this::observe);
+            statuses.add(status);
+            record.markRecoveredInto(requestedNamespaces(plan.request()));
+            failures.putAll(dataChanges(status, "Failed"));
+            for (DataPath path : written) {
+                boolean back = path.isVolume() ? !failures.containsKey(path) && !lacksFiles(path) : isDone(path);
+                pending.remove(path);
+                (back ? settled : deferred).add(path);
+            }
+        }
+
+        /** Defers each dump whose database does not start, or turns out to have data that the plan did not show. */
+        void awaitDatabases() {
+            for (DataPath dump : hasFailed() ? List.<DataPath>of() : List.copyOf(pending)) {
+                findObstacle(databases.find(dump).orElseThrow()).ifPresent(cause -> defer(dump, cause));
+            }
+        }
+
+        private Optional<String> findObstacle(Database database) {
+            for (DataPath volume : database.identified() ? database.volumes() : List.<DataPath>of()) {
+                if (deferred.contains(volume) || plan.data().get(volume) == State.UNAVAILABLE) {
+                    return Optional.of("its database cannot start without " + volume);
+                }
+                if (!isOverwritten(database.dump()) && plan.data().containsKey(volume) && !isRestored(volume)) {
+                    return Optional.of(volume + " has kept its files, which the dump would overwrite");
+                }
+            }
+            if (!isOverwritten(database.dump())
+                    && planner.findPvcOnOriginalPv(database).isPresent()) {
+                return Optional.of("its database runs on its former PV, whose data may be newer");
+            }
+            try {
+                if (!database.operated()) {
+                    DatabasePods.awaitReady(api, database, database.dump().namespace(), listener::onStep);
+                }
+                return Optional.empty();
+            } catch (BackupException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                return Optional.of(String.valueOf(e.getMessage()));
+            }
+        }
+
+        /** Restarts the matching workloads whose data is back. */
+        void restart(Predicate<HasMetadata> filter) {
+            Set<String> waiting = waitingWorkloads();
+            for (HasMetadata workload : ownWorkloads()) {
+                if (filter.test(workload) && !waiting.contains(Resources.describe(workload))) {
+                    listener.onStep("restarting " + Resources.describe(workload));
+                    workloads.restart(workload);
+                }
+            }
+        }
+
+        /** A volume whose overwriting failed before it began still has its files, so its workloads need not wait. */
+        private Set<String> waitingWorkloads() {
+            return plan.data().keySet().stream()
+                    .filter(path -> path.isVolume()
+                            ? (steps.containsKey(path) && lacksFiles(path)) || isPartlyWritten(path)
+                            : !settled.contains(path))
+                    .flatMap(path -> planner.users(path).stream())
+                    .map(Resources::describe)
+                    .collect(Collectors.toSet());
+        }
+
+        RecoveryResult result() {
+            // An attempt may have been interrupted between a restart and this.
+            recordedWorkloads(plan.request())
+                    .filter(workload -> !Workloads.wasStopped(workload))
+                    .forEach(workloads::releaseFields);
+            Map<Boolean, List<HasMetadata>> running =
+                    ownWorkloads().stream().collect(Collectors.partitioningBy(workloads::hasReplicas));
+            RecoveryPlan remaining = planner.plan(plan.request());
+            remaining.in(State.EXISTING).stream()
+                    .filter(DataPath::isVolume)
+                    .forEach(volume -> record.update(volume, new Step(Action.Keep, "")));
+            return new RecoveryResult(
+                    remaining,
+                    failures,
+                    statuses,
+                    running.getOrDefault(false, List.of()),
+                    running.getOrDefault(true, List.of()));
+        }
+
+        private boolean isOverwritten(DataPath path) {
+            Step step = steps.get(path);
+            return step != null && step.action() == Action.Overwrite;
+        }
+
+        private boolean isRestored(DataPath volume) {
+            return planner.findPvc(volume)
+                    .filter(pvc -> VolumeMarks.isRestoredFrom(pvc, runId))
+                    .isPresent();
+        }
+
+        private boolean isPartlyWritten(DataPath volume) {
+            return planner.findPvc(volume).filter(VolumeMarks::isPartlyWritten).isPresent();
+        }
+
+        private boolean lacksFiles(DataPath volume) {
+            return planner.findPvc(volume)
+                    .map(pvc -> VolumeMarks.isPartlyWritten(pvc) || VolumeMarks.awaits(pvc, runId))
+                    .orElse(true);
+        }
+
+        private static List<DataPath> filter(Collection<DataPath> paths, Predicate<DataPath> test) {
+            return paths.stream().filter(test).toList();
+        }
     }
 }

@@ -2,77 +2,246 @@ package io.davit.backup.recovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectJson;
+import io.davit.backup.recovery.StoredPlan.Action;
+import io.davit.backup.recovery.StoredPlan.Step;
+import io.davit.locations.BackupException;
+import io.davit.operator.Resources;
 import io.davit.operator.client.ClusterClient;
+import io.davit.repository.run.RunId;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** A ConfigMap that tells the next attempt of a recovery what the user has approved, and which dumps are restored. */
-final class RecoveryRecord {
+/** Keeps the {@linkplain StoredPlan plan} of a Backup's recovery in a ConfigMap, from before its first change. */
+public final class RecoveryRecord {
 
-    private static final String DATA_KEY = "state.json";
-    private static final String APPROVED = "approved";
+    private static final String PLAN_KEY = "plan.json";
+
+    /** Earlier releases kept one ConfigMap for each run there. They are only read. */
+    private static final String LEGACY_NAMESPACE = "kube-system";
+
+    private static final String LEGACY_KEY = "state.json";
+    private static final String LEGACY_APPROVED = "approved";
+    private static final String LEGACY_RESTORED = "restored into ";
 
     private final ClusterClient api;
-    private final ObjectMeta metadata;
-    private final ObjectNode states;
+    private final String backup;
+    private final String cluster;
+    private ConfigMap configMap;
+    private @Nullable StoredPlan plan;
 
-    RecoveryRecord(ClusterClient api, ObjectMeta metadata) {
+    /**
+     * Reads the record of a Backup.
+     *
+     * @param namespaces where a record is trusted; a new one is created in the first
+     * @param runs the Backup's runs
+     */
+    public RecoveryRecord(ClusterClient api, String backup, List<String> namespaces, List<RunId> runs) {
         this.api = api;
-        this.metadata = metadata;
-        this.states = ObjectJson.read(
-                metadata.getName(),
-                api.get(ConfigMap.class, metadata.getNamespace(), metadata.getName())
-                        .map(record -> record.getData().get(DATA_KEY))
-                        .orElse("{}")
-                        .getBytes(UTF_8));
+        this.backup = backup;
+        this.cluster = uidOfNamespace(LEGACY_NAMESPACE).orElseThrow();
+        String name = "davit-recovery-plan-" + Recovery.shortHash(backup);
+        List<ConfigMap> found = api.list("/api/v1/configmaps?fieldSelector=metadata.name%3D" + name, ConfigMap.class);
+        Optional<ConfigMap> own = found.stream()
+                .filter(each -> cluster.equals(parse(each).cluster()))
+                .min(Comparator.comparing(
+                        each -> !namespaces.contains(each.getMetadata().getNamespace())));
+        if (own.filter(each -> !namespaces.contains(each.getMetadata().getNamespace()))
+                .isPresent()) {
+            throw new BackupException(
+                    "Conflict",
+                    "%s records an earlier attempt: to continue it, add --restore-namespace %s; otherwise delete it"
+                            .formatted(
+                                    Resources.describe(own.get()),
+                                    own.get().getMetadata().getNamespace()));
+        }
+        this.configMap = own.or(() -> api.get(ConfigMap.class, namespaces.getFirst(), name))
+                .orElseGet(() -> new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withNamespace(namespaces.getFirst())
+                        .withName(name)
+                        .endMetadata()
+                        .build());
+        this.plan = own.map(this::parse).or(() -> readLegacy(runs)).orElse(null);
     }
 
-    boolean isApproved(DataPath path) {
-        return states.path(path.toString()).asText().equals(APPROVED);
+    /** Returns the run of the last attempt. */
+    public Optional<RunId> lastRun() {
+        return Optional.ofNullable(plan).map(stored -> new RunId(backup, stored.run()));
     }
 
-    boolean isRestored(DataPath dump) {
-        return states.path(dump.toString()).asText().equals(restoredState(dump));
+    /** Returns the run of the last attempt, unless all namespaces that it recovered have been lost again. */
+    public Optional<RunId> runToContinue() {
+        Map<String, String> recovered = plan == null ? Map.of() : plan.namespaces();
+        return lastRun()
+                .filter(_ -> recovered.isEmpty()
+                        || recovered.entrySet().stream()
+                                .anyMatch(each -> uidOfNamespace(each.getKey()).equals(Optional.of(each.getValue()))));
     }
 
-    void approve(List<DataPath> paths) {
-        paths.forEach(path -> states.put(path.toString(), APPROVED));
-        save();
+    public String describe() {
+        return Resources.describe(configMap);
     }
 
-    /** Withdraws approvals, because the applications may write data before the next attempt. */
-    void withdraw(List<DataPath> paths) {
-        paths.stream().filter(this::isApproved).forEach(path -> states.remove(path.toString()));
-        save();
+    /** Returns the step that the last attempt stored for the data of this run. */
+    Optional<Step> step(RunId run, DataPath path) {
+        return planOf(run).map(stored -> stored.steps().get(path.toString()));
     }
 
-    void markRestored(DataPath dump) {
-        if (isApproved(dump)) {
-            states.put(dump.toString(), restoredState(dump));
-            save();
+    Optional<RecoveryRequest> request(RunId run) {
+        return runToContinue().flatMap(_ -> planOf(run)).map(StoredPlan::request);
+    }
+
+    /** Returns the workloads that any attempt has stopped, also for another run. */
+    Set<String> stopped() {
+        return plan == null ? Set.of() : plan.stopped();
+    }
+
+    Set<String> stoppedNamespaces() {
+        return stopped().stream()
+                .map(workload -> workload.substring(workload.indexOf(' ') + 1, workload.indexOf('/')))
+                .collect(Collectors.toSet());
+    }
+
+    /** Checks that the cluster would accept the record. */
+    void requireWritable() {
+        ObjectMeta metadata = configMap.getMetadata();
+        DryRuns.apply(
+                api,
+                new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withNamespace(metadata.getNamespace())
+                        .withName(metadata.getName())
+                        .endMetadata()
+                        .addToData(PLAN_KEY, "{}")
+                        .build(),
+                "; choose another namespace with --restore-namespace");
+    }
+
+    /** Stores the plan of an attempt. It keeps the steps of this run that the attempt does not cover. */
+    void begin(RunId run, RecoveryRequest request, Map<DataPath, Step> steps, Collection<String> stopping) {
+        Map<String, Step> all = new TreeMap<>(planOf(run).map(StoredPlan::steps).orElse(Map.of()));
+        steps.forEach((path, step) -> all.put(path.toString(), step));
+        Set<String> stopped = new TreeSet<>(stopped());
+        stopped.addAll(stopping);
+        Map<String, String> namespaces = runToContinue()
+                .flatMap(_ -> planOf(run))
+                .map(StoredPlan::namespaces)
+                .orElse(Map.of());
+        save(new StoredPlan(cluster, run.name(), request, namespaces, all, stopped));
+    }
+
+    /** Records the namespaces that exist by now. */
+    void markRecoveredInto(Collection<String> names) {
+        StoredPlan stored = Optional.ofNullable(plan).orElseThrow();
+        Map<String, String> namespaces = new TreeMap<>(stored.namespaces());
+        api.list(Namespace.class, null)
+                .map(Namespace::getMetadata)
+                .filter(each -> names.contains(each.getName()))
+                .forEach(each -> namespaces.put(each.getName(), each.getUid()));
+        save(new StoredPlan(cluster, stored.run(), stored.request(), namespaces, stored.steps(), stored.stopped()));
+    }
+
+    /** Changes one step of the last attempt. */
+    void update(DataPath path, Step step) {
+        StoredPlan stored = Optional.ofNullable(plan).orElseThrow();
+        Map<String, Step> steps = new TreeMap<>(stored.steps());
+        steps.put(path.toString(), step);
+        save(new StoredPlan(cluster, stored.run(), stored.request(), stored.namespaces(), steps, stored.stopped()));
+    }
+
+    /** Returns the volumes that the last attempt was allowed to write. */
+    List<DataPath> approvedVolumes(RunId run) {
+        return planOf(run).stream()
+                .flatMap(stored -> stored.steps().entrySet().stream())
+                .filter(each -> each.getValue().action() != Action.Keep)
+                .flatMap(each -> DataPath.parse(each.getKey()).stream())
+                .filter(DataPath::isVolume)
+                .toList();
+    }
+
+    private Optional<StoredPlan> planOf(RunId run) {
+        return Optional.ofNullable(plan).filter(stored -> stored.run().equals(run.name()));
+    }
+
+    /** The resource version makes the second of two concurrent attempts fail. */
+    private void save(StoredPlan next) {
+        if (next.equals(plan) && configMap.getMetadata().getUid() != null) {
+            return;
+        }
+        ConfigMap desired = configMap
+                .edit()
+                .withData(Map.of(PLAN_KEY, api.toTree(next).toString()))
+                .build();
+        configMap = desired.getMetadata().getUid() == null ? api.create(desired) : api.update(desired);
+        plan = next;
+    }
+
+    private StoredPlan parse(ConfigMap record) {
+        try {
+            return api.fromTree(
+                    ObjectJson.read(
+                            PLAN_KEY,
+                            record.getData().getOrDefault(PLAN_KEY, "").getBytes(UTF_8)),
+                    StoredPlan.class);
+        } catch (RuntimeException e) {
+            throw new BackupException(
+                    "Unreadable",
+                    "%s is not a recovery's plan: delete it, and name the run that earlier attempts used"
+                            .formatted(Resources.describe(record)),
+                    e);
         }
     }
 
-    /** Includes the UID of the namespace, which may be lost again. */
-    private String restoredState(DataPath dump) {
-        return "restored into "
-                + api.get(Namespace.class, null, dump.namespace())
-                        .map(namespace -> namespace.getMetadata().getUid())
-                        .orElse("");
+    private Optional<StoredPlan> readLegacy(List<RunId> runs) {
+        Map<String, RunId> runsByRecord =
+                runs.stream().collect(Collectors.toMap(Recovery::nameFor, Function.identity(), (first, _) -> first));
+        return api
+                .list("/api/v1/namespaces/%s/configmaps".formatted(LEGACY_NAMESPACE), PartialObjectMetadata.class)
+                .stream()
+                .map(PartialObjectMetadata::getMetadata)
+                .filter(each -> runsByRecord.containsKey(each.getName()))
+                .max(Comparator.comparing(ObjectMeta::getCreationTimestamp))
+                .flatMap(each -> api.get(ConfigMap.class, LEGACY_NAMESPACE, each.getName()))
+                .flatMap(record -> Optional.ofNullable(
+                                runsByRecord.get(record.getMetadata().getName()))
+                        .map(run -> fromLegacy(run, record)));
     }
 
-    private void save() {
-        api.apply(
-                new ConfigMapBuilder()
-                        .withMetadata(metadata)
-                        .addToData(DATA_KEY, states.toString())
-                        .build(),
-                Recovery.FIELD_MANAGER);
+    private StoredPlan fromLegacy(RunId run, ConfigMap record) {
+        Map<String, Step> steps = new TreeMap<>();
+        ObjectJson.read(
+                        LEGACY_KEY,
+                        record.getData().getOrDefault(LEGACY_KEY, "{}").getBytes(UTF_8))
+                .properties()
+                .forEach(each -> {
+                    String state = each.getValue().asText();
+                    if (state.equals(LEGACY_APPROVED)) {
+                        steps.put(each.getKey(), new Step(Action.Overwrite, ""));
+                    } else if (state.startsWith(LEGACY_RESTORED)) {
+                        steps.put(each.getKey(), new Step(Action.Done, state.substring(LEGACY_RESTORED.length())));
+                    }
+                });
+        return new StoredPlan(cluster, run.name(), null, Map.of(), steps, Set.of());
+    }
+
+    private Optional<String> uidOfNamespace(String name) {
+        return api.get(Namespace.class, null, name)
+                .map(namespace -> namespace.getMetadata().getUid());
     }
 }

@@ -4,6 +4,7 @@ import io.davit.backup.restore.ClusterRestorer;
 import io.davit.backup.restore.RestoreSpecBuilder;
 import io.davit.crds.backup.Restore;
 import io.davit.repository.run.RunReader;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Carries out the Restores of a recovery. */
@@ -11,6 +12,14 @@ public interface RestoreRunner {
 
     /** Runs a Restore to its end. The listener also receives its final status. */
     Restore.Status run(RestoreSpecBuilder spec, Consumer<Restore.Status> listener);
+
+    /** Checks that the cluster would accept such a Restore, and what it needs. */
+    default void requirePermissions(RestoreSpecBuilder spec) {}
+
+    /** Describes what goes on or remains in the cluster if this process ends now. */
+    default List<String> leftovers() {
+        return List.of();
+    }
 
     /** Waits for the Restores of an interrupted attempt. */
     default void awaitEarlierRestores(Consumer<Restore.Status> listener) {}
@@ -23,7 +32,9 @@ public interface RestoreRunner {
         return (spec, listener) -> {
             Restore restore = new Restore();
             restore.setSpec(spec.build());
-            Restore.Status status = restorer.withUnlimitedChangeList().restore(restore, run, listener);
+            Restore.Status status = restorer.withUnlimitedChangeList()
+                    .withPodOwner(Recovery.nameFor(run.run().id()))
+                    .restore(restore, run, listener);
             listener.accept(status);
             return status;
         };

@@ -57,8 +57,22 @@ final class RecoverySources {
         return TextTable.format(rows);
     }
 
-    /** Returns the only matching source. This cluster's own runs count only if no other cluster has any. */
+    /** Returns the only Backup of the matching sources. */
+    String chooseBackup(@Nullable String cluster) {
+        return candidates(null, cluster).getFirst().series();
+    }
+
+    /** Returns the only matching source. */
     Source choose(@Nullable String series, @Nullable String cluster) {
+        List<Source> candidates = candidates(series, cluster);
+        if (candidates.size() > 1) {
+            throw new CommandException("several clusters have runs of this Backup: select one with --cluster");
+        }
+        return candidates.getFirst();
+    }
+
+    /** Returns the matching sources, which are of one Backup. This cluster's own count only if no other has any. */
+    private List<Source> candidates(@Nullable String series, @Nullable String cluster) {
         List<Source> matching = runsBySource.keySet().stream()
                 .filter(source -> (series == null || source.series().equals(series))
                         && (cluster == null || source.cluster().startsWith(cluster)))
@@ -73,10 +87,7 @@ final class RecoverySources {
             throw new CommandException("the location has several Backups: name one, such as "
                     + candidates.getFirst().series());
         }
-        if (candidates.size() > 1) {
-            throw new CommandException("several clusters have runs of this Backup: select one with --cluster");
-        }
-        return candidates.getFirst();
+        return candidates;
     }
 
     private boolean isLocal(Source source) {
