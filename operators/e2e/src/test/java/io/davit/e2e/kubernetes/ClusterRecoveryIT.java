@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
-import io.davit.e2e.RunningCommand;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,28 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Follows the guide's drill in one cluster, and the runbook into a second. Of three databases, {@code shop} is lost with
- * its namespace, GitOps has rebuilt {@code billing}, and {@code mail} has only a dump.
+ * Follows the runbook from one cluster into a second. Of three databases, {@code shop} is lost with
+ * its namespace, GitOps has rebuilt {@code billing} with another password, and {@code mail} has only a dump.
  */
 @Tag("e2e")
 class ClusterRecoveryIT {
 
     private static final List<String> NAMESPACES = List.of("shop", "billing", "mail");
-    private static final String BACKUP = """
-apiVersion: davit.io/v1
-kind: Backup
-metadata: {name: nightly}
-spec:
-  locationRef: {name: offsite}
-  sources:
-  - {namespaces: [shop, billing, mail], volumes: {runAsWorkloadUser: true}}
-  - command:
-      name: orders
-      namespace: mail
-      podSelector: {matchLabels: {app: postgres}}
-      dump: [pg_dump, -Fc]
-      restore: [pg_restore, -d, postgres, --clean, --if-exists]
-      claimNames: [data-postgres-0]
+    private static final String HOOKS = """
   hooks:
     pre:
     - {name: shop, namespace: shop, podSelector: {matchLabels: {app: postgres}}, command: [psql, -c, checkpoint]}
@@ -50,13 +36,19 @@ spec:
     private final Node replacement;
     private final Path offsite;
     private final Guide runbook;
+    private final String backup;
     private final Map<String, String> checksums = new HashMap<>();
+    private final List<String> lostPvs = new ArrayList<>();
 
     ClusterRecoveryIT(@TempDir Path first, @TempDir Path second, @TempDir Path offsite) throws IOException {
         this.lost = new Node(first);
         this.replacement = new Node(second);
         this.offsite = offsite;
         this.runbook = Guide.readPage("runbook-disaster.md").section("Recover a lost cluster");
+        this.backup = runbook.yamlContaining("cluster: true")
+                        .replace("namespace: shop", "namespace: mail")
+                        .replace("volumes: {}", "volumes: {runAsWorkloadUser: true}")
+                + HOOKS;
     }
 
     @AfterEach
@@ -66,18 +58,21 @@ spec:
     }
 
     @Test
-    void drillsPostgresAndRecoversItInAnotherCluster() throws Exception {
+    void recoversPostgresInAnotherCluster() throws Exception {
         Checkout.newTerminal()
                 .run(Checkout.scriptPath("postgres-image") + " " + quote(offsite.resolve("postgres.tar")));
         start(lost, "10.96.0.0/16");
         backUp();
-        drill();
         assertThat(new IncidentCollector(lost).collect()).isEmpty();
+        lost.get("pv")
+                .path("items")
+                .forEach(pv -> lostPvs.add(pv.at("/metadata/name").asString()));
         lost.stop();
 
         start(replacement, "172.20.0.0/16");
         S3Server.startWithoutLocation(replacement, offsite.resolve("buckets"));
         recover();
+        resumeBackups();
         assertThat(new IncidentCollector(replacement).collect()).isEmpty();
     }
 
@@ -103,51 +98,39 @@ spec:
                     "kubectl create rolebinding davit-edit --clusterrole=edit --serviceaccount=davit-backup:davit-backup -n "
                             + namespace);
         }
-        lost.apply(BACKUP);
+        lost.run("kubectl create secret generic db -n billing --from-literal password=old");
+        lost.apply(backup);
         lost.apply(
                 "{apiVersion: davit.io/v1, kind: BackupRun, metadata: {name: last}, spec: {backupRef: {name: nightly}}}");
         JsonNode status = lost.awaitCondition("backuprun/last", "Verified");
         assertThat(status.path("progress").asString()).as("%s", status).isEqualTo("verified");
     }
 
-    private void drill() throws Exception {
-        Guide guide = Guide.readPage("backup-drills.md");
-        lost.run(String.join("\n", guide.commands()));
-        lost.apply(BACKUP
-                + guide.yamlContaining("scratchNamespace")
-                        .replace("0 6 * * 0", "@every 5s")
-                        .indent(2));
-        Node.eventually(() -> assertThat(lost.get("restores").path("items")).isNotEmpty());
-        lost.run("kubectl patch backup nightly --type merge --patch 'spec: {suspend: true}'");
-
-        JsonNode status =
-                lost.awaitCondition(lost.run("kubectl get restores -o name").strip(), "Ready");
-
-        assertThat(status.path("progress").asString()).endsWith("restored 1 volumes, passed 1 checks");
-        assertThat(lost.awaitCondition("backup/nightly", "Drilled")
-                        .at("/drill/lastSuccessSeconds")
-                        .asLong())
-                .isPositive();
-        assertThat(lost.get("all,pvc,networkpolicies -n drills").path("items")).isEmpty();
-        assertThat(lost.get("pv").path("items")).hasSameSizeAs(NAMESPACES);
-    }
-
     private void recover() throws Exception {
         PostgresApplication billing = new PostgresApplication(replacement, "billing");
         billing.install();
+        replacement.run("kubectl create secret generic db -n billing --from-literal password=generated");
         assertThat(billing.query("select to_regclass('orders')")).isEmpty();
-        String listBucket = atOffsite("find buckets -type f | sort");
+        String listBucket = atOffsite("find buckets/backups -type f | sort");
         String bucket = replacement.run(listBucket);
         assertThat(replacement.run(atOffsite(runbook.commandContaining("--dry-run"))))
                 .contains("Restore volumes/shop/data-postgres-0", "To overwrite, stop", "Grant cluster-admin");
 
         String command = atOffsite(runbook.commandContaining("--overwrite"));
-        try (RunningCommand interrupted = replacement.spawn(command)) {
-            interrupted.awaitLine("restoring volumes/");
-        }
-        assertThat(replacement.run(command))
-                .contains("Continuing with", "Recovered commands/mail/orders", "The recovery is complete")
+        assertThat(
+                        replacement.run(
+                                command
+                                        + " >interrupted 2>&1 &\nwhile kill -0 $! && ! grep -q 'restoring volumes/' interrupted; do sleep 0.2; done; kill $!; wait; cat interrupted"))
+                .contains(
+                        "Still stopped StatefulSet billing/postgres",
+                        "Still running Restore",
+                        "Run this command again");
+        assertThat(replacement.run(command + " && exit 1 || true"))
+                .contains("Continuing with", "Recovered commands/mail/orders", "Not recovered secrets/billing/db")
                 .doesNotContain(VolumeCluster.FALLBACK_WARNING);
+        replacement.run(
+                atOffsite(runbook.commandContaining("--conflicts Update").replace("/shop/", "/billing/")));
+        assertThat(replacement.run(command)).contains("The recovery is complete");
 
         for (String namespace : NAMESPACES) {
             PostgresApplication database = new PostgresApplication(replacement, namespace);
@@ -162,7 +145,17 @@ spec:
         assertThat(replacement.run("kubectl get namespace shop --show-labels")).contains("enforce=restricted");
         assertThat(replacement.run("kubectl get clusterrolebindings,secrets,backuplocations -A"))
                 .doesNotContain("davit-recovery");
+        assertThat(replacement.run("kubectl get pv")).doesNotContain(lostPvs.toArray(String[]::new));
         assertThat(replacement.run(listBucket)).isEqualTo(bucket);
+    }
+
+    private void resumeBackups() throws Exception {
+        List<String> commands = runbook.commands();
+        for (String command :
+                commands.subList(commands.indexOf(runbook.commandContaining("davit-backup-key")), commands.size())) {
+            replacement.run(atOffsite(command));
+        }
+        assertThat(replacement.run("kubectl get backupruns")).contains("verified");
     }
 
     /** Returns a command of the guide, run beside the saved key and with the bucket's credentials. */
