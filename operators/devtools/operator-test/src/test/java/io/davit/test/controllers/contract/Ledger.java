@@ -1,6 +1,5 @@
 package io.davit.test.controllers.contract;
 
-import io.davit.operator.Ready;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
