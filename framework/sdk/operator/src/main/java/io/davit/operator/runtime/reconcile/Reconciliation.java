@@ -183,6 +183,14 @@ record Reconciliation(
                             .anyMatch(source -> plan.step(source).role() == Role.OBSERVED))
                     .forEach(step -> runStep(step, scope, arguments -> readiness.checkObservation(arguments, scope)));
             add(readiness.check(scope));
+            for (Step step : plan.steps()) {
+                // The members have caught up during this reconciliation, but other methods have waited for them.
+                if (!report.hasProblems()
+                        && scope.resultOf(step.name()) instanceof StepResult.Objects result
+                        && result.procedure() instanceof Problem progress) {
+                    add(Report.of(progress));
+                }
+            }
         }
 
         private Report runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
