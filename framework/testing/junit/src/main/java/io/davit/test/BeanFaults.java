@@ -79,7 +79,7 @@ final class BeanFaults implements BeanPostProcessor {
         return factory.getProxy(bean.getClass().getClassLoader());
     }
 
-    private static boolean isOverridable(Class<?> type) {
+    static boolean isOverridable(Class<?> type) {
         return !Modifier.isFinal(type.getModifiers())
                 && Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS))
                         .map(Method::getModifiers)

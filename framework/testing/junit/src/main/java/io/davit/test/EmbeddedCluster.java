@@ -4,7 +4,7 @@ import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.storage.Entry;
 import io.davit.storage.Store;
 import io.fabric8.kubernetes.client.Config;
-import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,8 @@ final class EmbeddedCluster extends SharedCluster {
      */
     private static final List<String> EXTRA_ADMISSION_PLUGINS = List.of("OwnerReferencesPermissionEnforcement");
 
-    private final OperatorClock clock = new OperatorClock(Clock.systemUTC());
+    private final PausableClock realTime = new PausableClock();
+    private final OperatorClock clock = new OperatorClock(realTime);
     private final Map<String, ServiceAccountRequestLog> requestLogsByUser = new ConcurrentHashMap<>();
     private final RunningDavit davit;
     private final List<TestControllers.Running> controllers;
@@ -65,6 +66,16 @@ final class EmbeddedCluster extends SharedCluster {
     @Override
     OperatorClock clock() {
         return clock;
+    }
+
+    /** Sets whether the clock moves only when it is advanced. */
+    void setClockPaused(boolean paused) {
+        realTime.setPaused(paused);
+        clock.advance(Duration.ZERO); // the timers are set again
+    }
+
+    Store store() {
+        return davit.store();
     }
 
     @Override

@@ -75,4 +75,10 @@ public @interface ExploreFaults {
      * destroy and create again after a fault. Their final state is still compared.
      */
     String[] disposable() default {};
+
+    /**
+     * The time after which no further run starts, such as {@code 2m}. The faults are then tried in a fixed random order,
+     * and those that remain are reported as one skipped run. Defaults to no limit.
+     */
+    String timeLimit() default "";
 }

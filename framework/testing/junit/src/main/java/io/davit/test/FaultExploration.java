@@ -4,6 +4,7 @@ import io.davit.test.ending.DestructiveStep;
 import io.davit.test.ending.Ending;
 import io.davit.test.ending.ExpectedEnding;
 import io.davit.test.ending.RunHistory;
+import io.davit.test.fault.ExplorationBudget;
 import io.davit.test.fault.FaultNames;
 import io.davit.test.fault.FaultPlan;
 import io.davit.test.fault.PlannedFault;
@@ -11,10 +12,13 @@ import io.davit.test.fault.Write;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +45,11 @@ final class FaultExploration {
 
     private static final String ONLY_FAULTS_PROPERTY = "davit.faults.only";
 
+    private static final String TIME_PROPERTY = "davit.faults.time";
+
+    private final String testName;
+    private final @Nullable Duration timeLimit;
+    private final ExplorationBudget budget;
     private final List<String> selectedFaultNames;
     private final List<OptionalFault> includedFaults;
     private final List<OptionalFault> faultsFromProperty;
@@ -57,6 +66,7 @@ final class FaultExploration {
     private @Nullable Baseline secondBaseline;
     private @Nullable ExpectedEnding expectedState;
     private @Nullable PlannedFault currentFault;
+    private int faultCount;
     private boolean shouldContinue = true;
     private boolean reusesProcesses;
 
@@ -74,8 +84,14 @@ final class FaultExploration {
         }
     }
 
-    /** A seed or fault kinds on the command line override the annotation. */
-    FaultExploration(ExploreFaults annotation) {
+    /** A seed, fault kinds or a time on the command line override the annotation. */
+    FaultExploration(String testName, ExploreFaults annotation) {
+        this.testName = testName;
+        this.timeLimit = ExplorationBudget.fromProperty(TIME_PROPERTY)
+                .orElseGet(() -> annotation.timeLimit().isEmpty()
+                        ? null
+                        : ExplorationBudget.parse("@ExploreFaults(timeLimit)", annotation.timeLimit()));
+        this.budget = new ExplorationBudget(timeLimit);
         String seed = System.getProperty(SEED_PROPERTY);
         this.faultsFromProperty = parseFaults(System.getProperty(ONLY_FAULTS_PROPERTY, ""));
         this.includedFaults = List.of(annotation.include());
@@ -115,8 +131,24 @@ final class FaultExploration {
         return shouldContinue && (expectedState == null || !remainingFaults.isEmpty());
     }
 
+    /** Ends the exploration if its time is up and a fault has been tried. Returns what that leaves out. */
+    Optional<String> endIfOutOfTime() {
+        if (remainingFaults.size() == faultCount || !budget.isSpent()) {
+            return Optional.empty();
+        }
+        String omitted =
+                "%d of %d faults were not tried within the time limit".formatted(remainingFaults.size(), faultCount);
+        budget.report(testName + ": " + omitted);
+        remainingFaults.clear();
+        return Optional.of(omitted);
+    }
+
     /** Begins the next run, and returns its name. */
     String beginNextRun() {
+        if (faultCount > 0) {
+            budget.reportProgress(
+                    "%s: %d of %d faults".formatted(testName, faultCount - remainingFaults.size(), faultCount));
+        }
         shouldContinue = false;
         currentFault = remainingFaults.poll();
         if (currentFault != null) {
@@ -167,6 +199,10 @@ final class FaultExploration {
         } else if (expectedState == null) {
             secondBaseline = Baseline.of(run);
             recordBaseline(firstBaseline, secondBaseline);
+            faultCount = remainingFaults.size();
+            if (timeLimit != null) {
+                shuffleFaults();
+            }
         } else {
             try {
                 compareFinalState(run, expectedState);
@@ -254,6 +290,14 @@ final class FaultExploration {
             }
             remainingFaults.addAll(optional);
         }
+    }
+
+    /** Otherwise a short exploration would try only one sort of fault, at the first writes. */
+    private void shuffleFaults() {
+        List<PlannedFault> faults = new ArrayList<>(remainingFaults);
+        Collections.shuffle(faults, new Random(0));
+        remainingFaults.clear();
+        remainingFaults.addAll(faults);
     }
 
     private boolean isExplored(PlannedFault fault) {

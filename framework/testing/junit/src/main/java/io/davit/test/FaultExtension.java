@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -38,7 +40,8 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         ExploreFaults annotation = context.getRequiredTestMethod().getAnnotation(ExploreFaults.class);
-        FaultExploration exploration = new FaultExploration(annotation);
+        FaultExploration exploration =
+                new FaultExploration(context.getRequiredTestMethod().getName(), annotation);
         ApplicationStart.ensureStarted(context);
         ApplicationUnderFaults application = ApplicationUnderFaults.of(
                 OperatorTestLifecycle.findNamespaceOwner(context.getRequiredTestClass()),
@@ -65,7 +68,12 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
             if (!exploration.hasNext()) {
                 return false;
             }
-            action.accept(new Invocation(exploration.beginNextRun(), new FaultRunExtension(exploration, application)));
+            action.accept(exploration
+                    .endIfOutOfTime()
+                    .map(omitted -> new Invocation(
+                            omitted, (ExecutionCondition) context -> ConditionEvaluationResult.disabled(omitted)))
+                    .orElseGet(() -> new Invocation(
+                            exploration.beginNextRun(), new FaultRunExtension(exploration, application))));
             return true;
         }
     }
@@ -91,7 +99,7 @@ final class FaultExtension implements TestTemplateInvocationContextProvider {
         public void beforeEach(ExtensionContext context) {
             try {
                 context.getStore(RUNS_NAMESPACE)
-                        .put(FaultRun.class, new FaultRun(application, exploration.createFaultPlan()));
+                        .put(FaultRun.class, new FaultRun(application, exploration.createFaultPlan(), null));
             } catch (AssertionError | RuntimeException e) {
                 exploration.onStartFailure(e);
                 throw e;

@@ -23,9 +23,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 
-/** One run of an {@link ExploreFaults} test, in a new namespace. When the application's process dies, the next one starts. */
+/** One run of an {@link ExploreFaults} test or of a lifecycle, in a new namespace. When the application's process dies, the next one starts. */
 final class FaultRun implements RunningOperators, AutoCloseable {
 
     /** Further writes with the same verb and kind suggest an endless loop, so they do not extend a wait. */
@@ -49,7 +50,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     /**
      * Starts the application unless the previous run's process can be reused, and blocks until the operators are ready.
      */
-    FaultRun(ApplicationUnderFaults application, FaultPlan faultPlan) {
+    FaultRun(ApplicationUnderFaults application, FaultPlan faultPlan, @Nullable MethodInterceptor methodInterceptor) {
         this.application = application;
         this.faultPlan = faultPlan;
         OperatorProcess reusedProcess = application.processPool().takeReusable();
@@ -65,7 +66,8 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                 application.json(),
                 application.externalBeans(),
                 application.faultyBeanTypes(),
-                ExternalCallInterceptor.NONE);
+                ExternalCallInterceptor.NONE,
+                methodInterceptor);
         application.initialState().restore();
         this.initialState = captureExternalState();
         this.recorder = new RunRecorder(namespace, this::captureExternalState, this::onCrash, this::isReconciling);
@@ -86,6 +88,22 @@ final class FaultRun implements RunningOperators, AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    String namespace() {
+        return namespace;
+    }
+
+    TestRun testRun() {
+        return testRun;
+    }
+
+    /** Returns the running process; empty while it is stopped or starting again. */
+    synchronized Optional<OperatorProcess> process() {
+        if (failure != null) {
+            throw failure;
+        }
+        return Optional.ofNullable(currentProcess);
     }
 
     Invariants invariants() {
@@ -172,12 +190,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     /** Stops the operators once they are idle, and returns when a new process is idle again. */
     private <T> T runWhileOperatorsStopped(Supplier<T> action) {
         new ClusterWaiter(testRun).awaitIdle();
-        OperatorProcess stopped;
-        synchronized (this) {
-            stopped = Objects.requireNonNull(currentProcess);
-            currentProcess = null;
-        }
-        stopped.close();
+        stopProcess();
         T result;
         try {
             result = action.get();
@@ -208,7 +221,12 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         List<Item> items = writtenObjects()
                 .flatMap(objectRef -> readItem(objectRef).stream())
                 .toList();
-        return Ending.of(items, namespace).with(captureExternalState().without(initialState));
+        return Ending.of(items, namespace).with(captureFakes());
+    }
+
+    /** Returns what the run has added to the fakes. */
+    Ending captureFakes() {
+        return captureExternalState().without(initialState);
     }
 
     @Override
@@ -362,7 +380,19 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         }
     }
 
-    private void startProcess() {
+    /** Stops the process gracefully, if one is running. */
+    void stopProcess() {
+        OperatorProcess stopped;
+        synchronized (this) {
+            stopped = currentProcess;
+            currentProcess = null;
+        }
+        if (stopped != null) {
+            stopped.close();
+        }
+    }
+
+    void startProcess() {
         ApiProxy proxy = new ApiProxy(application.server(), namespace, faultPlan, recorder);
         OperatorProcess started;
         try {

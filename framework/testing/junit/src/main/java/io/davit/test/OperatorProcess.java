@@ -12,6 +12,8 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -36,6 +38,7 @@ record OperatorProcess(
      * The environment in which a process starts.
      *
      * @param externalBeans the beans that represent external systems and outlive the process
+     * @param methodInterceptor surrounds every call of an operator's methods, if there is one
      */
     record ProcessEnvironment(
             String namespace,
@@ -43,7 +46,8 @@ record OperatorProcess(
             KubernetesJson json,
             TestProvidedBeans externalBeans,
             List<Class<?>> faultyBeanTypes,
-            ExternalCallInterceptor callInterceptor) {
+            ExternalCallInterceptor callInterceptor,
+            @Nullable MethodInterceptor methodInterceptor) {
 
         /** Routes requests through the proxy, with immediate retries. */
         ProcessEnvironment withProxy(ApiProxy proxy) {
@@ -58,7 +62,15 @@ record OperatorProcess(
                     .withWatchReconnectInterval(5)
                     .withRequestRetryBackoffInterval(5)
                     .build();
-            return new ProcessEnvironment(namespace, config, json, externalBeans, faultyBeanTypes, proxy::call);
+            MethodInterceptor interceptor = methodInterceptor;
+            return new ProcessEnvironment(
+                    namespace,
+                    config,
+                    json,
+                    externalBeans,
+                    faultyBeanTypes,
+                    proxy::call,
+                    interceptor == null ? null : call -> proxy.isDead() ? call.proceed() : interceptor.invoke(call));
         }
 
         /**
@@ -74,6 +86,11 @@ record OperatorProcess(
                     new RootBeanDefinition(TestProvidedBeans.class, () -> externalBeans.processedBy(beanFaults)));
             beans.registerBeanDefinition(
                     "davitTestCalls", new RootBeanDefinition(ExternalCallInterceptor.class, () -> callInterceptor));
+            if (methodInterceptor instanceof MethodInterceptor interceptor) {
+                beans.registerBeanDefinition(
+                        "davitTestOperatorProxies",
+                        new RootBeanDefinition(OperatorProxies.class, () -> new OperatorProxies(interceptor)));
+            }
             RootBeanDefinition shared = new RootBeanDefinition(KubernetesJson.class, () -> json);
             shared.setPrimary(true);
             beans.registerBeanDefinition("davitTestJson", shared);
@@ -96,6 +113,12 @@ record OperatorProcess(
     boolean isIdle() {
         return proxy.isIdle(context.getBean(Operators.class).clusters().stream()
                 .flatMapToLong(OperatorCluster::watchResourceVersions));
+    }
+
+    /** Returns whether the operators have started and seen every change. */
+    boolean cachesMatchServer() {
+        Operators running = context.getBean(Operators.class);
+        return running.isStarted() && running.clusters().stream().allMatch(OperatorCluster::cachesMatchServer);
     }
 
     void saveStateKeySecrets(KubernetesClient client) {

@@ -2,6 +2,7 @@ package io.davit.test;
 
 import io.davit.operator.plan.Fabric8Versions;
 import io.davit.operator.plan.SpringBootVersions;
+import io.davit.test.lifecycle.Testbed;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.lang.reflect.Executable;
 import java.util.List;
@@ -15,10 +16,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.springframework.beans.factory.annotation.ParameterResolutionDelegate;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 import org.springframework.test.context.support.TestConstructorUtils;
 
-/** Injects the {@link TestCluster} and its client, and stops the cluster when the JUnit session ends. */
+/** Injects the {@link TestCluster}, its client and {@link Lifecycles}, and stops the cluster when the JUnit session ends. */
 final class OperatorTestExtension implements BeforeAllCallback, TestInstancePostProcessor, ParameterResolver {
 
     /** The required dependencies, by a class that each contains. */
@@ -70,7 +72,8 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
         Executable method = parameter.getDeclaringExecutable();
-        return (type == TestCluster.class || type == KubernetesClient.class)
+        return List.of(TestCluster.class, KubernetesClient.class, Lifecycles.class, Testbed.class)
+                        .contains(type)
                 && !ParameterResolutionDelegate.isAutowirable(parameter.getParameter(), parameter.getIndex())
                 && !TestConstructorUtils.isAutowirableConstructor(
                         method, name -> context.getConfigurationParameter(name).orElse(null));
@@ -79,8 +82,18 @@ final class OperatorTestExtension implements BeforeAllCallback, TestInstancePost
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         ApplicationContext application = SpringExtension.getApplicationContext(context);
+        Class<?> type = parameter.getParameter().getType();
+        Class<?> testClass = OperatorTestLifecycle.findNamespaceOwner(context.getRequiredTestClass());
+        if (type == Lifecycles.class) {
+            return new Lifecycles(testClass, (ConfigurableApplicationContext) application);
+        }
+        if (type == Testbed.class) {
+            var testbed = new LifecycleTestbed(testClass, (ConfigurableApplicationContext) application, Map.of());
+            context.getStore(Namespace.create(Testbed.class)).put(Testbed.class, testbed); // closed after the test
+            return testbed;
+        }
         TestCluster cluster = application.getBean(TestCluster.class);
-        return parameter.getParameter().getType() == KubernetesClient.class
+        return type == KubernetesClient.class
                 ? application.getBean(AdministratorClient.class).forNamespace(cluster.namespace())
                 : cluster;
     }

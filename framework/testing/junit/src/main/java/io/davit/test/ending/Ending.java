@@ -48,6 +48,13 @@ public record Ending(List<Item> items) {
                 .toList());
     }
 
+    /** @param groups kinds, such as {@code Job}, and fields of fakes, such as {@code FakeVault.sessions} */
+    public Ending withoutGroups(List<String> groups) {
+        return new Ending(items.stream()
+                .filter(item -> !groups.contains(item.group().replace(OutsideWorld.ENTRY_PREFIX, "")))
+                .toList());
+    }
+
     static boolean isWithinPath(String field, String path) {
         return field.equals(path) || field.startsWith(path + ".") || field.startsWith(path + "[");
     }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Records an operator's writes during one run, across crashes, and decides where to inject the fault. */
@@ -20,10 +21,21 @@ public final class FaultPlan {
     private final Map<String, Write> templatesByAppliedKind = new LinkedHashMap<>();
     private final Set<String> watchedKinds = new HashSet<>();
     private final @Nullable UnreadableObject unreadableObject;
+    private final Function<Write, @Nullable Fault> injector;
     private int matchCount;
 
     /** @param plannedFault null for a run without a fault */
     public FaultPlan(@Nullable PlannedFault plannedFault) {
+        this(plannedFault, write -> null);
+    }
+
+    /** Returns a plan that asks before each write and external call which fault to inject. The function may block. */
+    public static FaultPlan decidedBy(Function<Write, @Nullable Fault> injector) {
+        return new FaultPlan(null, injector);
+    }
+
+    private FaultPlan(@Nullable PlannedFault plannedFault, Function<Write, @Nullable Fault> injector) {
+        this.injector = injector;
         this.plannedFault = plannedFault;
         this.unreadableObject = plannedFault != null && plannedFault.fault().needsOwnProcess()
                 ? new UnreadableObject(plannedFault.write(), plannedFault.fault() == Fault.UNREADABLE_IN_LIST)
@@ -116,7 +128,13 @@ public final class FaultPlan {
     }
 
     /** Records the write and returns the fault to inject at it. */
-    synchronized @Nullable Fault onWrite(Write write) {
+    @Nullable
+    Fault onWrite(Write write) {
+        Fault planned = recordAndMatch(write);
+        return planned != null ? planned : injector.apply(write);
+    }
+
+    private synchronized @Nullable Fault recordAndMatch(Write write) {
         writes.add(write);
         return plannedFault != null
                         && write.supports(plannedFault.fault())

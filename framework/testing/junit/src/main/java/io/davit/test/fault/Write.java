@@ -39,7 +39,7 @@ public record Write(
     }
 
     /** Returns whether the fault can be injected here. */
-    boolean supports(Fault fault) {
+    public boolean supports(Fault fault) {
         return verb.equals(EXTERNAL_CALL_VERB) ? fault.appliesToExternalCalls() : fault.appliesToWrites();
     }
 

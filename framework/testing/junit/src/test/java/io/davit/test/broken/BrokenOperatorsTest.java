@@ -105,6 +105,39 @@ class BrokenOperatorsTest {
         }
     }
 
+    @OperatorTest(UncheckedCreateReconciler.class)
+    static class TimeLimitScenario {
+
+        @ExploreFaults(
+                value = {
+                    "the watch event for 'apply status of Order tea' is delayed",
+                    "all watches are closed at 'apply status of Order tea'",
+                    "all watches expire at 'apply status of Order tea'"
+                },
+                timeLimit = "1ms")
+        void createsAnInvoice(TestCluster cluster) {
+            applyOrder(cluster);
+        }
+    }
+
+    @Test
+    void reportsTheFaultsThatATimeLimitLeavesOut() {
+        List<String> skipped = new ArrayList<>();
+        session.getLauncher()
+                .execute(
+                        request()
+                                .selectors(selectClass(TimeLimitScenario.class))
+                                .build(),
+                        new TestExecutionListener() {
+                            @Override
+                            public void executionSkipped(TestIdentifier run, String reason) {
+                                skipped.add(reason);
+                            }
+                        });
+
+        assertThat(skipped).containsExactly("2 of 3 faults were not tried within the time limit");
+    }
+
     @OperatorTest(BelievesItsCache.class)
     static class StaleCacheScenario {
 

@@ -1,0 +1,81 @@
+package io.davit.test.lifecycle;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.test.fault.Fault;
+import io.davit.test.lifecycle.Scenario.Disturbance;
+import java.time.Duration;
+
+/**
+ * Something that happens to a resource, its operator or its surroundings. An action that is impossible when its turn
+ * comes is skipped, so that any part of a lifecycle is a lifecycle too. A {@code choice} picks one of the objects that
+ * exist then.
+ *
+ * <p>To add one, carry it out in {@link Surroundings} and give it a weight in {@link LifecycleGenerator}.
+ */
+sealed interface Action {
+
+    /** The owner applies another valid spec. */
+    record Edit(int spec) implements Action {}
+
+    /** The owner makes one of the scenario's mistakes in the current spec. */
+    record Mistake(ObjectNode patch) implements Action {}
+
+    /** The owner undoes the last edit. */
+    record Revert() implements Action {}
+
+    /** The owner runs {@code kubectl replace}, which drops the operator's annotations and finalizer. */
+    record Replace() implements Action {}
+
+    /** The owner deletes the resource for good. */
+    record Delete() implements Action {}
+
+    /** The owner deletes the ready resource, and applies its manifest again. */
+    record Recreate() implements Action {}
+
+    /** The resource is restored from a backup with a new UID, and finds its dependents orphaned. */
+    record Restore(boolean withStatus) implements Action {}
+
+    /** Another controller annotates the resource, so that the operator's next update of it has a conflict. */
+    record Stamp() implements Action {}
+
+    /** Someone deletes a dependent that holds no data. */
+    record DeleteDependent(int choice) implements Action {}
+
+    /** An administrator asks for a member to be restarted or replaced. */
+    record RequestDisruption(boolean replace, int choice) implements Action {}
+
+    record RequestTask(String annotation) implements Action {}
+
+    record Pause() implements Action {}
+
+    record DamagePod(Damage damage, int choice) implements Action {}
+
+    /** What can happen to a pod without the operator. */
+    enum Damage {
+        DELETED,
+        EVICTED_BY_KUBELET,
+        UNHEALTHY,
+        VOLUME_LOST
+    }
+
+    /** A method throws from now on: {@code Waiting}, or else an error. */
+    record Outage(String method, boolean waits) implements Action {}
+
+    /** The call in progress throws: {@code Waiting}, or else an error. */
+    record FailCall(boolean waits) implements Action {}
+
+    /** The write or the external call in progress has a fault, such as a crash. */
+    record Inject(Fault fault) implements Action {}
+
+    record Disturb(Disturbance disturbance) implements Action {}
+
+    record StopOperator() implements Action {}
+
+    record RestartOperator() implements Action {}
+
+    /** Everything that lasts ends, except for a mistake. */
+    record Recover() implements Action {}
+
+    /** The clock advances, and the operator then goes as far as it gets without a longer wait. */
+    record Wait(Duration time) implements Action {}
+}

@@ -1,0 +1,66 @@
+package io.davit.test.lifecycle;
+
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.test.ending.ClusterObject;
+import io.davit.test.ending.Item;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** Extracts the part of a namespace that must not depend on how the resource came to have its spec. */
+final class ComparableState {
+
+    /** What the cluster assigns or counts. */
+    private static final List<String> HISTORY = List.of(
+            ".status",
+            ".spec.clusterIP",
+            ".spec.volumeName",
+            ".metadata.annotations.deployment.kubernetes.io/revision",
+            ".metadata.annotations.deprecated.daemonset.template.generation",
+            ".spec.template.metadata.annotations.kubectl.kubernetes.io/restartedAt");
+
+    private static final Pattern POD_FIELD =
+            Pattern.compile("\\.spec\\.containers\\[\\d+]\\.(image|command|args|env).*");
+
+    /** The conditions of tasks record the past, and so do the times and messages of all conditions. */
+    private static final Pattern RESOURCE_FIELD = Pattern.compile(
+            "\\.spec.*|\\.status\\.(?!conditions).*|\\.status\\.conditions\\[.*(?<!Succeeded|Requested)]\\.status");
+
+    private ComparableState() {}
+
+    /** Omits stored data: the PVCs of StatefulSets, and objects with {@code keep = true}. */
+    static List<Item> of(NamespaceState state, OperatorPlan plan) {
+        List<Item> items = new ArrayList<>();
+        state.all(plan.resource())
+                .forEach(resource -> items.add(item(resource, resource.name(), RESOURCE_FIELD.asMatchPredicate())));
+        state.all()
+                .filter(object ->
+                        !object.is(Pod.class) && state.methodOf(object).isPresent() && !state.isKept(object))
+                .forEach(object -> items.add(
+                        item(object, object.name(), path -> HISTORY.stream().noneMatch(path::startsWith))));
+        Map<String, Integer> counts = new HashMap<>();
+        state.all(Pod.class)
+                .filter(pod -> !pod.hasFinished())
+                .forEach(pod -> state.originOf(pod).ifPresent(origin -> {
+                    boolean named =
+                            state.methodOf(pod).isPresent() || origin.kinds().contains(StatefulSet.class);
+                    String name =
+                            named ? pod.name() : origin.name() + "#" + counts.merge(origin.name(), 1, Integer::sum);
+                    items.add(item(pod, name, POD_FIELD.asMatchPredicate()));
+                }));
+        return items;
+    }
+
+    private static Item item(StoredObject object, String name, Predicate<String> compared) {
+        Item item = ClusterObject.of(name, object.json());
+        Map<String, String> fields = new TreeMap<>(item.fields());
+        fields.keySet().removeIf(compared.negate());
+        return new Item(item.group(), name, fields, item.isSecret());
+    }
+}

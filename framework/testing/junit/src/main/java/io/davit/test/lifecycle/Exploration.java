@@ -1,0 +1,91 @@
+package io.davit.test.lifecycle;
+
+import io.davit.test.fault.ExplorationBudget;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one seed after another for some time. System properties select other seeds and another time. */
+public final class Exploration {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Exploration.class);
+    private static final String PREFIX = "davit.lifecycles.";
+
+    private static final Pattern SEEDS_PATTERN = Pattern.compile("\\d+(-\\d*)?(,\\d+(-\\d*)?)*");
+
+    /** What is explored. */
+    @FunctionalInterface
+    public interface Subject {
+
+        /**
+         * Runs the lifecycle of a seed, and returns the report of its failure.
+         *
+         * @param shrinking starts the time in which a failure may be shrunk
+         */
+        Optional<String> run(long seed, Supplier<ExplorationBudget> shrinking);
+    }
+
+    private Exploration() {}
+
+    /**
+     * Runs the seeds from 1, and at least one.
+     *
+     * @param seedCount the number after which it ends early, unless a property sets the time
+     * @throws AssertionError with the reports of the failures
+     */
+    public static void run(Duration time, int seedCount, Subject subject) {
+
+        Optional<Duration> givenTime = ExplorationBudget.fromProperty(PREFIX + "time");
+        Duration shrinkTime =
+                ExplorationBudget.fromProperty(PREFIX + "shrink-time").orElse(Duration.ofMinutes(2));
+        PrimitiveIterator.OfLong seeds =
+                seeds(givenTime.isPresent() ? Integer.MAX_VALUE : seedCount).iterator();
+        int maxFailures = Integer.getInteger(PREFIX + "max-failures", 1);
+
+        ExplorationBudget budget = new ExplorationBudget(givenTime.orElse(time));
+        List<String> failures = new ArrayList<>();
+        long count = 0;
+        do {
+            long seed = seeds.nextLong();
+            count++;
+            subject.run(seed, () -> new ExplorationBudget(shrinkTime))
+                    .map(report -> "%s\nTo run only this lifecycle: -D%sseeds=%d".formatted(report, PREFIX, seed))
+                    .ifPresent(report -> {
+                        LOG.error("Lifecycle {} has failed. {}", seed, report);
+                        failures.add(report);
+                    });
+            budget.reportProgress("%d lifecycles, %d failed".formatted(count, failures.size()));
+        } while (seeds.hasNext() && failures.size() < maxFailures && !budget.isSpent());
+        budget.report("%d lifecycles, %d failed".formatted(count, failures.size()));
+        if (!failures.isEmpty()) {
+            throw new AssertionError(String.join("\n\n", failures));
+        }
+    }
+
+    /** The property lists seeds and ranges, such as {@code 7,20-29,1000-}. */
+    private static LongStream seeds(int defaultCount) {
+        String ranges = System.getProperty(PREFIX + "seeds", "1-" + defaultCount);
+        if (!SEEDS_PATTERN.matcher(ranges).matches()) {
+            throw new IllegalArgumentException(
+                    "%sseeds is '%s': expected seeds and ranges, such as 7,20-29,1000-".formatted(PREFIX, ranges));
+        }
+        LongStream seeds = LongStream.empty();
+        for (String range : ranges.split(",", -1)) {
+            String[] ends = range.split("-", -1);
+            String last = ends[ends.length - 1];
+            long first = Long.parseLong(ends[0]);
+            seeds = LongStream.concat(
+                    seeds,
+                    LongStream.rangeClosed(
+                            first, last.isEmpty() ? Integer.MAX_VALUE : Math.max(first, Long.parseLong(last))));
+        }
+        return seeds;
+    }
+}

@@ -1,0 +1,288 @@
+package io.davit.test.lifecycle;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.storage.Change;
+import io.davit.storage.Entry;
+import io.davit.storage.Subscription;
+import io.davit.test.ending.Ending;
+import io.davit.test.lifecycle.Violation.Promise;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A resource with its operator in a sandbox. It follows every write to the namespace, and moves the clock when the
+ * operator and the controllers wait for it.
+ *
+ * <p>Watch events in flight can make the controllers seem idle. That changes only the order of events: before a goal
+ * counts as missed, the cluster gets real time as well.
+ */
+final class Installation implements AutoCloseable {
+
+    /** Longer than the default intervals of resyncs and retries. */
+    static final Duration RESYNC = Duration.ofMinutes(11);
+
+    /** The steps start over when one leads to progress. */
+    private static final List<Duration> CLOCK_STEPS =
+            List.of(Duration.ofSeconds(5), Duration.ofSeconds(5), Duration.ofMinutes(1), RESYNC, Duration.ofHours(1));
+
+    /** More steps than these mean that the progress is an endless loop. */
+    private static final int MAX_STEPS = 200;
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
+    private static final int IDLE_POLLS = 3;
+    private static final Duration BUSY_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration PATIENCE_STEP = Duration.ofMillis(250);
+    private static final int PATIENCE_STEPS = 8;
+
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final List<String> UNFOLLOWED_KEYS =
+            List.of("/registry/events/", "/registry/leases/", "/registry/endpointslices/");
+
+    private final Scenario scenario;
+    private final Journal journal;
+    private final NamespaceState state;
+    private final Testbed.Sandbox sandbox;
+    private final Subscription writes;
+    private final ObjectNode manifest;
+    private volatile boolean editUnseen;
+
+    Installation(Testbed testbed, Scenario scenario, Journal journal, Testbed.Interceptor interceptor) {
+        this.scenario = scenario;
+        this.journal = journal;
+        this.state = new NamespaceState(scenario.plan());
+        this.manifest = scenario.specs().getFirst();
+        this.sandbox = testbed.open(interceptor);
+        this.writes = sandbox.store().watch("/registry/", sandbox.store().revision(), this::onChange);
+    }
+
+    Testbed.Sandbox sandbox() {
+        return sandbox;
+    }
+
+    NamespaceState state() {
+        return state;
+    }
+
+    Optional<StoredObject> resource() {
+        return state.find(new StoredObject(manifest).id());
+    }
+
+    /** Without a Ready condition, the last reconciliation tells. */
+    boolean isReady() {
+        return resource()
+                .filter(resource -> scenario.hasReadyCondition()
+                        ? resource.isReady()
+                        : !resource.isTerminating() && problems().isEmpty())
+                .isPresent();
+    }
+
+    Resource<GenericKubernetesResource> resourceClient() {
+        return clientOf(new StoredObject(manifest));
+    }
+
+    Resource<GenericKubernetesResource> clientOf(StoredObject object) {
+        return sandbox.resources(object.apiVersion(), object.kind()).withName(object.name());
+    }
+
+    /** Creates an object, after the scenario's given objects if they are missing. */
+    void create(ObjectNode object) {
+        Stream.concat(scenario.given().stream(), Stream.of(object))
+                .map(StoredObject::new)
+                .filter(each -> state.find(each.id()).isEmpty())
+                .forEach(each -> request(each).create());
+    }
+
+    void announce(Journal.Editing edit) {
+        journal.add(edit);
+        editUnseen = true;
+    }
+
+    /** Returns a client that sends the object. */
+    Resource<GenericKubernetesResource> request(StoredObject object) {
+        return sandbox.resources(object.apiVersion(), object.kind())
+                .resource(MAPPER.convertValue(object.json(), GenericKubernetesResource.class));
+    }
+
+    List<Problem> problems() {
+        StoredObject resource = new StoredObject(manifest);
+        return sandbox.problemsOf(resource.apiVersion(), resource.kind(), resource.name());
+    }
+
+    /** Returns whether the resource and all pods are ready, and nothing is terminating. */
+    boolean isAtRest() {
+        return isReady() && unsettledObjects().findAny().isEmpty();
+    }
+
+    String describeUnrest() {
+        return Stream.concat(
+                        Stream.of(isReady() ? "the resource is ready" : "the resource is not ready"),
+                        Stream.concat(
+                                problems().stream().map(problem -> problem.reason() + ": " + problem),
+                                unsettledObjects()
+                                        .map(it ->
+                                                it.id() + (it.isTerminating() ? " is terminating" : " is not ready"))))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private Stream<StoredObject> unsettledObjects() {
+        return state.all().filter(it -> it.isTerminating() || (it.is(Pod.class) && !it.hasFinished() && !it.isReady()));
+    }
+
+    Ending comparableState() {
+        return withoutIgnored(Ending.of(ComparableState.of(state, scenario.plan()), sandbox.namespace()))
+                .with(comparableFakes());
+    }
+
+    Ending comparableFakes() {
+        return withoutIgnored(sandbox.fakes());
+    }
+
+    private Ending withoutIgnored(Ending ending) {
+        return ending.withoutGroups(scenario.ignored()).ignoring(scenario.ignored());
+    }
+
+    void advanceClock(Duration by) {
+        sandbox.advanceClock(by);
+        awaitIdle();
+    }
+
+    /** Advances the clock in short steps for as long as that leads to progress. */
+    void proceed() {
+        advanceUntil(() -> false, CLOCK_STEPS.subList(0, 1));
+    }
+
+    /** Advances the clock until the goal is reached, or nothing happens even after a long time. */
+    boolean advanceUntil(BooleanSupplier goal) {
+        return advanceUntil(goal, CLOCK_STEPS);
+    }
+
+    /**
+     * Advances the clock until there is no mismatch.
+     *
+     * @throws Violation with the mismatch that remains
+     */
+    void require(Promise promise, Supplier<Optional<String>> mismatch) {
+        require(promise, mismatch, CLOCK_STEPS);
+    }
+
+    void require(Promise promise, Supplier<Optional<String>> mismatch, List<Duration> clockSteps) {
+        BooleanSupplier goal = () -> mismatch.get().isEmpty();
+        for (int round = 0; round < PATIENCE_STEPS; round++) {
+            if (advanceUntil(goal, clockSteps)) {
+                return;
+            }
+            LockSupport.parkNanos(PATIENCE_STEP.toNanos());
+        }
+        mismatch.get().ifPresent(detail -> {
+            throw new Violation(promise, detail);
+        });
+    }
+
+    /** Waits until the deleted resource and its dependents are gone. */
+    void awaitDeletion() {
+        require(
+                Promise.FINALIZES,
+                () -> resource()
+                        .or(() -> state.all()
+                                .filter(object -> object.is(Pod.class)
+                                        || (state.methodOf(object).isPresent() && !state.isKept(object)))
+                                .findFirst())
+                        .map(object -> object.id() + " still exists\n" + describeUnrest()));
+    }
+
+    private boolean advanceUntil(BooleanSupplier goal, List<Duration> clockSteps) {
+        awaitIdle();
+        Set<List<Object>> seen = new HashSet<>(Set.of(summarize()));
+        for (int step = 0, total = 0; !goal.getAsBoolean(); total++) {
+            if (step == clockSteps.size() || total == MAX_STEPS) {
+                return false;
+            }
+            advanceClock(clockSteps.get(step));
+            step = seen.add(summarize()) ? 0 : step + 1;
+        }
+        return true;
+    }
+
+    /** Polls, because idleness cannot be watched. */
+    void awaitIdle() {
+        long deadline = System.nanoTime() + BUSY_TIMEOUT.toNanos();
+        long revision = 0;
+        for (int idlePolls = 0; idlePolls < IDLE_POLLS; ) {
+            if (System.nanoTime() > deadline) {
+                throw new Violation(
+                        Promise.CONVERGES, "the operator stays busy although no time passes\n" + describeUnrest());
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            long previous = revision;
+            revision = sandbox.store().revision();
+            idlePolls = revision == previous && sandbox.isIdle() ? idlePolls + 1 : 0;
+        }
+        journal.add(new Journal.Idle());
+        if (editUnseen
+                && sandbox.cachesMatchServer()
+                && sandbox.isIdle()
+                && revision == sandbox.store().revision()) {
+            editUnseen = false;
+            journal.add(new Journal.CaughtUp());
+        }
+    }
+
+    private void onChange(Change change) {
+
+        if (!change.key().contains("/" + sandbox.namespace() + "/")
+                || UNFOLLOWED_KEYS.stream().anyMatch(change.key()::startsWith)) {
+            return;
+        }
+        StoredObject after = parse(change.entry());
+        StoredObject before = after != null ? state.find(after.id()).orElse(null) : parse(change.previous());
+        Journal.Stored write = new Journal.Stored(before, after);
+        journal.add(write);
+        state.apply(write);
+    }
+
+    /** Returns what changes with progress. It omits most of the status, which a failed pull or a poll changes forever. */
+    private List<Object> summarize() {
+        return state.all()
+                .<Object>map(it -> List.of(
+                        it.uid(),
+                        it.generation(),
+                        it.annotations(),
+                        it.isReady(),
+                        it.isTerminating(),
+                        it.hasFinished(),
+                        it.conditions()
+                                .map(condition -> condition.path("status"))
+                                .toList()))
+                .toList();
+    }
+
+    private static @Nullable StoredObject parse(@Nullable Entry entry) {
+        try {
+            return entry == null ? null : new StoredObject(MAPPER.readTree(entry.value()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        writes.close();
+        sandbox.close();
+    }
+}

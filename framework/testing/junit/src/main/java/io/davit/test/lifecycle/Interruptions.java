@@ -1,0 +1,186 @@
+package io.davit.test.lifecycle;
+
+import io.davit.operator.Disruption;
+import io.davit.operator.Stalled;
+import io.davit.operator.Waiting;
+import io.davit.operator.plan.Step;
+import io.davit.test.fault.Fault;
+import io.davit.test.fault.PlannedFault;
+import io.davit.test.fault.Write;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+/** Records the operator's calls, makes methods fail, and lets events happen in the middle of a reconciliation. */
+final class Interruptions implements Testbed.Interceptor {
+
+    static final Testbed.Interceptor NONE = new Testbed.Interceptor() {
+        @Override
+        public @Nullable Fault beforeWrite(Write write) {
+            return null;
+        }
+
+        @Override
+        public @Nullable Object call(MethodInvocation invocation) throws Throwable {
+            return invocation.proceed();
+        }
+    };
+
+    /** After these the operator knows what has happened. */
+    private static final Set<Fault> TRANSPARENT_FAULTS =
+            EnumSet.of(Fault.CONFLICT, Fault.LATE_WATCH, Fault.EXPIRED_WATCHES);
+
+    private final Scenario scenario;
+    private final Journal journal;
+    private final List<String> trace;
+    private final Function<Action, Optional<String>> performer;
+    private final Deque<Event> pending = new ArrayDeque<>();
+    private final Map<String, Action.Outage> outagesByMethod = new HashMap<>();
+
+    /** The calls or writes that have counted toward the first pending event. */
+    private int count;
+
+    /** @param performer carries out an action and describes it, unless it is impossible */
+    Interruptions(
+            Scenario scenario, Journal journal, List<String> trace, Function<Action, Optional<String>> performer) {
+        this.scenario = scenario;
+        this.journal = journal;
+        this.trace = trace;
+        this.performer = performer;
+    }
+
+    synchronized void schedule(List<Event> events) {
+        events.stream()
+                .filter(event -> !(event.timing() instanceof Event.DuringCall call)
+                        || scenario.findStep(call.method()).isPresent())
+                .forEach(pending::add);
+    }
+
+    synchronized void cancelPending() {
+        pending.clear();
+        count = 0;
+    }
+
+    synchronized void begin(Action.Outage outage) {
+        outagesByMethod.put(outage.method(), outage);
+    }
+
+    synchronized void endOutage(String method) {
+        outagesByMethod.remove(method);
+    }
+
+    @Override
+    public synchronized @Nullable Fault beforeWrite(Write write) {
+        Event event = pending.peek();
+        if (event == null || !(event.timing() instanceof Event.BeforeWrite(int nth))) {
+            return null;
+        }
+        Fault fault = event.action() instanceof Action.Inject(Fault injected) ? injected : null;
+        if ((fault != null && !write.supports(fault)) || !isDue(nth)) {
+            return null;
+        }
+        if (fault == null) {
+            perform(event.action(), "before '" + write + "'");
+        } else {
+            trace.add("  " + new PlannedFault(fault, write, 1));
+            if (!TRANSPARENT_FAULTS.contains(fault)) {
+                journal.add(new Journal.OutcomeUnknown());
+            }
+        }
+        return fault;
+    }
+
+    @Override
+    public @Nullable Object call(MethodInvocation invocation) throws Throwable {
+        Step method = scenario.findStep(invocation.getMethod().getName()).orElse(null);
+        if (method == null) {
+            return invocation.proceed();
+        }
+        Journal.Call call = describe(method, invocation.getArguments());
+        Journal.Outcome outcome = Journal.Outcome.FAILED;
+        journal.add(call);
+        try {
+            interrupt(call);
+            Object result = invocation.proceed();
+            outcome = Journal.Outcome.RETURNED;
+            return result;
+        } catch (Waiting e) {
+            outcome = Journal.Outcome.WAITING;
+            throw e;
+        } catch (Stalled e) {
+            outcome = Journal.Outcome.STALLED;
+            throw e;
+        } finally {
+            journal.add(new Journal.CallEnded(call, outcome));
+        }
+    }
+
+    private static Journal.Call describe(Step method, @Nullable Object[] arguments) {
+        String member = method.role().takesMember() && arguments[1] instanceof HasMetadata object
+                ? object.getKind() + " " + object.getMetadata().getName()
+                : "";
+        Disruption disruption = Arrays.stream(arguments)
+                .filter(Disruption.class::isInstance)
+                .map(Disruption.class::cast)
+                .findFirst()
+                .orElse(null);
+        long generation = arguments[0] instanceof HasMetadata resource
+                ? Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L)
+                : 0;
+        return new Journal.Call(method, generation, member, disruption);
+    }
+
+    /** @throws RuntimeException if the call is meant to fail */
+    private synchronized void interrupt(Journal.Call call) {
+        String name = call.method().name();
+        String description = name + (call.member().isEmpty() ? "" : " for " + call.member());
+        while (pending.peek() instanceof Event(Action action, Event.DuringCall(String method, int nth))
+                && method.equals(name)
+                && isDue(nth)) {
+            if (action instanceof Action.FailCall(boolean waits)) {
+                trace.add("  a call of " + description + (waits ? " throws Waiting" : " fails"));
+                throw failure(waits);
+            }
+            perform(action, "during a call of " + description);
+        }
+        if (outagesByMethod.get(name) instanceof Action.Outage outage) {
+            throw failure(outage.waits());
+        }
+    }
+
+    /** Counts an occurrence, and removes the first pending event if that was the one that it waits for. */
+    private boolean isDue(int nth) {
+        if (++count < nth) {
+            return false;
+        }
+        count = 0;
+        pending.remove();
+        return true;
+    }
+
+    private void perform(Action action, String when) {
+        performer.apply(action).ifPresent(description -> trace.add("  " + when + ", " + description));
+    }
+
+    private static RuntimeException failure(boolean waits) {
+        if (waits) {
+            return new Waiting("Injected", "injected fault");
+        }
+        RuntimeException error = new UncheckedIOException("injected fault", new ConnectException("Connection refused"));
+        error.setStackTrace(new StackTraceElement[0]);
+        return error;
+    }
+}

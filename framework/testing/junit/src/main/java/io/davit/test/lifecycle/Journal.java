@@ -1,0 +1,101 @@
+package io.davit.test.lifecycle;
+
+import io.davit.operator.Disruption;
+import io.davit.operator.plan.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Everything that has happened in a lifecycle, in one order. It is thread-safe. */
+final class Journal {
+
+    /** One thing that has happened. */
+    sealed interface Fact {}
+
+    /** The API server has created, updated or deleted an object. */
+    record Stored(@Nullable StoredObject before, @Nullable StoredObject after) implements Fact {
+
+        StoredObject object() {
+            return after != null ? after : Objects.requireNonNull(before);
+        }
+
+        @Override
+        public String toString() {
+            String verb = before == null
+                    ? "created"
+                    : after == null ? "deleted" : after.isTerminating() ? "terminating" : "updated";
+            return "%s %s: generation %d, ready %s"
+                    .formatted(verb, object().id(), object().generation(), object().isReady());
+        }
+
+        /** Returns whether this write is the one that deletes the object or makes it terminate. */
+        boolean beginsDeletion() {
+            return before != null && !before.isTerminating() && (after == null || after.isTerminating());
+        }
+    }
+
+    /** The owner is about to write a valid spec, or that spec with a mistake. */
+    record Editing(int spec, boolean mistaken) implements Fact {}
+
+    /** The operator is idle and has seen every change, so it no longer acts on an earlier spec. */
+    record CaughtUp() implements Fact {}
+
+    /** The operator has nothing in flight. */
+    record Idle() implements Fact {}
+
+    record OperatorRuns(boolean runs) implements Fact {}
+
+    /** A crash or a lost response keeps the operator from knowing how far it has come. */
+    record OutcomeUnknown() implements Fact {}
+
+    /** The operator's record of the members is about to be dropped or invalidated. */
+    record RecordLost() implements Fact {}
+
+    /** The test itself is about to delete the object with this UID. */
+    record Deleting(String uid) implements Fact {}
+
+    record VolumeLost(String member) implements Fact {}
+
+    record ReplacementRequested(String member) implements Fact {}
+
+    /**
+     * @param generation that of the resource which the method has received
+     * @param member the ID of the member of a guard or a {@code @Join} method; otherwise empty
+     * @param disruption null unless the method is a guard that takes one
+     */
+    record Call(
+            Step method,
+            long generation,
+            String member,
+            @Nullable Disruption disruption) implements Fact {
+
+        @Override
+        public String toString() {
+            return "call of " + method.name() + " " + member + (disruption == null ? "" : " " + disruption);
+        }
+    }
+
+    record CallEnded(Call call, Outcome outcome) implements Fact {}
+
+    /** How a call ends. */
+    enum Outcome {
+        RETURNED,
+        WAITING,
+        STALLED,
+        FAILED
+    }
+
+    /** The faults have stopped, and the resource has converged. */
+    record Converged() implements Fact {}
+
+    private final List<Fact> facts = new ArrayList<>();
+
+    synchronized void add(Fact fact) {
+        facts.add(fact);
+    }
+
+    synchronized List<Fact> facts() {
+        return List.copyOf(facts);
+    }
+}

@@ -1,0 +1,176 @@
+package io.davit.test.lifecycle;
+
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.test.fault.Fault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Derives a lifecycle from a seed. It consists of episodes: some trouble begins, something changes, the operator's
+ * reaction is interrupted, and time passes. Most trouble and most interruptions of a lifecycle concern the same
+ * method, because a fault usually needs several things to go wrong in one place.
+ */
+final class LifecycleGenerator {
+
+    private static final int MIN_EPISODES = 3;
+    private static final int MAX_EPISODES = 6;
+    private static final int CHOICES = 60;
+
+    private static final List<Fault> FAULTS = List.of(
+            Fault.DEATH_BEFORE,
+            Fault.DEATH_AFTER,
+            Fault.CONFLICT,
+            Fault.LOST_ANSWER,
+            Fault.LATE_WATCH,
+            Fault.EXPIRED_WATCHES,
+            Fault.DEATH_BEFORE_CALL,
+            Fault.DEATH_AFTER_CALL,
+            Fault.LOST_RESULT);
+
+    private final Scenario scenario;
+    private final Dice dice;
+    private final Step focus;
+    private final List<Event> events = new ArrayList<>();
+    private int spec;
+
+    private LifecycleGenerator(Scenario scenario, long seed) {
+        this.scenario = scenario;
+        this.dice = new Dice(seed);
+        this.focus = anyMethod();
+        this.spec = dice.below(scenario.specs().size());
+    }
+
+    static Lifecycle generate(Scenario scenario, long seed) {
+        return new LifecycleGenerator(scenario, seed).generate();
+    }
+
+    private Lifecycle generate() {
+        int firstSpec = spec;
+        if (dice.percent(20)) {
+            addInterruptions(); // of the installation
+        }
+        events.add(Event.whenIdle(new Action.Wait(Duration.ofSeconds(5))));
+        for (int episodes = MIN_EPISODES + dice.below(MAX_EPISODES - MIN_EPISODES + 1); episodes > 0; episodes--) {
+            addEpisode(episodes == 1);
+        }
+        return new Lifecycle(firstSpec, List.copyOf(events));
+    }
+
+    private void addEpisode(boolean last) {
+        if (dice.percent(50)) {
+            addTrouble(trouble());
+        }
+        events.add(Event.whenIdle(last && dice.percent(10) ? new Action.Delete() : change()));
+        if (dice.percent(60)) {
+            addInterruptions();
+        }
+        if (dice.percent(70)) {
+            events.add(
+                    Event.whenIdle(new Action.Wait(dice.percent(75) ? Duration.ofSeconds(5) : Duration.ofMinutes(11))));
+        }
+        if (dice.percent(35)) {
+            events.add(Event.whenIdle(new Action.Recover()));
+        }
+    }
+
+    /** A task that nobody requests is not called, so it could not wait. */
+    private void addTrouble(Action trouble) {
+        events.add(Event.whenIdle(trouble));
+        if (trouble instanceof Action.Outage outage) {
+            scenario.findStep(outage.method())
+                    .flatMap(Scenario::annotationOf)
+                    .ifPresent(annotation -> events.add(Event.whenIdle(new Action.RequestTask(annotation))));
+        }
+    }
+
+    private Action trouble() {
+        return dice.<Action>choice()
+                .add(12, () -> outage(method()))
+                .add(2, Action.StopOperator::new)
+                .add(1, Action.Pause::new)
+                .add(2, () -> new Action.DamagePod(Action.Damage.UNHEALTHY, dice.below(CHOICES)))
+                .addAny(3, scenario.disturbances(), Action.Disturb::new)
+                .roll();
+    }
+
+    /** A task that keeps failing has failed for good, so it only waits. */
+    private Action outage(Step method) {
+        return new Action.Outage(method.name(), method.role() == Role.TASK || dice.percent(60));
+    }
+
+    private Action change() {
+        int members = scenario.plan().has(Role.GUARD) ? 1 : 0;
+        return dice.<Action>choice()
+                .add(16, this::edit)
+                .addAny(9, scenario.mistakes(), Action.Mistake::new)
+                .add(2, Action.Revert::new)
+                .add(1, Action.Replace::new)
+                .add(1, Action.Recreate::new)
+                .add(5, () -> new Action.Restore(dice.percent(50)))
+                .add(1, () -> new Action.DeleteDependent(dice.below(CHOICES)))
+                .add(5 * members, () -> new Action.RequestDisruption(dice.percent(70), dice.below(CHOICES)))
+                .addAny(3, scenario.taskAnnotations(), Action.RequestTask::new)
+                .add(4, () -> new Action.DamagePod(dice.oneOf(List.of(Action.Damage.values())), dice.below(CHOICES)))
+                .add(2, Action.RestartOperator::new)
+                .roll();
+    }
+
+    private Action edit() {
+        int count = scenario.specs().size();
+        spec = (spec + 1 + dice.below(Math.max(1, count - 1))) % count;
+        return new Action.Edit(spec);
+    }
+
+    private void addInterruptions() {
+        do {
+            if (dice.percent(65)) {
+                addInterruptedCall(method());
+            } else {
+                Action action = dice.percent(70) ? new Action.Inject(dice.oneOf(FAULTS)) : concurrentWrite();
+                events.add(new Event(action, new Event.BeforeWrite(1 + dice.below(dice.percent(60) ? 3 : 10))));
+            }
+        } while (dice.percent(35));
+    }
+
+    private void addInterruptedCall(Step method) {
+        int nth = dice.percent(75) ? 1 : 2 + dice.below(3);
+        events.add(new Event(concurrentWrite(), new Event.DuringCall(method.name(), nth)));
+        if (dice.percent(55)) {
+            boolean waits = method.role() == Role.TASK || dice.percent(70);
+            events.add(new Event(new Action.FailCall(waits), new Event.DuringCall(method.name(), 1)));
+        }
+    }
+
+    private Action concurrentWrite() {
+        return dice.<Action>choice()
+                .add(5, Action.Revert::new)
+                .add(3, this::edit)
+                .add(3, Action.Stamp::new)
+                .addAny(1, scenario.mistakes(), Action.Mistake::new)
+                .addAny(1, scenario.taskAnnotations(), Action.RequestTask::new)
+                .roll();
+    }
+
+    private Step method() {
+        return dice.percent(70) ? focus : anyMethod();
+    }
+
+    /** Prefers the methods that talk to other systems. */
+    private Step anyMethod() {
+        Dice.Choice<Step> choice = dice.choice();
+        for (Step step : scenario.plan().steps()) {
+            int weight = switch (step.role()) {
+                case GUARD -> 12;
+                case TASK -> 8;
+                case OBSERVED -> 6;
+                case EXTERNAL -> 3;
+                case JOIN -> 2;
+                default -> 1;
+            };
+            choice.add(weight, () -> step);
+        }
+        return choice.roll();
+    }
+}

@@ -1,0 +1,174 @@
+package io.davit.test.lifecycle;
+
+import io.davit.operator.plan.Role;
+import io.davit.test.ending.ExpectedEnding;
+import io.davit.test.lifecycle.Violation.Promise;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** One run of a lifecycle: its events happen, the faults stop, the resource must converge, and then it is deleted. */
+final class LifecycleRun implements AutoCloseable {
+
+    private final Scenario scenario;
+    private final Lifecycle lifecycle;
+    private final Journal journal;
+    private final List<String> trace;
+    private final Interruptions interruptions;
+    private final Installation installation;
+    private final Owner owner;
+    private final Surroundings surroundings;
+
+    /** Present if the resource was at rest until the current mistake, and has not been touched since. */
+    private volatile Optional<RejectedEditCheck> rejectedEditCheck = Optional.empty();
+
+    /** @param trace receives a line for each event that happens */
+    LifecycleRun(Testbed testbed, Scenario scenario, Lifecycle lifecycle, Journal journal, List<String> trace) {
+        this.scenario = scenario;
+        this.lifecycle = lifecycle;
+        this.journal = journal;
+        this.trace = trace;
+        this.interruptions = new Interruptions(scenario, journal, trace, this::perform);
+        this.installation = new Installation(testbed, scenario, journal, interruptions);
+        this.owner = new Owner(scenario, installation, journal, lifecycle.firstSpec());
+        this.surroundings = new Surroundings(scenario, installation, journal, owner, interruptions);
+    }
+
+    /** Lets the events happen. */
+    void play() {
+        List<Event> events = lifecycle.events();
+        interruptions.schedule(interruptionsFrom(0));
+        trace.add(owner.create());
+        settle();
+        for (int index = 0; index < events.size(); index++) {
+            Action action = events.get(index).action();
+            if (events.get(index).interrupts()) {
+                continue;
+            }
+            if (!(action instanceof Action.Wait)) {
+                interruptions.cancelPending();
+            }
+            if (!RejectedEditCheck.tolerates(action) && !surroundings.hasTrouble()) {
+                checkRejectedEdit();
+            }
+            // A crash between these and the operator's reaction loses records, which takes an administrator.
+            if (!(action instanceof Action.Replace || action instanceof Action.Recreate)) {
+                interruptions.schedule(interruptionsFrom(index + 1));
+            }
+            int line = trace.size();
+            perform(action).ifPresent(description -> trace.add(line, description));
+            settle();
+        }
+        interruptions.cancelPending();
+    }
+
+    private List<Event> interruptionsFrom(int index) {
+        return lifecycle.events().stream()
+                .skip(index)
+                .takeWhile(Event::interrupts)
+                .toList();
+    }
+
+    private Optional<String> perform(Action action) {
+        Optional<RejectedEditCheck> check = action instanceof Action.Mistake && installation.isAtRest()
+                ? Optional.of(new RejectedEditCheck(scenario.plan(), installation, journal))
+                : rejectedEditCheck.filter(any -> RejectedEditCheck.tolerates(action));
+        Optional<String> description = surroundings.perform(action);
+        if (description.isPresent()) {
+            rejectedEditCheck = check;
+        }
+        return description;
+    }
+
+    private void checkRejectedEdit() {
+        Optional<RejectedEditCheck> check = rejectedEditCheck.filter(any -> !surroundings.isDeleted());
+        rejectedEditCheck = Optional.empty();
+        check.ifPresent(RejectedEditCheck::run);
+    }
+
+    private void settle() {
+        installation.awaitIdle();
+        if (!surroundings.operatorActs()) {
+            return;
+        }
+        // A second lets a reconciliation run that was postponed after a conflict.
+        installation.require(Promise.TRUTHFUL_READY, this::findFalseReadiness, List.of(Duration.ofSeconds(1)));
+        if (installation.isAtRest()) {
+            surroundings.addInvariants();
+        }
+    }
+
+    private Optional<String> findFalseReadiness() {
+        if (!installation.isReady()) {
+            return Optional.empty();
+        }
+        return owner.isMistaken()
+                ? Optional.of("the resource stays ready with a mistake in its spec")
+                : installation
+                        .state()
+                        .awaitedPods()
+                        .filter(pod -> !pod.isReady())
+                        .findFirst()
+                        .map(pod -> "the resource stays ready while " + pod.id() + " is not");
+    }
+
+    /** Ends all faults, and returns the spec that the resource must reach. */
+    int heal() {
+        surroundings.perform(new Action.Recover()).ifPresent(trace::add);
+        if (!surroundings.isDeleted()) {
+            checkRejectedEdit();
+            owner.correctMistake().ifPresent(trace::add);
+            surroundings.withdrawObsoleteRequests().ifPresent(trace::add);
+        }
+        return owner.spec();
+    }
+
+    /** Requires that the resource converges, unless it is deleted, and that its deletion leaves no more than it should. */
+    void finish(ExpectedEnding state, ExpectedEnding leftovers) {
+        if (!surroundings.isDeleted()) {
+            installation.require(Promise.CONVERGES, () -> findDivergence(state));
+            if (installation.isReady()) {
+                journal.add(new Journal.Converged());
+                surroundings.addInvariants();
+            }
+            if (scenario.plan().needsFinalizer()) {
+                surroundings.delete();
+            }
+        }
+        if (surroundings.isDeleted()) {
+            installation.awaitDeletion();
+        }
+        if (scenario.plan().has(Role.CLEANUP)) {
+            installation.require(Promise.FINALIZES, () -> lines(leftovers.differences(installation.comparableFakes())));
+        }
+        surroundings.checkInvariants();
+    }
+
+    private Optional<String> findDivergence(ExpectedEnding expected) {
+        if (hasFailedTask()) {
+            return Optional.empty();
+        }
+        return installation.isAtRest()
+                ? lines(expected.differences(installation.comparableState()))
+                : Optional.of(installation.describeUnrest());
+    }
+
+    /** Crashes can use up the attempts of a task, whose outcome is then final. */
+    private boolean hasFailedTask() {
+        return installation.resource().stream()
+                .flatMap(StoredObject::conditions)
+                .anyMatch(each -> each.path("type").asText().endsWith("Succeeded")
+                        && each.path("status").asText().equals("False")
+                        && List.of("OperatorRestarted", "BackoffLimitExceeded", "DeadlineExceeded")
+                                .contains(each.path("reason").asText()));
+    }
+
+    private static Optional<String> lines(List<String> differences) {
+        return differences.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", differences));
+    }
+
+    @Override
+    public void close() {
+        installation.close();
+    }
+}

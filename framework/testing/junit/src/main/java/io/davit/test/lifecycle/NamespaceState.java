@@ -1,0 +1,89 @@
+package io.davit.test.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+
+/** The objects of a namespace at one moment, and the methods of the operator from which they stem. It is thread-safe. */
+final class NamespaceState {
+
+    private final OperatorPlan plan;
+    private final Map<String, StoredObject> objectsById = new ConcurrentSkipListMap<>();
+
+    NamespaceState(OperatorPlan plan) {
+        this.plan = plan;
+    }
+
+    void apply(Journal.Stored write) {
+        if (write.after() instanceof StoredObject object) {
+            objectsById.put(object.id(), object);
+        } else {
+            objectsById.remove(write.object().id());
+        }
+    }
+
+    Optional<StoredObject> find(String id) {
+        return Optional.ofNullable(objectsById.get(id));
+    }
+
+    Stream<StoredObject> all() {
+        return objectsById.values().stream();
+    }
+
+    Stream<StoredObject> all(Class<? extends HasMetadata> kind) {
+        return all().filter(object -> object.is(kind));
+    }
+
+    /** Returns the method that has returned an object. */
+    Optional<Step> methodOf(StoredObject object) {
+        JsonNode component = object.json().at("/metadata/labels").path(plan.name() + "/part");
+        return component.isMissingNode()
+                ? Optional.empty()
+                : plan.steps(Role.DESIRED)
+                        .filter(step -> step.desiredAnnotation().value().equals(component.asText())
+                                && step.kinds().stream().anyMatch(object::is))
+                        .findFirst();
+    }
+
+    /** Returns the method that has returned an object or one of its owners. */
+    Optional<Step> originOf(StoredObject object) {
+        return methodOf(object)
+                .or(() -> object.controllerId().flatMap(this::find).flatMap(this::originOf));
+    }
+
+    /** Returns the guarded method of which an object is a member. */
+    Optional<Step> groupOf(StoredObject object) {
+        return originOf(object)
+                .filter(step -> plan.guardsPodsOf(step)
+                        ? object.is(Pod.class)
+                        : plan.isGuarded(step) && step.kinds().stream().anyMatch(object::is));
+    }
+
+    Stream<StoredObject> members() {
+        return all().filter(object -> groupOf(object).isPresent());
+    }
+
+    /** Returns the pods that should run and for which the resource's Ready condition waits, by the standard rules. */
+    Stream<StoredObject> awaitedPods() {
+        return all(Pod.class)
+                .filter(pod -> !pod.isTerminating() && !pod.hasFinished())
+                .filter(pod -> originOf(pod)
+                        .filter(step -> step.desiredAnnotation().awaited()
+                                && !step.kinds().contains(Job.class)
+                                && plan.findReadinessStep(step).isEmpty())
+                        .isPresent());
+    }
+
+    /** Returns whether an object outlives the resource because its method says so. */
+    boolean isKept(StoredObject object) {
+        return methodOf(object).filter(step -> step.desiredAnnotation().keep()).isPresent();
+    }
+}

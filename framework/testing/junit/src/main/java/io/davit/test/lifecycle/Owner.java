@@ -1,0 +1,116 @@
+package io.davit.test.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Edits the resource as its owner does. It is thread-safe. */
+final class Owner {
+
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    /** A valid spec, or that spec with a mistake. */
+    private record Version(int spec, @Nullable ObjectNode mistake) {}
+
+    private final Scenario scenario;
+    private final Installation installation;
+    private final Journal journal;
+    private Version current;
+    private Version previous;
+
+    Owner(Scenario scenario, Installation installation, Journal journal, int firstSpec) {
+        this.scenario = scenario;
+        this.installation = installation;
+        this.journal = journal;
+        this.current = new Version(firstSpec, null);
+        this.previous = current;
+    }
+
+    synchronized int spec() {
+        return current.spec();
+    }
+
+    synchronized boolean isMistaken() {
+        return current.mistake() != null;
+    }
+
+    synchronized String create() {
+        announce(current);
+        installation.create(manifestOf(current));
+        return "the owner creates the resource with " + manifestOf(current).path("spec");
+    }
+
+    synchronized Optional<String> edit(int spec) {
+        return change(new Version(spec, null), "applies");
+    }
+
+    synchronized Optional<String> makeMistake(ObjectNode patch) {
+        return scenario.mistakes().contains(patch)
+                ? change(new Version(current.spec(), patch), "applies by mistake")
+                : Optional.empty();
+    }
+
+    synchronized Optional<String> revert() {
+        return change(previous, "reverts to");
+    }
+
+    synchronized Optional<String> correctMistake() {
+        return change(new Version(current.spec(), null), "reverts to");
+    }
+
+    synchronized String replace() {
+        journal.add(new Journal.RecordLost());
+        installation.request(new StoredObject(manifestOf(current))).update();
+        return "the owner runs kubectl replace";
+    }
+
+    private Optional<String> change(Version next, String verb) {
+        if (next.equals(current)) {
+            return Optional.empty();
+        }
+        JsonNode spec = manifestOf(next).path("spec");
+        ArrayNode patch = MAPPER.createArrayNode();
+        patch.addObject().put("op", "add").put("path", "/spec").set("value", spec);
+        announce(next);
+        try {
+            installation.resourceClient().patch(PatchContext.of(PatchType.JSON), patch.toString());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() / 100 != 4) {
+                throw e;
+            }
+            announce(current); // the schema does not permit this change
+            return Optional.empty();
+        }
+        previous = current;
+        current = next;
+        return Optional.of("the owner " + verb + " " + spec);
+    }
+
+    private void announce(Version version) {
+        installation.announce(new Journal.Editing(version.spec(), version.mistake() != null));
+    }
+
+    private ObjectNode manifestOf(Version version) {
+        ObjectNode manifest = scenario.specs().get(version.spec()).deepCopy();
+        if (version.mistake() != null) {
+            merge(manifest, version.mistake());
+        }
+        return manifest;
+    }
+
+    private static void merge(ObjectNode target, ObjectNode patch) {
+        patch.forEachEntry((name, value) -> {
+            if (target.get(name) instanceof ObjectNode inner && value instanceof ObjectNode fields) {
+                merge(inner, fields);
+            } else {
+                target.set(name, value);
+            }
+        });
+    }
+}

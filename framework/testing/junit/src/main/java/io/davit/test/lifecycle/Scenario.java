@@ -1,0 +1,51 @@
+package io.davit.test.lifecycle;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An operator, and what can happen to its resource.
+ *
+ * @param given the objects that exist before the resource
+ * @param specs valid manifests of one resource
+ * @param mistakes merge patches, each of which keeps any of those manifests from becoming ready
+ * @param ignored the kinds, the fields of fakes and the paths that may differ from a fresh installation
+ */
+public record Scenario(
+        OperatorPlan plan,
+        List<ObjectNode> given,
+        List<ObjectNode> specs,
+        List<ObjectNode> mistakes,
+        List<Disturbance> disturbances,
+        List<String> ignored) {
+
+    /** Trouble in a system outside the cluster, which lasts until it is ended. */
+    public record Disturbance(String description, Runnable begin, Runnable end) {}
+
+    boolean hasReadyCondition() {
+        return plan.writesStandardConditions();
+    }
+
+    Optional<Step> findStep(String method) {
+        return plan.steps().stream().filter(step -> step.name().equals(method)).findFirst();
+    }
+
+    /** Returns the annotations that request a run of a task. */
+    List<String> taskAnnotations() {
+        return plan.steps().stream()
+                .flatMap(step -> annotationOf(step).stream())
+                .toList();
+    }
+
+    /** Returns the annotation that requests a run of a method, if it is such a task. */
+    static Optional<String> annotationOf(Step method) {
+        return Optional.of(method)
+                .filter(step -> step.role() == Role.TASK)
+                .map(task -> task.taskAnnotation().on())
+                .filter(source -> source.contains("/"));
+    }
+}

@@ -1,0 +1,105 @@
+package io.davit.test.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** One version of an object, as the API server has stored it. */
+record StoredObject(JsonNode json) {
+
+    String apiVersion() {
+        return json.path("apiVersion").asText();
+    }
+
+    String kind() {
+        return json.path("kind").asText();
+    }
+
+    boolean is(Class<? extends HasMetadata> kind) {
+        return kind().equals(HasMetadata.getKind(kind));
+    }
+
+    String name() {
+        return json.at("/metadata/name").asText();
+    }
+
+    /** Returns the kind and the name, such as {@code Pod main-0}. */
+    String id() {
+        return kind() + " " + name();
+    }
+
+    String uid() {
+        return json.at("/metadata/uid").asText();
+    }
+
+    long generation() {
+        return json.at("/metadata/generation").asLong();
+    }
+
+    JsonNode annotations() {
+        return json.at("/metadata/annotations");
+    }
+
+    boolean isTerminating() {
+        return json.path("metadata").has("deletionTimestamp");
+    }
+
+    /** Returns the {@link #id} of the controlling owner. */
+    Optional<String> controllerId() {
+        return json.at("/metadata/ownerReferences")
+                .valueStream()
+                .filter(owner -> owner.path("controller").asBoolean())
+                .map(owner ->
+                        owner.path("kind").asText() + " " + owner.path("name").asText())
+                .findFirst();
+    }
+
+    Stream<JsonNode> conditions() {
+        return json.at("/status/conditions").valueStream();
+    }
+
+    /** Returns whether a pod, a workload or a custom resource reports that its current generation is ready. */
+    boolean isReady() {
+        JsonNode status = json.path("status");
+        boolean observed = status.path("observedGeneration").asLong() == generation();
+        return !isTerminating()
+                && switch (kind()) {
+                    case "Pod" -> hasReadyCondition() && !hasFinished();
+                    case "Deployment", "StatefulSet" ->
+                        observed && areAll(json.at("/spec/replicas"), "replicas", "updatedReplicas", "readyReplicas");
+                    case "DaemonSet" ->
+                        observed
+                                && areAll(
+                                        status.path("desiredNumberScheduled"), "updatedNumberScheduled", "numberReady");
+                    default -> observed && hasReadyCondition();
+                };
+    }
+
+    /** Returns whether a pod has ended for good. */
+    boolean hasFinished() {
+        return List.of("Succeeded", "Failed").contains(json.at("/status/phase").asText());
+    }
+
+    /** Returns the images of a pod. */
+    List<String> images() {
+        return json.at("/spec/containers").findValuesAsText("image");
+    }
+
+    /** Returns the names of the PVCs that a pod mounts. */
+    List<String> claimNames() {
+        return json.at("/spec/volumes").findValuesAsText("claimName");
+    }
+
+    private boolean hasReadyCondition() {
+        return conditions()
+                .anyMatch(each -> each.path("type").asText().equals("Ready")
+                        && each.path("status").asText().equals("True"));
+    }
+
+    private boolean areAll(JsonNode desired, String... counts) {
+        return Stream.of(counts)
+                .allMatch(count -> json.path("status").path(count).asInt() == desired.asInt());
+    }
+}

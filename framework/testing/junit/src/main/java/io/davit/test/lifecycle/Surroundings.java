@@ -1,0 +1,364 @@
+package io.davit.test.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.plan.Step;
+import io.davit.test.lifecycle.Violation.Promise;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out {@link Action}s. Those that may interrupt the operator are called on its threads, and never wait for it. */
+final class Surroundings {
+
+    private static final String UNHEALTHY_AFTER = "simulated.davit.io/unhealthy-after";
+    private static final String PAUSED = "davit.io/paused";
+    private static final String RESTART = "davit.io/restart";
+    private static final String REPLACE = "davit.io/replace";
+    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+
+    private static final String EVICTED_STATUS = """
+            {"status": {"phase": "Failed", "reason": "Evicted", "conditions": [{"type": "Ready", "status": "False"}]}}""";
+
+    private final Scenario scenario;
+    private final Installation installation;
+    private final NamespaceState state;
+    private final Journal journal;
+    private final Owner owner;
+    private final Interruptions interruptions;
+
+    /** What ends each trouble that lasts. */
+    private final Map<Object, Runnable> remedies = new LinkedHashMap<>();
+
+    private final AtomicInteger requestCount = new AtomicInteger();
+    private String lastDamagedPod = "";
+    private boolean operatorRuns = true;
+
+    Surroundings(
+            Scenario scenario, Installation installation, Journal journal, Owner owner, Interruptions interruptions) {
+        this.scenario = scenario;
+        this.installation = installation;
+        this.state = installation.state();
+        this.journal = journal;
+        this.owner = owner;
+        this.interruptions = interruptions;
+    }
+
+    /** Returns whether the operator can be expected to reconcile. */
+    boolean operatorActs() {
+        return operatorRuns
+                && installation
+                        .resource()
+                        .filter(it -> !it.annotations().has(PAUSED))
+                        .isPresent();
+    }
+
+    /** Returns whether something lasts that {@link Action.Recover} would end. */
+    boolean hasTrouble() {
+        return !remedies.isEmpty();
+    }
+
+    boolean isDeleted() {
+        return installation
+                .resource()
+                .filter(resource -> !resource.isTerminating())
+                .isEmpty();
+    }
+
+    /** Returns what has happened, or empty if the action is impossible now. */
+    Optional<String> perform(Action action) {
+        if (isDeleted() && !(action instanceof Action.Recover || action instanceof Action.Wait)) {
+            return Optional.empty();
+        }
+        return switch (action) {
+            case Action.Edit(int spec) -> owner.edit(spec);
+            case Action.Mistake(ObjectNode patch) -> owner.makeMistake(patch);
+            case Action.Revert() -> owner.revert();
+            // What is dropped while the operator cannot repair it takes an administrator.
+            case Action.Replace() -> hasTrouble() ? Optional.empty() : Optional.of(owner.replace());
+            case Action.Delete() -> Optional.of(delete());
+            case Action.Recreate() -> recreate();
+            case Action.Restore(boolean withStatus) -> Optional.of(restore(withStatus));
+            case Action.Stamp() -> annotate("another controller", "example.com/stamp", nextRequest());
+            case Action.DeleteDependent(int choice) -> deleteDependent(choice);
+            case Action.RequestDisruption(boolean replace, int choice) -> requestDisruption(replace, choice);
+            case Action.RequestTask(String annotation) -> annotate("an administrator", annotation, nextRequest());
+            case Action.Pause() -> {
+                remedies.put(action, () -> patch(installation.resourceClient(), PAUSED, null));
+                yield annotate("an administrator", PAUSED, "true");
+            }
+            case Action.DamagePod(Action.Damage damage, int choice) -> damagePod(damage, choice);
+            case Action.Outage outage -> scenario.findStep(outage.method()).map(method -> begin(outage));
+            case Action.Disturb(Scenario.Disturbance disturbance) -> disturb(disturbance);
+            case Action.StopOperator() -> {
+                remedies.put(action, () -> setOperatorRuns(true));
+                setOperatorRuns(false);
+                yield Optional.of("the operator stops");
+            }
+            case Action.RestartOperator() -> {
+                setOperatorRuns(false);
+                setOperatorRuns(true);
+                yield Optional.of("the operator restarts");
+            }
+            case Action.Recover() -> recover();
+            case Action.Wait(Duration time) -> {
+                installation.advanceClock(time);
+                installation.proceed();
+                yield Optional.of(time.toMinutes() > 0 ? time.toMinutes() + " minutes pass" : "some seconds pass");
+            }
+            case Action.FailCall ignored -> Optional.empty(); // Interruptions carries these out
+            case Action.Inject ignored -> Optional.empty();
+        };
+    }
+
+    String delete() {
+        checkInvariants();
+        installation.sandbox().clearInvariants();
+        installation.resourceClient().delete();
+        return "the owner deletes the resource";
+    }
+
+    void addInvariants() {
+        asViolation(installation.sandbox()::addInvariants);
+    }
+
+    void checkInvariants() {
+        asViolation(installation.sandbox()::checkInvariants);
+    }
+
+    private static void asViolation(Runnable assertion) {
+        try {
+            assertion.run();
+        } catch (AssertionError e) {
+            throw new Violation(Promise.INVARIANTS, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The volumes that remain are those of the current spec only if no procedure is in progress. */
+    private Optional<String> recreate() {
+        if (hasTrouble() || !installation.isAtRest()) {
+            return Optional.empty();
+        }
+        String deletion = delete();
+        installation.awaitDeletion();
+        journal.add(new Journal.RecordLost());
+        return Optional.of(deletion + ", and then " + owner.create());
+    }
+
+    private String restore(boolean withStatus) {
+        boolean ran = operatorRuns;
+        setOperatorRuns(false);
+        StoredObject saved = installation.resource().orElseThrow();
+        journal.add(new Journal.RecordLost());
+        journal.add(new Journal.Deleting(saved.uid()));
+        installation.resourceClient().patch(MERGE, "{\"metadata\": {\"finalizers\": null}}");
+        installation
+                .resourceClient()
+                .withPropagationPolicy(DeletionPropagation.ORPHAN)
+                .delete();
+        installation.require(
+                Promise.FINALIZES, () -> installation.resource().map(it -> "its dependents are not orphaned"));
+        ObjectNode copy = saved.json().deepCopy();
+        copy.withObjectProperty("metadata").retain("name", "labels", "annotations", "finalizers");
+        JsonNode status = copy.remove("status");
+        installation.create(copy);
+        if (withStatus && status != null) {
+            installation.resourceClient().subresource("status").patch(MERGE, "{\"status\": " + status + "}");
+        }
+        setOperatorRuns(ran);
+        return "the resource is restored from a backup " + (withStatus ? "with" : "without") + " its status";
+    }
+
+    private Optional<String> deleteDependent(int choice) {
+        Stream<StoredObject> dependents = state.all()
+                .filter(it -> it.is(ConfigMap.class) || it.is(Service.class) || it.is(PodDisruptionBudget.class))
+                .filter(it -> state.methodOf(it).isPresent());
+        return choose(dependents, choice).map(dependent -> {
+            deleteObject(dependent);
+            return "someone deletes " + dependent.id();
+        });
+    }
+
+    private Optional<String> requestDisruption(boolean replace, int choice) {
+
+        Stream<StoredObject> members = state.members().filter(member -> !replace || member.is(Pod.class));
+        return choose(members, choice).flatMap(member -> {
+            String annotation = replace ? REPLACE : RESTART;
+            if (replace) {
+                journal.add(new Journal.ReplacementRequested(member.id()));
+            }
+            return annotate("an administrator", annotation, member.name());
+        });
+    }
+
+    /** Removes the requests for members that a scale-down has removed first, as the operator asks the administrator to. */
+    Optional<String> withdrawObsoleteRequests() {
+        BooleanSupplier asked = () ->
+                installation.problems().stream().anyMatch(it -> it.reason().equals("UnknownMember"));
+        Optional<String> description = Optional.empty();
+        for (String request : List.of(RESTART, REPLACE)) {
+            installation.advanceUntil(() -> installation.isReady() || asked.getAsBoolean());
+            JsonNode name = installation.resource().orElseThrow().annotations().path(request);
+            if (name.isTextual()
+                    && state.members().noneMatch(member -> member.name().equals(name.asText()))) {
+                patch(installation.resourceClient(), request, null);
+                description = Optional.of("the administrator withdraws the request for " + name.asText());
+            }
+        }
+        return description;
+    }
+
+    /** One pod fails at a time, as replicated systems assume. */
+    private Optional<String> damagePod(Action.Damage damage, int choice) {
+        if (damage == Action.Damage.UNHEALTHY) {
+            // The probes of a young pod would fail only later, when the operator may be restarting another one.
+            installation.advanceClock(Duration.ofMinutes(1));
+        }
+        boolean recovered = lastDamagedPod.isEmpty()
+                || installation.isReady()
+                || state.find(lastDamagedPod).filter(StoredObject::isReady).isPresent();
+        Stream<StoredObject> pods = state.all(Pod.class)
+                .filter(pod -> recovered && pod.isReady() && canSuffer(pod, damage))
+                .filter(pod -> state.all(Pod.class)
+                        .filter(other ->
+                                !other.hasFinished() && state.originOf(other).equals(state.originOf(pod)))
+                        .allMatch(StoredObject::isReady));
+        return choose(pods, choice).map(pod -> {
+            lastDamagedPod = pod.id();
+            journal.add(new Journal.Deleting(pod.uid()));
+            return inflict(damage, pod);
+        });
+    }
+
+    private boolean canSuffer(StoredObject pod, Action.Damage damage) {
+        Step origin = state.originOf(pod).orElse(null);
+        if (origin == null || origin.kinds().contains(Job.class)) {
+            return false;
+        }
+        return switch (damage) {
+            case DELETED -> true;
+            case EVICTED_BY_KUBELET ->
+                state.methodOf(pod).isEmpty()
+                        || scenario.plan().isGuarded(origin)
+                        || origin.desiredAnnotation().recreate();
+            case UNHEALTHY -> pod.json().at("/spec/containers/0").has("readinessProbe");
+            case VOLUME_LOST ->
+                state.groupOf(pod).isPresent() && !pod.claimNames().isEmpty();
+        };
+    }
+
+    private String inflict(Action.Damage damage, StoredObject pod) {
+        return switch (damage) {
+            case DELETED -> {
+                deleteObject(pod);
+                yield "a drain deletes " + pod.id();
+            }
+            case EVICTED_BY_KUBELET -> {
+                installation.clientOf(pod).subresource("status").patch(MERGE, EVICTED_STATUS);
+                yield "the kubelet evicts " + pod.id();
+            }
+            case UNHEALTHY -> {
+                patch(installation.clientOf(pod), UNHEALTHY_AFTER, "1s");
+                remedies.put(pod.id(), () -> patch(installation.clientOf(pod), UNHEALTHY_AFTER, null));
+                yield pod.id() + " fails its probes from now on";
+            }
+            case VOLUME_LOST -> {
+                pod.claimNames()
+                        .forEach(name ->
+                                state.find("PersistentVolumeClaim " + name).ifPresent(this::deleteObject));
+                journal.add(new Journal.VolumeLost(pod.id()));
+                deleteObject(pod);
+                yield pod.id() + " loses its volume";
+            }
+        };
+    }
+
+    private String begin(Action.Outage outage) {
+        interruptions.begin(outage);
+        remedies.put(outage, () -> interruptions.endOutage(outage.method()));
+        return outage.method() + (outage.waits() ? " throws Waiting" : " fails") + " from now on";
+    }
+
+    private Optional<String> disturb(Scenario.Disturbance disturbance) {
+        if (remedies.putIfAbsent(disturbance, disturbance.end()) != null) {
+            return Optional.empty();
+        }
+        disturbance.begin().run();
+        return Optional.of(disturbance.description());
+    }
+
+    private Optional<String> recover() {
+        if (remedies.isEmpty()) {
+            return Optional.empty();
+        }
+        remedies.values().forEach(Runnable::run);
+        remedies.clear();
+        return Optional.of("the trouble ends");
+    }
+
+    private void setOperatorRuns(boolean runs) {
+        if (runs && !operatorRuns) {
+            journal.add(new Journal.OperatorRuns(true));
+            installation.sandbox().startOperator();
+        } else if (!runs && operatorRuns) {
+            installation.sandbox().stopOperator();
+            journal.add(new Journal.OperatorRuns(false));
+        }
+        operatorRuns = runs;
+    }
+
+    private void deleteObject(StoredObject object) {
+        journal.add(new Journal.Deleting(object.uid()));
+        installation.clientOf(object).delete();
+    }
+
+    private Optional<String> annotate(String who, String annotation, String value) {
+        patch(installation.resourceClient(), annotation, value);
+        return Optional.of(who + " sets " + annotation + "=" + value);
+    }
+
+    /** Sets or removes an annotation, unless the object is gone. */
+    private static void patch(Resource<GenericKubernetesResource> object, String annotation, @Nullable String value) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.withObject("/metadata/annotations").put(annotation, value);
+        try {
+            object.patch(MERGE, patch.toString());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+
+    private String nextRequest() {
+        return Integer.toString(requestCount.incrementAndGet());
+    }
+
+    /** Sorts by method, so that a generated name does not decide. */
+    private Optional<StoredObject> choose(Stream<StoredObject> objects, int choice) {
+        List<StoredObject> all = objects.sorted(Comparator.comparing(
+                        it -> state.originOf(it).map(Step::name).orElse("")))
+                .toList();
+        return all.isEmpty() ? Optional.empty() : Optional.of(all.get(choice % all.size()));
+    }
+}

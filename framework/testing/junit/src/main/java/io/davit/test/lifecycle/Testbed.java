@@ -1,0 +1,77 @@
+package io.davit.test.lifecycle;
+
+import io.davit.operator.runtime.status.Problem;
+import io.davit.storage.Store;
+import io.davit.test.ending.Ending;
+import io.davit.test.fault.Fault;
+import io.davit.test.fault.Write;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Duration;
+import java.util.List;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the application in a cluster whose clock stands still unless it is advanced. */
+public interface Testbed {
+
+    /** Starts a process of the application in a new namespace, and resets the fakes. One is open at a time. */
+    Sandbox open(Interceptor interceptor);
+
+    /** Surrounds what the operator does, on the operator's threads. */
+    interface Interceptor {
+
+        /** Called before a write or an external call. Returns the fault to inject at it. */
+        @Nullable
+        Fault beforeWrite(Write write);
+
+        /** Makes a call of one of the operator's methods. */
+        @Nullable
+        Object call(MethodInvocation invocation) throws Throwable;
+    }
+
+    /** A namespace with its own operator. Closing it discards both. */
+    interface Sandbox extends AutoCloseable {
+
+        String namespace();
+
+        /** Returns an administrator's client for a kind in the namespace. */
+        NonNamespaceOperation<
+                        GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
+                resources(String apiVersion, String kind);
+
+        /** Returns the API server's store, whose watches report each write before its response is sent. */
+        Store store();
+
+        void advanceClock(Duration by);
+
+        /** Returns whether the controllers are idle, and so is the operator unless it is stopped. */
+        boolean isIdle();
+
+        /** Returns whether the operator runs and has seen every change. This costs a request per watch. */
+        boolean cachesMatchServer();
+
+        void stopOperator();
+
+        void startOperator();
+
+        /** Returns why the last reconciliation of a resource left it unready. */
+        List<Problem> problemsOf(String apiVersion, String kind, String name);
+
+        /** Returns the state of the beans that stand in for external systems. */
+        Ending fakes();
+
+        /** Makes the author's invariants apply from now on, unless they already do. */
+        void addInvariants();
+
+        /** @throws AssertionError if an invariant was violated, or a request of the operator was denied */
+        void checkInvariants();
+
+        void clearInvariants();
+
+        @Override
+        void close();
+    }
+}

@@ -1,0 +1,35 @@
+package io.davit.test.lifecycle;
+
+/** A promise that the operator has broken in a lifecycle. */
+final class Violation extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    /** What is checked. */
+    enum Promise {
+        INSTALLS("A fresh installation becomes ready"),
+        KEEPS_DATA("No PVC, Secret or external resource is deleted unless the spec or a begun removal asks for it"),
+        KEEPS_MEMBERS("No removal of a member begins unless the spec or an administrator asks for it"),
+        ONE_MEMBER_DOWN("The operator never takes a second member down"),
+        SPARES_TASKS("No ready member is disrupted while a task is under way"),
+        TRUTHFUL_READY("Ready is never true falsely"),
+        JOINS_AGAIN("A member that returns on a new volume joins again"),
+        INVARIANTS("The invariants hold, and no request is denied"),
+        REPAIRS("A rejected edit stops no repair and no failover"),
+        CONVERGES("When the faults stop, the resource reaches the state of a fresh installation"),
+        FINALIZES("A deleted resource disappears, and leaves behind only what a fresh installation does");
+
+        final String sentence;
+
+        Promise(String sentence) {
+            this.sentence = sentence;
+        }
+    }
+
+    final Promise promise;
+
+    Violation(Promise promise, String detail) {
+        super("Violated: " + promise.sentence + ".\n  " + detail.replace("\n", "\n  "));
+        this.promise = promise;
+    }
+}
