@@ -1,0 +1,248 @@
+package io.davit.test.controllers.generated;
+
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Shape.Cardinality;
+import io.davit.test.controllers.generated.Method.Parameter;
+import io.davit.test.lifecycle.Dice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * Derives an operator from a seed: a random graph of methods, of which up to three have a guard. It avoids only the
+ * designs that cannot converge under any runtime, such as a guard that waits for its own members to be ready.
+ */
+final class BlueprintGenerator {
+
+    private final Dice dice;
+    private final List<Method> methods = new ArrayList<>();
+
+    private BlueprintGenerator(long seed) {
+        this.dice = new Dice(~seed); // not the numbers of the lifecycle with this seed
+    }
+
+    static Blueprint generate(long seed) {
+        return new BlueprintGenerator(seed).generate();
+    }
+
+    private Blueprint generate() {
+        List<Form> forms = new ArrayList<>();
+        for (int count = 3 + dice.below(4); count > 0; count--) {
+            forms.add(nextForm(forms));
+        }
+        for (int tiers = dice.oneOf(List.of(0, 1, 1, 1, 1, 2, 2, 2, 2, 3)); tiers > 0; tiers--) {
+            Form guarded = dice.oneOf(List.of(
+                    Form.STATEFUL_SET, Form.STATEFUL_SET, Form.STATEFUL_SET, Form.PODS, Form.PODS, Form.DEPLOYMENTS));
+            forms.add(dice.below(forms.size() + 1), guarded);
+        }
+        forms.forEach(this::addProducer);
+        for (Method method : List.copyOf(methods)) {
+            addCompanions(method);
+        }
+        addOptional(40, Form.STATUS, inputs(Form.STATUS, producers()));
+        addOptional(15, Form.CONDITION, inputs(Form.CONDITION, producers()));
+        addOptional(20, Form.CHECK, List.of());
+        addOptional(15, Form.DEFAULTS, List.of());
+        int replicas = dice.percent(25) ? 3 : 2;
+        if (dice.percent(30)) {
+            addOptionalChain();
+        }
+        boolean needsConditions =
+                methods.stream().anyMatch(it -> it.form() == Form.TASK || it.form() == Form.CONDITION);
+        String attribute = dice.<String>choice()
+                .add(8, () -> "")
+                .add(1, () -> "orderedTeardown = true")
+                .add(needsConditions ? 0 : 2, () -> "standardConditions = false")
+                .roll();
+        return new Blueprint(attribute, List.copyOf(methods), replicas);
+    }
+
+    /** Adds methods that each take the previous one as an {@code Optional}, so that a failure can pass for an absence. */
+    private void addOptionalChain() {
+        List<Parameter> parameters = List.of();
+        for (Form form : List.of(
+                Form.OBSERVATION,
+                dice.oneOf(List.of(Form.REFERENCE, Form.REFERENCE, Form.OPTIONAL_REFERENCE, Form.OPTIONAL_SECRET)),
+                dice.oneOf(List.of(Form.OPTIONAL_SECRET, Form.MIXED)))) {
+            String name = nextName(form);
+            methods.add(new Method(name, form, attributes(form, name), "", parameters));
+            parameters = List.of(new Parameter("Optional<" + form.type + ">", name));
+        }
+    }
+
+    private Form nextForm(List<Form> earlier) {
+        Dice.Choice<Form> choice = dice.choice();
+        for (Form form : Form.values()) {
+            boolean possible = form != Form.PARTIAL || earlier.contains(Form.REFERENCE);
+            boolean follows =
+                    !earlier.isEmpty() && typicalConsumers(earlier.getLast()).contains(form);
+            choice.add(possible ? form.weight * (follows ? 5 : 1) : 0, () -> form);
+        }
+        return choice.roll();
+    }
+
+    private static Set<Form> typicalConsumers(Form source) {
+        return switch (source.role) {
+            case OBSERVED -> Set.of(Form.REFERENCE, Form.DECISION, Form.ACTION);
+            case RELATED -> Set.of(Form.OPTIONAL_SECRET, Form.MIXED, Form.PARTIAL, Form.DERIVED);
+            default -> Set.of();
+        };
+    }
+
+    private void addProducer(Form form) {
+        String name = nextName(form);
+        List<Parameter> parameters = new ArrayList<>();
+        List<Method> sources = new ArrayList<>(producers());
+        if (form.role == Role.DERIVED) {
+            sources.removeIf(source -> source.form().role == Role.OBSERVED);
+        } else if (form == Form.PARTIAL) {
+            Method reference = sources.stream()
+                    .filter(it -> it.form() == Form.REFERENCE)
+                    .findFirst()
+                    .orElseThrow();
+            sources.remove(reference);
+            parameters.add(new Parameter("Secret", reference.name()));
+        }
+        parameters.addAll(inputs(form, sources));
+        if (form == Form.PASSWORD || form == Form.ACCOUNT || (form == Form.DECISION && dice.percent(50))) {
+            parameters.add(new Parameter("Optional<" + form.type + ">", name));
+        }
+        if (form == Form.ACCOUNT) {
+            parameters.add(new Parameter("ExternalIdentity", "identity"));
+        } else if (form == Form.DECISION && dice.percent(20)) {
+            parameters.add(new Parameter("Progress<String>", "progress"));
+        } else if (form == Form.TASK && dice.percent(20)) {
+            parameters.add(new Parameter("TaskContext<Void>", "context"));
+        }
+        if (dice.percent(10)) {
+            parameters.add(dice.percent(50) ? new Parameter("Now", "now") : new Parameter("Events", "events"));
+        }
+        methods.add(new Method(name, form, attributes(form, name), "", parameters));
+    }
+
+    private List<String> attributes(Form form, String name) {
+        return switch (form) {
+            case JOB -> List.of("once = true");
+            case POD -> List.of("recreate = true");
+            case PARTIAL -> List.of("partial = true");
+            case MIXED -> List.of("kinds = {ConfigMap.class, Secret.class}");
+            case DEPLOYMENT -> sometimes(25, "awaited = false");
+            case CLAIMS, OPTIONAL_SECRET -> sometimes(15, "keep = true");
+            case STATEFUL_SET -> sometimes(20, "recreate = true");
+            case REFERENCE, OPTIONAL_REFERENCE -> sometimes(15, "required = true");
+            case ACCOUNT -> sometimes(50, "verifies = true");
+            case DECISION, ACTION -> List.of("keep = true");
+            case TASK ->
+                dice.oneOf(List.of(
+                        List.of(),
+                        List.of("on = \"spec.version\""),
+                        List.of("on = \"spec.version\""),
+                        List.of("on = \"example.com/" + name + '"')));
+            default -> List.of();
+        };
+    }
+
+    private List<String> sometimes(int chance, String attribute) {
+        return dice.percent(chance) ? List.of(attribute) : List.of();
+    }
+
+    /** Prefers the latest methods, so that chains are common. */
+    private List<Parameter> inputs(Form consumer, List<Method> sources) {
+        List<Parameter> inputs = new ArrayList<>();
+        int chance = 80;
+        for (Method source : sources.reversed()) {
+            if (dice.percent(consumer.isGuarded() && source.form().isGuarded() ? 75 : chance)) {
+                inputs.addFirst(new Parameter(declaration(consumer, source), source.name()));
+            }
+            chance = Math.max(15, chance * 3 / 5);
+        }
+        return inputs;
+    }
+
+    private String declaration(Form consumer, Method source) {
+        Form form = source.form();
+        String type = form.resultType();
+        if (form == Form.TASK && dice.percent(10)) {
+            return "TaskState<Void>";
+        }
+        boolean mustBeOptional = form.cardinality == Cardinality.OPTIONAL
+                || (form == Form.OBSERVATION && (consumer.role == Role.DESIRED || consumer.role == Role.PARTIAL));
+        int optionalChance = consumer.role == Role.RELATED || consumer == Form.OPTIONAL_SECRET ? 75 : 25;
+        String declaration = form.cardinality == Cardinality.LIST
+                ? "List<" + type + ">"
+                : mustBeOptional || dice.percent(optionalChance) ? "Optional<" + type + ">" : type;
+        // A selection has the pods of later methods too, so only what nothing waits for may wait for it.
+        boolean mayWait = form.runsPods() || (form.isSelection() && consumer.role == Role.REPORTED);
+        String gate = mayWait && !consumer.role.takesMember() && dice.percent(50) ? "@Ready " : "";
+        if (!declaration.startsWith("Optional") && dice.percent(10)) {
+            return gate + "Outcome<" + declaration + ">";
+        }
+        if (!gate.isEmpty()) {
+            return gate + declaration;
+        }
+        boolean restarts =
+                consumer.runsPods() && consumer != Form.POD && (type.equals("Secret") || type.equals("ConfigMap"));
+        return restarts && dice.percent(40) ? "@RestartOnChange " + declaration : declaration;
+    }
+
+    private void addCompanions(Method method) {
+        Form form = method.form();
+        if (form.isGuarded()) {
+            addMemberMethod(Form.GUARD, method);
+            if (dice.percent(50)) {
+                addMemberMethod(Form.JOIN, method);
+            }
+        }
+        if (form == Form.STATEFUL_SET && dice.percent(30)) {
+            methods.add(new Method(method.name() + "budget", Form.BUDGET, List.of(), "", List.of()));
+        }
+        if (form == Form.ACCOUNT) {
+            List<Parameter> parameters = List.of(
+                    new Parameter("ExternalIdentity", "identity"), new Parameter("Optional<String>", method.name()));
+            methods.add(new Method(nextName(Form.CLEANUP), Form.CLEANUP, List.of(), method.name(), parameters));
+        }
+        if (form == Form.OBSERVATION || form == Form.DEPLOYMENT) {
+            addOptional(30, Form.READINESS, List.of(new Parameter(form.type, method.name())));
+        }
+    }
+
+    private void addMemberMethod(Form form, Method members) {
+        List<Parameter> parameters = new ArrayList<>();
+        parameters.add(new Parameter(members.form() == Form.DEPLOYMENTS ? "Deployment" : "Pod", "member"));
+        if (form == Form.GUARD && dice.percent(85)) {
+            parameters.add(new Parameter("Disruption", "disruption"));
+        }
+        List<Method> sources = producers().stream()
+                .filter(source -> methods.indexOf(source) < methods.indexOf(members) || !waitsForReadiness(source))
+                .filter(source -> dice.percent(source.form().role == Role.OBSERVED ? 90 : 30))
+                .toList();
+        parameters.addAll(inputs(form, sources));
+        methods.add(new Method(nextName(form), form, List.of(), members.name(), parameters));
+    }
+
+    private boolean waitsForReadiness(Method method) {
+        return method.parameters().stream()
+                .anyMatch(parameter -> parameter.requiresReady()
+                        || methods.stream()
+                                .filter(source -> source.name().equals(parameter.name()) && !source.equals(method))
+                                .anyMatch(this::waitsForReadiness));
+    }
+
+    private void addOptional(int chance, Form form, List<Parameter> parameters) {
+        if (dice.percent(chance)) {
+            methods.add(new Method(nextName(form), form, List.of(), "", parameters));
+        }
+    }
+
+    /** Returns the methods whose results others can take. */
+    private List<Method> producers() {
+        return methods.stream()
+                .filter(it -> it.form().weight > 0 || it.form().isGuarded())
+                .toList();
+    }
+
+    private String nextName(Form form) {
+        return form.name().toLowerCase(Locale.ROOT).replace("_", "") + methods.size();
+    }
+}

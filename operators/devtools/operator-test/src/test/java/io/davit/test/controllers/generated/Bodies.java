@@ -1,0 +1,360 @@
+package io.davit.test.controllers.generated;
+
+import io.davit.operator.Disruption;
+import io.davit.operator.ExternalIdentity;
+import io.davit.operator.Ref;
+import io.davit.operator.Resources;
+import io.davit.operator.Selection;
+import io.davit.operator.Stalled;
+import io.davit.operator.Waiting;
+import io.davit.operator.runtime.status.Readiness;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.TCPSocketAction;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The bodies of the generated methods, and the external system that they manage. Each result is a function of the
+ * spec, of that system and of the arguments, so a correct runtime always reaches the same state.
+ */
+public final class Bodies {
+
+    static final String GIVEN_SECRET = "given";
+
+    /** The method that has created each account, by its idempotency key. */
+    private final Map<String, String> accounts = new ConcurrentHashMap<>();
+
+    private final AtomicBoolean degraded = new AtomicBoolean();
+
+    void setDegraded(boolean value) {
+        degraded.set(value);
+    }
+
+    public ConfigMap configMap(Call call) {
+        return new ConfigMapBuilder()
+                .withMetadata(metadata(call, ""))
+                .addToData(hasTypo(call) ? "not a key" : "value", call.value())
+                .build();
+    }
+
+    public Service service(Call call) {
+        return new ServiceBuilder()
+                .withMetadata(metadata(call, ""))
+                .withNewSpec()
+                .withClusterIP("None")
+                .addToSelector("value", call.value().replace(':', '-'))
+                .endSpec()
+                .build();
+    }
+
+    public Secret password(Call call) {
+        String password = call.all(Secret.class)
+                .filter(secret -> Resources.name(secret).equals(call.name()))
+                .map(secret -> Resources.text(secret, "value"))
+                .findFirst()
+                .orElseGet(() -> UUID.randomUUID().toString());
+        return secret(call, "", password);
+    }
+
+    public Optional<Secret> optionalSecret(Call call) {
+        return call.spec().extra() && !call.lacksArgument()
+                ? Optional.of(secret(call, "", call.value()))
+                : Optional.empty();
+    }
+
+    public List<Secret> secrets(Call call) {
+        return perReplica(call, suffix -> secret(call, suffix, call.value()));
+    }
+
+    public List<PersistentVolumeClaim> claims(Call call) {
+        return perReplica(call, suffix -> claim(metadata(call, suffix)));
+    }
+
+    public List<HasMetadata> mixed(Call call) {
+        return Stream.<HasMetadata>concat(Stream.of(configMap(call)), optionalSecret(call).stream())
+                .toList();
+    }
+
+    public Secret partial(Call call) {
+        return new SecretBuilder()
+                .withNewMetadata()
+                .withName(GIVEN_SECRET)
+                .addToAnnotations("example.com/" + call.method(), call.value())
+                .endMetadata()
+                .build();
+    }
+
+    public Job job(Call call) {
+        PodTemplateSpec template = template(call, "");
+        template.getSpec().setRestartPolicy("Never");
+        template.getSpec().getContainers().getFirst().setReadinessProbe(null);
+        return new JobBuilder().withNewSpec().withTemplate(template).endSpec().build();
+    }
+
+    public Pod pod(Call call) {
+        return pod(call, "");
+    }
+
+    public List<Pod> pods(Call call) {
+        return perReplica(call, suffix -> pod(call, suffix));
+    }
+
+    public Deployment deployment(Call call) {
+        return deployment(call, "");
+    }
+
+    public List<Deployment> deployments(Call call) {
+        return perReplica(call, suffix -> deployment(call, suffix));
+    }
+
+    public StatefulSet statefulSet(Call call) {
+        return new StatefulSetBuilder()
+                .withMetadata(metadata(call, ""))
+                .withNewSpec()
+                .withReplicas(call.spec().replicas())
+                .withSelector(new LabelSelector(null, labels(call.name())))
+                .withTemplate(template(call, ""))
+                .withNewPersistentVolumeClaimRetentionPolicy("Retain", varies(call, 4) ? "Retain" : "Delete")
+                .withVolumeClaimTemplates(
+                        claim(new ObjectMetaBuilder().withName("data").build()))
+                .endSpec()
+                .build();
+    }
+
+    /** The method is named after that of its StatefulSet. */
+    public PodDisruptionBudget budget(Call call) {
+        return new PodDisruptionBudgetBuilder()
+                .withNewSpec()
+                .withMaxUnavailable(new IntOrString(1))
+                .withSelector(new LabelSelector(null, labels(call.name().replace("budget", ""))))
+                .endSpec()
+                .build();
+    }
+
+    /** Falls back on the name of a Secret that does not exist, while an argument is unknown. */
+    public Ref<Secret> reference(Call call) {
+        return Ref.to(call.lacksArgument() && call.spec().extra() ? "fallback" : GIVEN_SECRET);
+    }
+
+    public Optional<Ref<Secret>> optionalReference(Call call) {
+        return call.spec().extra() ? Optional.of(reference(call)) : Optional.empty();
+    }
+
+    public List<Ref<Secret>> references(Call call) {
+        return optionalReference(call).stream().toList();
+    }
+
+    public Selection<Pod> selection(Call call) {
+        return Selection.labelled("example.com/sample", Resources.name(call.sample()));
+    }
+
+    public Selection<Pod> referrers(Call call) {
+        return Selection.referringTo(
+                call.sample(), pod -> pod.getMetadata().getLabels().get("example.com/sample"));
+    }
+
+    public Optional<String> optionalValue(Call call) {
+        return call.spec().extra() && !call.lacksArgument() ? Optional.of(call.value()) : Optional.empty();
+    }
+
+    public List<String> values(Call call) {
+        return perReplica(call, suffix -> call.value() + suffix);
+    }
+
+    public String observation(Call call) {
+        return degraded.get() ? "degraded" : "healthy";
+    }
+
+    public String value(Call call) {
+        return call.value();
+    }
+
+    public String account(Call call) {
+        accounts.put(idempotencyKey(call), call.method());
+        return call.value();
+    }
+
+    public void cleanup(Call call) {
+        accounts.remove(idempotencyKey(call));
+    }
+
+    /** Some guards let their first member go last, as for a leader. */
+    public void guard(Call call) {
+        boolean first =
+                Resources.name((HasMetadata) call.arguments().getFirst()).endsWith("-0");
+        if (first && varies(call, 2) && call.all(Disruption.class).anyMatch(Disruption::othersEligible)) {
+            throw new Waiting("LeaderLast", "the other members go first");
+        }
+    }
+
+    public boolean ready(Call call) {
+        return call.arguments().getFirst() instanceof HasMetadata object
+                ? Readiness.notReadyReason(object).isEmpty()
+                : call.arguments().contains("healthy");
+    }
+
+    public Sample.Status status(Call call) {
+        return new Sample.Status(call.value());
+    }
+
+    public Condition condition(Call call) {
+        return new ConditionBuilder()
+                .withType("Extra")
+                .withStatus(call.spec().extra() ? "True" : "False")
+                .withReason("Spec")
+                .withMessage("")
+                .build();
+    }
+
+    public void check(Call call) {
+        if (hasTypo(call)) {
+            throw new Stalled("Typo", "the spec has a typo");
+        }
+    }
+
+    public Sample.Spec defaults(Call call) {
+        return call.spec();
+    }
+
+    public void nothing(Call call) {}
+
+    private static String idempotencyKey(Call call) {
+        return call.all(ExternalIdentity.class).findFirst().orElseThrow().idempotencyKey();
+    }
+
+    private static boolean hasTypo(Call call) {
+        return call.method().equals(call.spec().typo());
+    }
+
+    /** Returns true for one in so many method names. */
+    private static boolean varies(Call call, int among) {
+        return call.method().hashCode() % among == 0;
+    }
+
+    private static <T> List<T> perReplica(Call call, Function<String, T> object) {
+        return IntStream.range(0, call.spec().replicas())
+                .mapToObj(index -> object.apply("-" + index))
+                .toList();
+    }
+
+    private static ObjectMeta metadata(Call call, String suffix) {
+        return new ObjectMetaBuilder()
+                .withName(call.name() + suffix)
+                .addToAnnotations(Call.VALUE_ANNOTATION, call.value())
+                .build();
+    }
+
+    private static Map<String, String> labels(String workload) {
+        return Map.of("example.com/workload", workload);
+    }
+
+    private static Secret secret(Call call, String suffix, String value) {
+        return new SecretBuilder()
+                .withMetadata(metadata(call, suffix))
+                .addToStringData("value", value)
+                .build();
+    }
+
+    private static PersistentVolumeClaim claim(ObjectMeta metadata) {
+        return new PersistentVolumeClaimBuilder()
+                .withMetadata(metadata)
+                .withNewSpec()
+                .withAccessModes("ReadWriteOnce")
+                .withNewResources()
+                .addToRequests("storage", new Quantity("1Gi"))
+                .endResources()
+                .endSpec()
+                .build();
+    }
+
+    /** Mounts the PVCs among the arguments that have its ordinal. */
+    private static Pod pod(Call call, String suffix) {
+        PodTemplateSpec template = template(call, suffix);
+        PodBuilder pod = new PodBuilder()
+                .withMetadata(metadata(call, suffix))
+                .editMetadata()
+                .withLabels(template.getMetadata().getLabels())
+                .endMetadata()
+                .withSpec(template.getSpec());
+        call.all(PersistentVolumeClaim.class)
+                .map(Resources::name)
+                .filter(claim -> !suffix.isEmpty() && claim.endsWith(suffix))
+                .forEach(claim -> pod.editSpec()
+                        .addNewVolume()
+                        .withName(claim)
+                        .withNewPersistentVolumeClaim(claim, false)
+                        .endVolume()
+                        .endSpec());
+        return pod.build();
+    }
+
+    private static Deployment deployment(Call call, String suffix) {
+        return new DeploymentBuilder()
+                .withMetadata(metadata(call, suffix))
+                .withNewSpec()
+                .withReplicas(1)
+                .withSelector(new LabelSelector(null, labels(call.name() + suffix)))
+                .withTemplate(template(call, suffix))
+                .endSpec()
+                .build();
+    }
+
+    private static PodTemplateSpec template(Call call, String suffix) {
+        String registry = call.method().equals(call.spec().badImage()) ? "registry.invalid/" : "";
+        return new PodTemplateSpecBuilder()
+                .withNewMetadata()
+                .addToLabels(labels(call.name() + suffix))
+                .addToLabels("example.com/sample", Resources.name(call.sample()))
+                .addToAnnotations("simulated.davit.io/ready-after", varies(call, 3) ? "3s" : "0s")
+                .endMetadata()
+                .withNewSpec()
+                .withAutomountServiceAccountToken(false)
+                .addNewContainer()
+                .withName("main")
+                .withImage(hasTypo(call) ? "" : registry + "app:" + call.spec().version())
+                .addToEnv(new EnvVar("VALUE", call.value(), null))
+                .withNewReadinessProbe()
+                .withTcpSocket(new TCPSocketAction(null, new IntOrString(80)))
+                .withPeriodSeconds(1)
+                .withFailureThreshold(1)
+                .endReadinessProbe()
+                .endContainer()
+                .endSpec()
+                .build();
+    }
+}

@@ -1,0 +1,189 @@
+package io.davit.test.controllers.generated;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Check;
+import io.davit.operator.Operator;
+import io.davit.operator.RbacRule;
+import io.davit.operator.plan.InvalidOperatorException;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
+import io.davit.test.OperatorTest;
+import io.davit.test.fault.ExplorationBudget;
+import io.davit.test.lifecycle.Exploration;
+import io.davit.test.lifecycle.Explorer;
+import io.davit.test.lifecycle.Scenario;
+import io.davit.test.lifecycle.Shrinker;
+import io.davit.test.lifecycle.Testbed;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+/**
+ * Runs generated operators through generated lifecycles, with the production runtime, API server and controllers. A
+ * seed determines both the operator and the events.
+ */
+@Tag("slow")
+@OperatorTest
+class GeneratedOperatorsTest {
+
+    /** Consecutive seeds share an operator, and with it the fresh installations that they are compared with. */
+    private static final int SEEDS_PER_OPERATOR = 5;
+
+    /** The time ends the test earlier on a slow machine. */
+    private static final int SEEDS = 11;
+
+    private static final Duration TIME = Duration.ofSeconds(120);
+
+    private static final String RUNTIME_LOGGER = "io.davit.operator";
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    /** The class that each new process runs in place of the {@link Placeholder}. */
+    private static volatile Class<?> operatorClass = Placeholder.class;
+
+    /** Makes the test install the CRD, and grant what any generated operator may need. */
+    @Operator
+    @RbacRule(apiGroups = "*", resources = "*", verbs = "*")
+    static class Placeholder {
+
+        @Check
+        void check(Sample sample) {}
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ImportAutoConfiguration(OperatorAutoConfiguration.class)
+    @Import(Placeholder.class)
+    static class Application {
+
+        @Bean
+        static BeanFactoryPostProcessor generatedOperator() {
+            return beans -> {
+                var definitions = (BeanDefinitionRegistry) beans;
+                if (definitions.containsBeanDefinition(Placeholder.class.getName())) {
+                    definitions.removeBeanDefinition(Placeholder.class.getName());
+                    definitions.registerBeanDefinition("operator", new RootBeanDefinition(operatorClass));
+                }
+            };
+        }
+
+        @Bean
+        Bodies bodies() {
+            return new Bodies();
+        }
+    }
+
+    @Autowired
+    Bodies bodies;
+
+    @Autowired
+    LoggingSystem logging;
+
+    private final OperatorCompiler compiler = new OperatorCompiler();
+    private @Nullable Subject current;
+
+    private record Subject(Blueprint blueprint, Class<?> type, Explorer explorer) {
+
+        Explorer activate() {
+            operatorClass = type;
+            return explorer;
+        }
+    }
+
+    private record Failure(Subject subject, Explorer.Failure failure) {}
+
+    /** The injected faults would fill the log. To see them, set {@code logging.level.io.davit.operator.runtime}. */
+    @BeforeEach
+    void silenceTheRuntime() {
+        logging.setLogLevel(RUNTIME_LOGGER, LogLevel.ERROR);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        logging.setLogLevel(RUNTIME_LOGGER, null);
+        operatorClass = Placeholder.class;
+        compiler.close();
+    }
+
+    @Test
+    void keepTheirPromisesInEveryLifecycle(Testbed testbed) {
+        Exploration.run(TIME, SEEDS, (seed, shrinking) -> {
+            Blueprint blueprint = BlueprintGenerator.generate(seed / SEEDS_PER_OPERATOR);
+            Subject subject =
+                    current != null && current.blueprint().equals(blueprint) ? current : load(testbed, blueprint);
+            current = subject;
+            return subject.activate()
+                    .run(seed)
+                    .map(failure -> shrink(testbed, new Failure(subject, failure), shrinking.get()))
+                    .map(it -> it.failure() + "\nOperator:\n"
+                            + it.subject().blueprint().toJava());
+        });
+    }
+
+    private Failure shrink(Testbed testbed, Failure failure, ExplorationBudget budget) {
+        Failure shorter = withFewerEvents(failure, budget);
+        Failure smaller = Shrinker.shrink(
+                shorter,
+                each -> each.subject().blueprint().simpler(),
+                blueprint -> reproduce(testbed, blueprint, shorter.failure()),
+                budget);
+        return withFewerEvents(smaller, budget);
+    }
+
+    private static Failure withFewerEvents(Failure failure, ExplorationBudget budget) {
+        return new Failure(failure.subject(), failure.subject().activate().shrink(failure.failure(), budget));
+    }
+
+    private Optional<Failure> reproduce(Testbed testbed, Blueprint blueprint, Explorer.Failure failure) {
+        try {
+            Subject subject = load(testbed, blueprint);
+            return subject.activate().reproduce(failure).map(again -> new Failure(subject, again));
+        } catch (InvalidOperatorException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Subject load(Testbed testbed, Blueprint blueprint) {
+        Class<?> type = compiler.compile(blueprint);
+        int size = blueprint.replicas();
+        Scenario scenario = new Scenario(
+                OperatorPlan.of(type),
+                List.of(manifest("v1", "Secret", Bodies.GIVEN_SECRET, "stringData", Map.of("value", "given"))),
+                List.of(spec(size, "1", true), spec(size - 1, "1", false), spec(size, "2", true)),
+                blueprint.mistakes(),
+                List.of(new Scenario.Disturbance(
+                        "the system is degraded", () -> bodies.setDegraded(true), () -> bodies.setDegraded(false))),
+                List.of());
+        return new Subject(blueprint, type, new Explorer(testbed, scenario));
+    }
+
+    private static ObjectNode spec(int replicas, String version, boolean extra) {
+        ObjectNode spec = MAPPER.createObjectNode()
+                .put("replicas", replicas)
+                .put("version", version)
+                .put("extra", extra);
+        return manifest(HasMetadata.getApiVersion(Sample.class), "Sample", "a", "spec", spec);
+    }
+
+    private static ObjectNode manifest(String apiVersion, String kind, String name, String field, Object content) {
+        return MAPPER.valueToTree(
+                Map.of("apiVersion", apiVersion, "kind", kind, "metadata", Map.of("name", name), field, content));
+    }
+}
