@@ -35,7 +35,7 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.util.ConcurrentLruCache;
 
 /** A client of one etcd cluster's JSON gateway. */
-final class EtcdClient {
+class EtcdClient {
 
     private static final Logger LOG = LoggerFactory.getLogger(EtcdClient.class);
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -28,6 +28,12 @@ import java.util.Optional;
 @Operator
 class EtcdClusters {
 
+    private final EtcdClients clients;
+
+    EtcdClusters(EtcdClients clients) {
+        this.clients = clients;
+    }
+
     @Related Ref<Secret> tls(EtcdCluster cluster) {
         return Ref.to(cluster.getSpec().tlsSecret());
     }
@@ -55,19 +61,19 @@ class EtcdClusters {
     }
 
     @Observed(every = "10s") Members members(EtcdCluster cluster, List<Pod> pods, Secret tls) {
-        return new EtcdClient(cluster, tls).members(pods);
+        return clients.of(cluster, tls).members(pods);
     }
 
     @BeforeDisruption("servers") void release(EtcdCluster cluster, Pod pod, Members members, Disruption disruption, Secret tls) {
         if (!members.isDown(pod) && !members.othersHealthy(pod)) throw new Waiting("Degraded", "another member is down");
         if (members.isLeader(pod) && disruption.othersEligible()) throw new Waiting("LeaderLast", "followers go first");
-        var etcd = new EtcdClient(cluster, tls);
+        var etcd = clients.of(cluster, tls);
         if (members.isLeader(pod)) etcd.moveLeader(members, pod);
         if (disruption.isRemoval() && members.find(pod).isPresent()) etcd.remove(members, pod);
     }
 
     @Join("servers") void join(EtcdCluster cluster, Pod pod, Members members, Secret tls) {
-        var etcd = new EtcdClient(cluster, tls);
+        var etcd = clients.of(cluster, tls);
         var member = members.find(pod).orElseGet(() -> etcd.addLearner(members, pod));
         if (member.learner()) etcd.promote(members, member);
     }
@@ -77,6 +83,6 @@ class EtcdClusters {
     }
 
     @Task(on = "etcd.example.com/defragment") void defragment(EtcdCluster cluster, @Ready List<Pod> pods, Secret tls) {
-        pods.forEach(new EtcdClient(cluster, tls)::defragment);
+        pods.forEach(clients.of(cluster, tls)::defragment);
     }
 }

@@ -39,7 +39,7 @@ class EtcdClustersTest {
     }
 
     static void release(Pod pod, Members members, Disruption disruption) {
-        new EtcdClusters().release(new EtcdCluster(), pod, members, disruption, new Secret());
+        new EtcdClusters(new EtcdClients()).release(new EtcdCluster(), pod, members, disruption, new Secret());
     }
 
     /** Returns three voters, of which the first is the leader. */
