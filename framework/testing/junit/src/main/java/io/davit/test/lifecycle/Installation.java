@@ -48,7 +48,10 @@ final class Installation implements AutoCloseable {
     private static final int IDLE_POLLS = 3;
     private static final Duration BUSY_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration PATIENCE_STEP = Duration.ofMillis(250);
-    private static final int PATIENCE_STEPS = 8;
+    private static final int PATIENCE_STEPS = 40;
+
+    /** A controller that gets its first object of a kind loads classes, which takes seconds on a busy machine. */
+    private static final int INSTALLATION_PATIENCE_STEPS = 240;
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final List<String> UNFOLLOWED_KEYS =
@@ -183,7 +186,8 @@ final class Installation implements AutoCloseable {
 
     void require(Promise promise, Supplier<Optional<String>> mismatch, List<Duration> clockSteps) {
         BooleanSupplier goal = () -> mismatch.get().isEmpty();
-        for (int round = 0; round < PATIENCE_STEPS; round++) {
+        int rounds = promise == Promise.INSTALLS ? INSTALLATION_PATIENCE_STEPS : PATIENCE_STEPS;
+        for (int round = 0; round < rounds; round++) {
             if (advanceUntil(goal, clockSteps)) {
                 return;
             }
