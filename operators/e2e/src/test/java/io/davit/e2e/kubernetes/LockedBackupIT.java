@@ -113,6 +113,8 @@ spec:
     void startsChecksOnlyOnceTheirNetworkIsClosed() throws Exception {
         Guide guide = Guide.readPage("backup-drills.md");
         node.run(guide.commandContaining("kubectl create namespace drills"));
+        node.run(guide.commandContaining("kubectl label namespace drills"));
+        node.run(guide.commandContaining("kubectl create rolebinding davit-drills"));
         node.run("kubectl label namespace drills pod-security.kubernetes.io/enforce=restricted");
         String dumpCheck = guide.yamlContaining("dumps: [orders]").replaceFirst("(?s).*?(  checks:)", "$1");
 
