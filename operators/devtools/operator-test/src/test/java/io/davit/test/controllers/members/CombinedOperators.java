@@ -31,7 +31,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.springframework.util.DigestUtils;
 
 /** Operators that combine guarded members with other features. */
@@ -44,14 +44,12 @@ final class CombinedOperators {
         volatile Runnable guard = () -> {};
         volatile Runnable task = () -> {};
         volatile boolean primaryUp = true;
-        final AtomicBoolean admitsForbiddenImage = new AtomicBoolean();
 
         void reset() {
             calls.clear();
             guard = () -> {};
             task = () -> {};
             primaryUp = true;
-            admitsForbiddenImage.set(true);
         }
     }
 
@@ -164,10 +162,12 @@ final class CombinedOperators {
             super(script);
         }
 
-        /** Lets the image through once, as if the admission webhook were unavailable. */
+        /** Lets the image through admission, as if the webhook were unavailable. */
         @Check
         void image(Quorum quorum) {
-            if (quorum.getSpec().image().equals("forbidden") && !script.admitsForbiddenImage.getAndSet(false)) {
+            boolean reconciling = Stream.of(Thread.currentThread().getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().endsWith(".Reconciliation"));
+            if (reconciling && quorum.getSpec().image().equals("forbidden")) {
                 throw new Stalled("ForbiddenImage", "the image is forbidden");
             }
         }

@@ -238,6 +238,11 @@ class FeatureInteractionsTest extends QuorumTests {
     }
 
     private void breakOneMember(String operator) {
+        // The revision to roll back to can be recorded just after the resource has become ready.
+        String lastGroup = operator.equals("tiers") ? "StatefulSet/proxies" : "";
+        awaitUntil(() -> String.valueOf(
+                        cluster.get(Quorum.class, "a").getMetadata().getAnnotations())
+                .contains("\"settled\":{\"" + lastGroup));
         apply(operator, 2, BAD_IMAGE);
         awaitUntil(() -> images().contains(BAD_IMAGE));
         cluster.awaitIdle();
