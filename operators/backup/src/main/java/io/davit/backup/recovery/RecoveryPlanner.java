@@ -92,7 +92,7 @@ final class RecoveryPlanner {
         Step step = record.step(runId, volume).orElse(new Step(Action.Restore, ""));
         boolean partlyWritten = VolumeMarks.isPartlyWritten(pvc);
         boolean samePvc = step.target().equals(pvc.getMetadata().getUid());
-        // Without a workload that has stayed stopped, only a write that has begun shows that nobody has used the PVC.
+        // Without a workload that has stayed stopped, only a write that has begun shows that the PVC is still unused.
         if (step.action() == Action.Overwrite
                 && (partlyWritten ? samePvc || step.target().isEmpty() : samePvc && !users.isEmpty())) {
             return State.INTERRUPTED;

@@ -75,7 +75,7 @@ final class LifecycleGenerator {
         }
     }
 
-    /** A task that nobody requests is not called, so it could not wait. */
+    /** A task that is not requested is not called, so it could not wait. */
     private void addTrouble(Action trouble) {
         events.add(Event.whenIdle(trouble));
         if (trouble instanceof Action.Outage outage) {
