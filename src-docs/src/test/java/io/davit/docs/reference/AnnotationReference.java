@@ -7,19 +7,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.lang.model.element.Modifier;
 
-/** The public annotations, with their elements. */
+/** The annotations of the public API, with their elements. */
 final class AnnotationReference {
 
     private AnnotationReference() {}
 
-    static String render(List<SourceFile> sources) {
+    static String render(List<SourceFile> sources, List<String> publicTypes) {
         return "[Write an operator](write-an-operator.md) shows them in use.\n\n"
                 + sources.stream()
                         .flatMap(source -> source.topLevelType()
                                 .filter(type -> type.getKind() == Tree.Kind.ANNOTATION_TYPE
-                                        && type.getModifiers().getFlags().contains(Modifier.PUBLIC))
+                                        && publicTypes.contains(source.packageName() + "." + type.getSimpleName()))
                                 .map(type -> renderSection(source, type)))
                         .collect(Collectors.joining());
     }
