@@ -33,7 +33,7 @@ class SiteTest {
     @Test
     void navigationHasEveryPage() throws IOException {
         try (Stream<Path> pages = Files.list(Path.of("guide"))) {
-            assertThat(readPage("history"))
+            assertThat(readPage("console"))
                     .contains(pages.map(file -> String.valueOf(file.getFileName()))
                             .map(name -> name.replace(".md", ".html\" class=\"md-nav__link"))
                             .toList());
