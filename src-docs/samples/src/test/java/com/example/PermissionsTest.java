@@ -110,7 +110,9 @@ class PermissionsTest {
         cluster.apply(JOB.formatted(Long.parseLong(name(run).replace("report-", "")) + 5));
 
         // What an earlier release has called otherwise goes, too.
-        List<HasMetadata> old = dependents(client).stream().map(each -> client.resource(copy(client, each)).create()).toList();
+        List<HasMetadata> old = dependents(client).stream()
+                .map(each -> client.resource(copy(client, each)).create())
+                .toList();
         old.forEach(cluster::awaitDeleted);
 
         // Somebody removes labels by which operators know their objects.
@@ -144,7 +146,8 @@ class PermissionsTest {
                 .withOwnerReferences(object.getMetadata().getOwnerReferences())
                 .build());
         // The origin ends with the object's name: a mere copy is not a dependent.
-        copy.getMetadata().getAnnotations().replaceAll((key, value) -> key.endsWith("/origin") ? value + "-old" : value);
+        copy.getMetadata().getAnnotations()
+                .replaceAll((key, value) -> key.endsWith("/origin") ? value + "-old" : value);
         if (copy instanceof Service service) {
             service.getSpec().setClusterIP(null);
             service.getSpec().setClusterIPs(null);

@@ -44,7 +44,9 @@ class Authority {
     Secret issue(Certificate.Spec desired, Secret issuer, Instant from) {
         try {
             var keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
-            var names = desired.dnsNames().stream().map(name -> new GeneralName(GeneralName.dNSName, name));
+            var names = desired.dnsNames().stream()
+                    .map(name -> new GeneralName(GeneralName.dNSName, name))
+                    .toArray(GeneralName[]::new);
             var signer = key(issuer);
             var algorithm = signer.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
             var certificate = new JcaX509v3CertificateBuilder(
@@ -54,7 +56,7 @@ class Authority {
                             Date.from(from.plus(Duration.ofDays(desired.days()))),
                             new X500Principal(""),
                             keys.getPublic())
-                    .addExtension(Extension.subjectAlternativeName, true, new GeneralNames(names.toArray(GeneralName[]::new)))
+                    .addExtension(Extension.subjectAlternativeName, true, new GeneralNames(names))
                     .build(new JcaContentSignerBuilder(algorithm).build(signer));
             return new SecretBuilder()
                     .withType("kubernetes.io/tls")

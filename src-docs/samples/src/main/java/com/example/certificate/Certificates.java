@@ -21,18 +21,24 @@ class Certificates {
         this.authority = authority;
     }
 
-    @Related Ref<Secret> issuer(Certificate certificate) {
+    @Related
+    Ref<Secret> issuer(Certificate certificate) {
         return Ref.to(certificate.getSpec().issuer());
     }
 
     /** Keeps the current key pair until it is due for renewal or the spec changes. */
-    @Desired Secret pair(Certificate certificate, Secret issuer, Optional<Secret> pair, Now now) {
+    @Desired
+    Secret pair(Certificate certificate, Secret issuer, Optional<Secret> pair, Now now) {
         var wanted = certificate.getSpec();
-        return pair.filter(it -> Authority.isFor(wanted, issuer, it) && !now.reached(Authority.renewal(it)))
-                .orElseGet(() -> authority.issue(wanted, issuer, now.instant()));
+        boolean matchesSpec = pair.isPresent() && Authority.isFor(wanted, issuer, pair.get());
+        if (matchesSpec && !now.reached(Authority.renewal(pair.get()))) {
+            return pair.get();
+        }
+        return authority.issue(wanted, issuer, now.instant());
     }
 
-    @Reported Certificate.Status status(Certificate certificate, Secret pair) {
+    @Reported
+    Certificate.Status status(Certificate certificate, Secret pair) {
         return new Certificate.Status(name(pair), Authority.expiry(pair));
     }
 }

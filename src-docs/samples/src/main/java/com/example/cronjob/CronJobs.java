@@ -27,13 +27,18 @@ class CronJobs {
 
     private static final String DUE = "batch.example.com/due";
 
-    @Check void schedule(CronJob cron) {
-        if (!CronExpression.isValidExpression("0 " + cron.getSpec().schedule()))
-            throw new Stalled("InvalidSchedule", "spec.schedule: '%s' is not a cron expression such as '*/5 * * * *'".formatted(cron.getSpec().schedule()));
+    @Check
+    void schedule(CronJob cron) {
+        String schedule = cron.getSpec().schedule();
+        if (!CronExpression.isValidExpression("0 " + schedule)) {
+            String message = "spec.schedule: '%s' is not a cron expression such as '*/5 * * * *'".formatted(schedule);
+            throw new Stalled("InvalidSchedule", message);
+        }
     }
 
-    /** Runs that are not in the list are deleted: finished ones beyond the limits, and active ones that are replaced. */
-    @Desired(awaited = false) List<Job> runs(CronJob cron, List<Job> runs, Now now) {
+    /** A run that is left out is deleted: a finished one beyond the limits, or an active one that is replaced. */
+    @Desired(awaited = false)
+    List<Job> runs(CronJob cron, List<Job> runs, Now now) {
         var spec = cron.getSpec();
         var active = runs.stream().filter(not(CronJobs::finished)).toList();
         var wanted = new ArrayList<Job>();
@@ -41,14 +46,21 @@ class CronJobs {
         wanted.addAll(newest(runs, "Failed", spec.failedJobsHistoryLimit()));
 
         var due = spec.suspend() ? Optional.<Instant>empty() : due(cron, runs, now);
-        boolean start = due.isPresent() && (active.isEmpty() || spec.concurrencyPolicy() != CronJob.Concurrency.Forbid);
-        if (!start || spec.concurrencyPolicy() == CronJob.Concurrency.Allow) wanted.addAll(active);
-        if (start) wanted.add(run(cron, due.get()));
+        boolean forbidden = !active.isEmpty() && spec.concurrencyPolicy() == CronJob.Concurrency.Forbid;
+        boolean start = due.isPresent() && !forbidden;
+        if (!start || spec.concurrencyPolicy() == CronJob.Concurrency.Allow) {
+            wanted.addAll(active);
+        }
+        if (start) {
+            wanted.add(run(cron, due.get()));
+        }
         return wanted;
     }
 
-    @Reported CronJob.Status status(CronJob cron, List<Job> runs) {
-        return new CronJob.Status(runs.stream().filter(not(CronJobs::finished)).map(Resources::name).toList(), last(cron, runs));
+    @Reported
+    CronJob.Status status(CronJob cron, List<Job> runs) {
+        var active = runs.stream().filter(not(CronJobs::finished)).map(Resources::name).toList();
+        return new CronJob.Status(active, last(cron, runs));
     }
 
     /**
@@ -60,7 +72,9 @@ class CronJobs {
         var deadline = now.instant().minusSeconds(cron.getSpec().startingDeadlineSeconds());
         var from = Stream.of(last(cron, runs), deadline).max(Instant::compareTo).get().atOffset(ZoneOffset.UTC);
         Instant due = null;
-        for (var at = schedule.next(from); now.reached(at.toInstant()); at = schedule.next(at)) due = at.toInstant();
+        for (var at = schedule.next(from); now.reached(at.toInstant()); at = schedule.next(at)) {
+            due = at.toInstant();
+        }
         return Optional.ofNullable(due);
     }
 
@@ -82,7 +96,11 @@ class CronJobs {
     }
 
     private static List<Job> newest(List<Job> runs, String end, int limit) {
-        return runs.stream().filter(run -> ended(run, end)).sorted(comparing(CronJobs::dueOf).reversed()).limit(limit).toList();
+        return runs.stream()
+                .filter(run -> ended(run, end))
+                .sorted(comparing(CronJobs::dueOf).reversed())
+                .limit(limit)
+                .toList();
     }
 
     private static Instant dueOf(Job run) {

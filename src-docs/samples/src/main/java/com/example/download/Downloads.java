@@ -14,7 +14,8 @@ import java.util.Optional;
 @Operator
 class Downloads {
 
-    @External(keep = true) Download.Status read(Download download, Progress<Download.Status> progress) throws Exception {
+    @External(keep = true)
+    Download.Status read(Download download, Progress<Download.Status> progress) throws Exception {
         var digest = MessageDigest.getInstance("SHA-256");
         long bytes = 0;
         try (InputStream file = URI.create(download.getSpec().url()).toURL().openStream()) {
@@ -27,7 +28,8 @@ class Downloads {
         return new Download.Status(bytes, HexFormat.of().formatHex(digest.digest()));
     }
 
-    @Reported Optional<Download.Status> status(Download download, Optional<Download.Status> read) {
+    @Reported
+    Optional<Download.Status> status(Download download, Optional<Download.Status> read) {
         return read;
     }
 }

@@ -17,7 +17,8 @@ import java.util.List;
 @Operator
 class Memcacheds {
 
-    @Desired Deployment server(Memcached memcached) {
+    @Desired
+    Deployment server(Memcached memcached) {
         return new DeploymentBuilder().withNewSpec()
                 .withReplicas(memcached.getSpec().size())
                 .withNewSelector().withMatchLabels(labels(memcached)).endSelector()
@@ -41,11 +42,13 @@ class Memcacheds {
                 .endSpec().build();
     }
 
-    @Related Selection<Pod> pods(Memcached memcached) {
+    @Related
+    Selection<Pod> pods(Memcached memcached) {
         return Selection.labelled(labels(memcached));
     }
 
-    @Reported Memcached.Status status(Memcached memcached, List<Pod> pods) {
+    @Reported
+    Memcached.Status status(Memcached memcached, List<Pod> pods) {
         return new Memcached.Status(pods.stream().map(Resources::name).toList());
     }
 }

@@ -25,22 +25,27 @@ class Schemas {
     }
 
     /** Keeps an existing password. */
-    @Desired Secret login(Schema schema, Optional<Secret> login) {
+    @Desired
+    Secret login(Schema schema, Optional<Secret> login) {
+        String password = login.map(it -> text(it, "password")).orElse(UUID.randomUUID().toString());
         return new SecretBuilder()
                 .addToStringData("user", id(schema))
-                .addToStringData("password", login.map(it -> text(it, "password")).orElse(UUID.randomUUID().toString()))
+                .addToStringData("password", password)
                 .build();
     }
 
-    @External URI database(Schema schema, Secret login) {
+    @External
+    URI database(Schema schema, Secret login) {
         return mysql.ensure(id(schema), schema.getSpec().encoding(), text(login, "password"));
     }
 
-    @Cleanup void drop(Schema schema) {
+    @Cleanup
+    void drop(Schema schema) {
         mysql.drop(id(schema));
     }
 
-    @Reported Schema.Status status(Schema schema, URI database, Secret login) {
+    @Reported
+    Schema.Status status(Schema schema, URI database, Secret login) {
         return new Schema.Status(database.toString(), name(login));
     }
 

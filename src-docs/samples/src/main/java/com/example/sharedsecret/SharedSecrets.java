@@ -11,15 +11,20 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.util.List;
 
-/** Copies a Secret labelled {@code example.com/share=yes} to every namespace labelled {@code example.com/wants=<its name>}. */
+/**
+ * Copies a Secret labelled {@code example.com/share=yes} to every namespace labelled
+ * {@code example.com/wants=<its name>}.
+ */
 @Operator(name = "shared-secrets", selector = "example.com/share=yes")
 class SharedSecrets {
 
-    @Related Selection<Namespace> namespaces(Secret secret) {
+    @Related
+    Selection<Namespace> namespaces(Secret secret) {
         return Selection.labelled("example.com/wants", name(secret));
     }
 
-    @Desired(anyNamespace = true) List<Secret> copies(Secret secret, List<Namespace> namespaces) {
+    @Desired(anyNamespace = true)
+    List<Secret> copies(Secret secret, List<Namespace> namespaces) {
         return namespaces.stream()
                 .filter(namespace -> !name(namespace).equals(secret.getMetadata().getNamespace()))
                 .map(namespace -> new SecretBuilder()

@@ -12,7 +12,10 @@ import java.util.Map;
 @Version("v1")
 public class Tenant extends CustomResource<Tenant.Spec, Tenant.Status> {
 
-    public record Spec(@NotEmpty List<String> stages, @NotEmpty List<String> administrators, Map<String, Quantity> quota) {}
+    public record Spec(
+            @NotEmpty List<String> stages,
+            @NotEmpty List<String> administrators,
+            Map<String, Quantity> quota) {}
 
     public record Status(List<String> namespaces) {}
 }

@@ -23,20 +23,24 @@ import java.util.List;
 @RbacRule(apiGroups = "rbac.authorization.k8s.io", resources = "clusterroles", resourceNames = "admin", verbs = "bind")
 class Tenants {
 
-    @Desired List<Namespace> namespaces(Tenant tenant) {
+    @Desired
+    List<Namespace> namespaces(Tenant tenant) {
         return tenant.getSpec().stages().stream()
-                .map(stage -> new NamespaceBuilder().withNewMetadata().withName(name(tenant, stage)).endMetadata().build())
+                .map(stage -> name(tenant, stage))
+                .map(name -> new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build())
                 .toList();
     }
 
-    @Desired List<ResourceQuota> quotas(Tenant tenant, List<Namespace> namespaces) {
+    @Desired
+    List<ResourceQuota> quotas(Tenant tenant, List<Namespace> namespaces) {
         return namespaces.stream().map(namespace -> new ResourceQuotaBuilder()
                 .withNewMetadata().withNamespace(name(namespace)).endMetadata()
                 .withNewSpec().withHard(tenant.getSpec().quota()).endSpec()
                 .build()).toList();
     }
 
-    @Desired List<RoleBinding> administrators(Tenant tenant, List<Namespace> namespaces) {
+    @Desired
+    List<RoleBinding> administrators(Tenant tenant, List<Namespace> namespaces) {
         var users = tenant.getSpec().administrators().stream()
                 .map(user -> new Subject("rbac.authorization.k8s.io", "User", user, null))
                 .toList();
@@ -48,7 +52,8 @@ class Tenants {
     }
 
     /** Only pods of the same namespace may connect. */
-    @Desired List<NetworkPolicy> isolation(Tenant tenant, List<Namespace> namespaces) {
+    @Desired
+    List<NetworkPolicy> isolation(Tenant tenant, List<Namespace> namespaces) {
         return namespaces.stream().map(namespace -> new NetworkPolicyBuilder()
                 .withNewMetadata().withNamespace(name(namespace)).endMetadata()
                 .withNewSpec()
@@ -58,7 +63,8 @@ class Tenants {
                 .build()).toList();
     }
 
-    @Reported Tenant.Status status(Tenant tenant, List<Namespace> namespaces) {
+    @Reported
+    Tenant.Status status(Tenant tenant, List<Namespace> namespaces) {
         return new Tenant.Status(namespaces.stream().map(Resources::name).toList());
     }
 }

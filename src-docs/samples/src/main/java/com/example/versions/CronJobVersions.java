@@ -13,7 +13,8 @@ import org.springframework.stereotype.Component;
 @Component
 class CronJobVersions implements Conversion<CronJob, CronJobV2> {
 
-    @Override public CronJobV2 fromStored(CronJob stored) {
+    @Override
+    public CronJobV2 fromStored(CronJob stored) {
         var spec = stored.getSpec();
         var at = Arrays.copyOf(spec.schedule().split(" ", 5), 5);
         var v2 = new CronJobV2();
@@ -25,7 +26,8 @@ class CronJobVersions implements Conversion<CronJob, CronJobV2> {
         return v2;
     }
 
-    @Override public CronJob toStored(CronJobV2 other) {
+    @Override
+    public CronJob toStored(CronJobV2 other) {
         var spec = other.getSpec();
         var at = spec.schedule();
         var v1 = new CronJob();

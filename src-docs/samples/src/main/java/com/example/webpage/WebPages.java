@@ -20,34 +20,46 @@ import java.util.Optional;
 @Operator
 class WebPages {
 
-    @Desired ConfigMap html(WebPage page) {
+    @Desired
+    ConfigMap html(WebPage page) {
         return new ConfigMapBuilder().addToData("index.html", page.getSpec().html()).build();
     }
 
-    @Desired Deployment server(WebPage page, ConfigMap html) {
+    @Desired
+    Deployment server(WebPage page, ConfigMap html) {
         return new DeploymentBuilder().withNewSpec()
                 .withNewSelector().withMatchLabels(labels(page)).endSelector()
                 .withNewTemplate()
                     .withNewMetadata().withLabels(labels(page)).endMetadata()
                     .withNewSpec()
                         .addNewContainer().withName("nginx").withImage("nginx:1.29")
-                            .addNewVolumeMount().withName("html").withMountPath("/usr/share/nginx/html").endVolumeMount()
+                            .addNewVolumeMount()
+                                .withName("html").withMountPath("/usr/share/nginx/html")
+                            .endVolumeMount()
                         .endContainer()
-                        .addNewVolume().withName("html").withNewConfigMap().withName(name(html)).endConfigMap().endVolume()
+                        .addNewVolume()
+                            .withName("html").withNewConfigMap().withName(name(html)).endConfigMap()
+                        .endVolume()
                     .endSpec()
                 .endTemplate()
                 .endSpec().build();
     }
 
-    @Desired Service service(WebPage page) {
+    @Desired
+    Service service(WebPage page) {
         return new ServiceBuilder().withNewSpec()
                 .withSelector(labels(page))
                 .addNewPort().withPort(80).endPort()
                 .endSpec().build();
     }
 
-    @Desired Optional<Ingress> ingress(WebPage page, Service service) {
-        return Optional.ofNullable(page.getSpec().host()).map(host -> new IngressBuilder().withNewSpec()
+    @Desired
+    Optional<Ingress> ingress(WebPage page, Service service) {
+        String host = page.getSpec().host();
+        if (host == null) {
+            return Optional.empty();
+        }
+        return Optional.of(new IngressBuilder().withNewSpec()
                 .addNewRule().withHost(host).withNewHttp()
                     .addNewPath().withPath("/").withPathType("Prefix").withNewBackend()
                         .withNewService().withName(name(service)).withNewPort().withNumber(80).endPort().endService()
@@ -56,7 +68,9 @@ class WebPages {
                 .endSpec().build());
     }
 
-    @Reported WebPage.Status status(WebPage page, Service service, Optional<Ingress> ingress) {
-        return new WebPage.Status("http://" + ingress.map(it -> page.getSpec().host()).orElse(name(service)));
+    @Reported
+    WebPage.Status status(WebPage page, Service service, Optional<Ingress> ingress) {
+        String host = ingress.isPresent() ? page.getSpec().host() : name(service);
+        return new WebPage.Status("http://" + host);
     }
 }

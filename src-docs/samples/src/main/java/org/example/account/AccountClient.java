@@ -24,8 +24,10 @@ class AccountClient {
 
     /** Returns the new account's ID. A repeated request with the same key returns the same ID. */
     String create(String token, String name, String key) throws IOException, InterruptedException {
-        return send(token, HttpRequest.newBuilder(url.resolve("/accounts")).header("Idempotency-Key", key).POST(BodyPublishers.ofString(name)))
-                .orElseThrow(() -> new IOException(url + " is not the account service"));
+        var request = HttpRequest.newBuilder(url.resolve("/accounts"))
+                .header("Idempotency-Key", key)
+                .POST(BodyPublishers.ofString(name));
+        return send(token, request).orElseThrow(() -> new IOException(url + " is not the account service"));
     }
 
     String find(String token, String id) throws IOException, InterruptedException {
@@ -51,9 +53,14 @@ class AccountClient {
     }
 
     private Optional<String> send(String token, HttpRequest.Builder request) throws IOException, InterruptedException {
-        var response = http.send(request.header("Authorization", "Bearer " + token.strip()).build(), HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() == 404) return Optional.empty();
-        if (response.statusCode() >= 300) throw new IOException("the account service responded with HTTP " + response.statusCode());
+        request.header("Authorization", "Bearer " + token.strip());
+        var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() == 404) {
+            return Optional.empty();
+        }
+        if (response.statusCode() >= 300) {
+            throw new IOException("the account service responded with HTTP " + response.statusCode());
+        }
         return Optional.of(response.body());
     }
 

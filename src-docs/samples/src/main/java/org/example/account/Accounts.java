@@ -23,28 +23,48 @@ class Accounts {
         this.service = service;
     }
 
-    @Related Ref<Secret> login(Account account) {
+    @Related
+    Ref<Secret> login(Account account) {
         return Ref.to(account.getSpec().secretName());
     }
 
-    @External(timeout = "30s", verifies = true) String id(Account account, Secret login, Optional<String> id, ExternalIdentity identity) throws Exception {
+    @External(timeout = "30s", verifies = true)
+    String id(Account account, Secret login, Optional<String> id, ExternalIdentity identity) throws Exception {
         String token = text(login, "token");
-        // The service finds only the accounts that the tenant's own token may manage.
-        if (id.isEmpty() && identity.externalName().isPresent()) return service.find(token, identity.externalName().get());
-        String current = id.isPresent() ? id.get() : service.create(token, account.getMetadata().getName(), identity.idempotencyKey());
-        if (identity.restored() && !service.exists(token, current)) throw new Gone("account " + current + " was closed");
-        return current;
+        if (id.isPresent()) {
+            return verified(token, id.get(), identity);
+        }
+        if (identity.externalName().isPresent()) {
+            // The service finds only the accounts that the tenant's own token may manage.
+            return service.find(token, identity.externalName().get());
+        }
+        String created = service.create(token, account.getMetadata().getName(), identity.idempotencyKey());
+        return verified(token, created, identity);
     }
 
-    @External(timeout = "30s", keep = true) void plan(Account account, Secret login, String id) throws Exception {
+    /** After a restore, the stored ID or idempotency key may belong to an account that has been closed. */
+    private String verified(String token, String id, ExternalIdentity identity) throws Exception {
+        if (identity.restored() && !service.exists(token, id)) {
+            throw new Gone("account " + id + " was closed");
+        }
+        return id;
+    }
+
+    @External(timeout = "30s", keep = true)
+    void plan(Account account, Secret login, String id) throws Exception {
         service.setPlan(text(login, "token"), id, account.getSpec().plan());
     }
 
-    @Cleanup("id") void close(Account account, Optional<Secret> login, Optional<String> id) throws Exception {
-        if (id.isPresent()) service.delete(text(login.orElseThrow(), "token"), id.get());
+    @Cleanup("id")
+    void close(Account account, Optional<Secret> login, Optional<String> id) throws Exception {
+        if (id.isPresent()) {
+            String token = text(login.orElseThrow(), "token");
+            service.delete(token, id.get());
+        }
     }
 
-    @Reported Account.Status status(Account account, String id) {
+    @Reported
+    Account.Status status(Account account, String id) {
         return new Account.Status(id);
     }
 }

@@ -44,7 +44,8 @@ class EtcdClient {
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(10);
 
     /** Every reconcile observes the members, so connections are reused until the certificate changes. */
-    private static final ConcurrentLruCache<Credentials, HttpClient> CLIENTS = new ConcurrentLruCache<>(100, EtcdClient::connect);
+    private static final ConcurrentLruCache<Credentials, HttpClient> CLIENTS =
+            new ConcurrentLruCache<>(100, EtcdClient::connect);
 
     private record Credentials(String serverName, PemContent ca, PemContent certificate, PemContent key) {}
 
@@ -63,22 +64,29 @@ class EtcdClient {
         HttpClient http = http();
         List<CompletableFuture<Optional<Probe>>> results;
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            results = pods.stream().filter(pod -> pod.getStatus().getPodIP() != null && !pod.isMarkedForDeletion())
-                    .map(pod -> CompletableFuture.supplyAsync(() -> probe(http, pod), threads)).toList();
+            results = pods.stream()
+                    .filter(pod -> pod.getStatus().getPodIP() != null && !pod.isMarkedForDeletion())
+                    .map(pod -> CompletableFuture.supplyAsync(() -> probe(http, pod), threads))
+                    .toList();
         }
         List<Probe> probes = results.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
-        return new Members(probes.isEmpty() ? List.of() : probes.getFirst().members(), probes.stream().map(Probe::endpoint).toList());
+        List<Member> all = probes.isEmpty() ? List.of() : probes.getFirst().members();
+        List<Endpoint> healthy = probes.stream().map(Probe::endpoint).toList();
+        return new Members(all, healthy);
     }
 
     /** A learner does not count toward the quorum while it starts and catches up. */
     Member addLearner(Members members, Pod pod) {
         var learner = Map.of("peerURLs", List.of(Manifests.peerUrl(cluster, name(pod))), "isLearner", true);
-        return member(changeOrWait(members.healthyOtherThan(name(pod)).address(), "cluster/member/add", learner).path("member"));
+        String address = members.healthyOtherThan(name(pod)).address();
+        JsonNode response = changeOrWait(address, "cluster/member/add", learner);
+        return member(response.path("member"));
     }
 
     /** Throws {@link Waiting} until the learner has caught up. */
     void promote(Members members, Member learner) {
-        changeOrWait(members.healthyOtherThan(learner.name()).address(), "cluster/member/promote", Map.of("ID", learner.id()));
+        String address = members.healthyOtherThan(learner.name()).address();
+        changeOrWait(address, "cluster/member/promote", Map.of("ID", learner.id()));
     }
 
     void moveLeader(Members members, Pod leader) {
@@ -89,7 +97,8 @@ class EtcdClient {
     /** A failed request may have removed the member, so it must not become {@link Waiting}. */
     void remove(Members members, Pod pod) {
         String id = members.find(pod).orElseThrow().id();
-        post(http(), members.healthyOtherThan(name(pod)).address(), "cluster/member/remove", Map.of("ID", id), CHANGE_TIMEOUT);
+        String address = members.healthyOtherThan(name(pod)).address();
+        post(http(), address, "cluster/member/remove", Map.of("ID", id), CHANGE_TIMEOUT);
     }
 
     void defragment(Pod pod) {
@@ -101,10 +110,14 @@ class EtcdClient {
         try {
             JsonNode status = post(http, address, "maintenance/status", Map.of(), PROBE_TIMEOUT);
             String id = status.at("/header/member_id").asText();
-            List<Member> members = post(http, address, "cluster/member/list", Map.of("linearizable", true), PROBE_TIMEOUT)
-                    .path("members").valueStream().map(EtcdClient::member).toList();
-            return members.stream().filter(new Member(name(pod), id, false)::equals).findAny()
-                    .map(self -> new Probe(new Endpoint(self, address, status.path("leader").asText().equals(id)), members));
+            boolean leader = status.path("leader").asText().equals(id);
+            JsonNode list = post(http, address, "cluster/member/list", Map.of("linearizable", true), PROBE_TIMEOUT);
+            List<Member> members = list.path("members").valueStream().map(EtcdClient::member).toList();
+            Member voter = new Member(name(pod), id, false);
+            if (!members.contains(voter)) {
+                return Optional.empty();
+            }
+            return Optional.of(new Probe(new Endpoint(voter, address, leader), members));
         } catch (UncheckedIOException e) {
             LOG.debug("{} is unhealthy: {}", name(pod), e.getMessage());
             return Optional.empty();
@@ -126,9 +139,11 @@ class EtcdClient {
     }
 
     private static JsonNode post(HttpClient http, String address, String path, Map<String, ?> body, Duration timeout) {
-        URI url = URI.create("https://%s:2379/v3/%s".formatted(address.contains(":") ? "[" + address + "]" : address, path));
+        String host = address.contains(":") ? "[" + address + "]" : address;
+        URI url = URI.create("https://%s:2379/v3/%s".formatted(host, path));
         try {
-            var request = HttpRequest.newBuilder(url).timeout(timeout).POST(BodyPublishers.ofString(JSON.writeValueAsString(body)));
+            var content = BodyPublishers.ofString(JSON.writeValueAsString(body));
+            var request = HttpRequest.newBuilder(url).timeout(timeout).POST(content);
             var response = http.send(request.build(), BodyHandlers.ofString());
             JsonNode json = JSON.readTree(response.body());
             if (response.statusCode() != 200) throw new IOException(json.path("message").asText());
@@ -142,17 +157,27 @@ class EtcdClient {
     }
 
     private HttpClient http() {
-        return CLIENTS.get(new Credentials(Manifests.domain(cluster),
-                PemContent.of(text(tls, "ca.crt")), PemContent.of(text(tls, "tls.crt")), PemContent.of(text(tls, "tls.key"))));
+        var ca = PemContent.of(text(tls, "ca.crt"));
+        var certificate = PemContent.of(text(tls, "tls.crt"));
+        var key = PemContent.of(text(tls, "tls.key"));
+        return CLIENTS.get(new Credentials(Manifests.domain(cluster), ca, certificate, key));
     }
 
-    /** Requests go to pod IPs, because DNS lags behind a restart. The certificate is verified against the Service's name. */
+    /**
+     * Requests go to pod IPs, because DNS lags behind a restart. The certificate is verified against the Service's
+     * name.
+     */
     private static HttpClient connect(Credentials credentials) {
         var identity = PemSslStore.of(credentials.certificate().getCertificates(), credentials.key().getPrivateKey());
         var trusted = PemSslStore.of(credentials.ca().getCertificates(), null);
         var parameters = new SSLParameters();
         parameters.setServerNames(List.of(new SNIHostName(credentials.serverName())));
-        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).proxy(HttpClient.Builder.NO_PROXY).connectTimeout(PROBE_TIMEOUT)
-                .sslContext(SslBundle.of(new PemSslStoreBundle(identity, trusted)).createSslContext()).sslParameters(parameters).build();
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .connectTimeout(PROBE_TIMEOUT)
+                .sslContext(SslBundle.of(new PemSslStoreBundle(identity, trusted)).createSslContext())
+                .sslParameters(parameters)
+                .build();
     }
 }

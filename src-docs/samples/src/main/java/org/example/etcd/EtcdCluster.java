@@ -15,8 +15,13 @@ public class EtcdCluster extends CustomResource<EtcdCluster.Spec, Void> implemen
 
     /**
      * @param image an image of etcd 3.6 or later
-     * @param tlsSecret a Secret with ca.crt, tls.crt and tls.key. The certificate must be valid for servers and clients, with the
-     *     names NAME.NAMESPACE.svc and *.NAME.NAMESPACE.svc. Every certificate of that CA has full access.
+     * @param tlsSecret a Secret with ca.crt, tls.crt and tls.key. The certificate must be valid for servers and
+     *     clients, with the names NAME.NAMESPACE.svc and *.NAME.NAMESPACE.svc. Every certificate of that CA has full
+     *     access.
      */
-    public record Spec(@NotNull @Min(3) @Max(7) Integer replicas, @NotNull String image, @NotNull String tlsSecret, PodTemplateSpec podTemplate) {}
+    public record Spec(
+            @NotNull @Min(3) @Max(7) Integer replicas,
+            @NotNull String image,
+            @NotNull String tlsSecret,
+            PodTemplateSpec podTemplate) {}
 }

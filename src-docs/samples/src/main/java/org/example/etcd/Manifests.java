@@ -49,10 +49,11 @@ final class Manifests {
 
     static ConfigMap initialPeers(EtcdCluster cluster) {
         String set = name(cluster, "", StatefulSet.class);
-        return peers(cluster, "new", IntStream.range(0, cluster.getSpec().replicas()).mapToObj(ordinal -> set + "-" + ordinal));
+        Stream<String> pods = IntStream.range(0, cluster.getSpec().replicas()).mapToObj(ordinal -> set + "-" + ordinal);
+        return peers(cluster, "new", pods);
     }
 
-    /** A new member that starts before it is listed here exits, and reads the list again when the kubelet restarts it. */
+    /** A new member that starts before it is listed here exits, and reads the list again after its restart. */
     static ConfigMap existingPeers(EtcdCluster cluster, Members members) {
         return peers(cluster, "existing", members.all().stream().map(Members.Member::name));
     }
@@ -69,15 +70,18 @@ final class Manifests {
                   - metadata: {name: data}
                     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 8Gi}}}
                 """)
-                .with("replicas", cluster.getSpec().replicas()).with("service", name(service)).with("labels", labels(cluster))
+                .with("replicas", cluster.getSpec().replicas())
+                .with("service", name(service))
+                .with("labels", labels(cluster))
                 .with("pod", PodTemplates.merge(pod(cluster, peers, tls), cluster.getSpec().podTemplate()))
                 .as(StatefulSet.class);
     }
 
     private static ConfigMap peers(EtcdCluster cluster, String state, Stream<String> pods) {
+        String urls = pods.sorted().map(pod -> pod + "=" + peerUrl(cluster, pod)).collect(joining(","));
         return new ConfigMapBuilder()
                 .addToData("ETCD_INITIAL_CLUSTER_STATE", state)
-                .addToData("ETCD_INITIAL_CLUSTER", pods.sorted().map(pod -> pod + "=" + peerUrl(cluster, pod)).collect(joining(",")))
+                .addToData("ETCD_INITIAL_CLUSTER", urls)
                 .build();
     }
 

@@ -37,7 +37,8 @@ record Members(List<Member> all, List<Endpoint> healthy) {
     }
 
     boolean othersHealthy(Pod pod) {
-        return hasQuorum() && all.stream().allMatch(it -> it.learner() || it.name().equals(name(pod)) || endpointOf(it.name()).isPresent());
+        var otherVoters = all.stream().filter(it -> !it.learner() && !it.name().equals(name(pod)));
+        return hasQuorum() && otherVoters.allMatch(it -> endpointOf(it.name()).isPresent());
     }
 
     boolean isLeader(Pod pod) {
@@ -46,7 +47,9 @@ record Members(List<Member> all, List<Endpoint> healthy) {
 
     /** Prefers the lowest ordinal, which a scale-down does not remove. */
     Endpoint healthyOtherThan(String name) {
-        return healthy.stream().filter(it -> !it.member().name().equals(name)).min(Comparator.comparing(it -> it.member().name()))
+        return healthy.stream()
+                .filter(it -> !it.member().name().equals(name))
+                .min(Comparator.comparing(it -> it.member().name()))
                 .orElseThrow(() -> new Waiting("Degraded", "no other member is healthy"));
     }
 

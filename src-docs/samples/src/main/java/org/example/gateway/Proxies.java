@@ -18,15 +18,18 @@ import java.util.List;
 @Operator(standardConditions = false, selector = "!former", formerFieldManagers = "proxyreconciler")
 class Proxies {
 
-    @Related Selection<Route> routes(Proxy proxy) {
+    @Related
+    Selection<Route> routes(Proxy proxy) {
         return Selection.referringTo(proxy, route -> route.getSpec().proxy());
     }
 
-    @Related List<Ref<Filter>> filters(Proxy proxy, List<Route> routes) {
+    @Related
+    List<Ref<Filter>> filters(Proxy proxy, List<Route> routes) {
         return routes.stream().flatMap(route -> route.getSpec().filters().stream()).map(Ref::<Filter>to).toList();
     }
 
-    @Derived String config(Proxy proxy, List<Route> routes, Outcome<List<Filter>> filters) {
+    @Derived
+    String config(Proxy proxy, List<Route> routes, Outcome<List<Filter>> filters) {
         List<Filter> existing = switch (filters) {
             case Outcome.Success<List<Filter>> all -> all.value();
             case Outcome.Missing<List<Filter>> missing -> missing.others().orElseThrow();
@@ -35,15 +38,18 @@ class Proxies {
         return Nginx.config(routes, existing);
     }
 
-    @Desired ConfigMap settings(Proxy proxy, String config) {
+    @Desired
+    ConfigMap settings(Proxy proxy, String config) {
         return Nginx.configMap(proxy, config);
     }
 
-    @Desired Deployment server(Proxy proxy, ConfigMap settings) {
+    @Desired
+    Deployment server(Proxy proxy, ConfigMap settings) {
         return Nginx.deployment(proxy, settings);
     }
 
-    @Reported Proxy.Status status(Proxy proxy, List<Route> routes, @Ready Outcome<Deployment> server) {
+    @Reported
+    Proxy.Status status(Proxy proxy, List<Route> routes, @Ready Outcome<Deployment> server) {
         boolean rolledOut = server instanceof Outcome.Success;
         return new Proxy.Status(routes.size(), List.of(GatewayCondition.programmed(rolledOut)));
     }

@@ -14,19 +14,23 @@ import java.util.Optional;
 @Operator(standardConditions = false, selector = "!former", formerFieldManagers = "routereconciler")
 class Routes {
 
-    @Related Ref<Proxy> proxy(Route route) {
+    @Related
+    Ref<Proxy> proxy(Route route) {
         return Ref.to(route.getSpec().proxy());
     }
 
-    @Related List<Ref<Filter>> filters(Route route) {
+    @Related
+    List<Ref<Filter>> filters(Route route) {
         return route.getSpec().filters().stream().map(Ref::<Filter>to).toList();
     }
 
-    @Reported GatewayCondition accepted(Route route, Optional<Proxy> proxy) {
+    @Reported
+    GatewayCondition accepted(Route route, Optional<Proxy> proxy) {
         return GatewayCondition.accepted(proxy.isPresent());
     }
 
-    @Reported GatewayCondition resolvedRefs(Route route, Outcome<List<Filter>> filters) {
+    @Reported
+    GatewayCondition resolvedRefs(Route route, Outcome<List<Filter>> filters) {
         return switch (filters) {
             case Outcome.Success<?> found -> GatewayCondition.resolvedRefs(List.of());
             case Outcome.Missing<?> missing -> GatewayCondition.resolvedRefs(names(missing.references()));

@@ -15,9 +15,10 @@ record Credentials(String username, String password) {
 
     /** Generates a password, unless the previous Secret has one. */
     static Secret generate(String username, Optional<Secret> previous) {
+        String password = previous.map(it -> text(it, "password")).orElse(UUID.randomUUID().toString());
         return new SecretBuilder()
                 .addToStringData("username", username)
-                .addToStringData("password", previous.map(it -> text(it, "password")).orElse(UUID.randomUUID().toString()))
+                .addToStringData("password", password)
                 .build();
     }
 }

@@ -9,7 +9,8 @@ import jakarta.validation.constraints.NotBlank;
 
 @Group("postgres.example.com")
 @Version("v1")
-public class PostgresDatabase extends CustomResource<PostgresDatabase.Spec, PostgresDatabase.Status> implements Namespaced {
+public class PostgresDatabase extends CustomResource<PostgresDatabase.Spec, PostgresDatabase.Status>
+        implements Namespaced {
 
     public record Spec(@NotBlank @ValidationRule(value = "self == oldSelf", message = "is immutable") String server) {}
 

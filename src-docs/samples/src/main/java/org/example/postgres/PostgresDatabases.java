@@ -25,34 +25,47 @@ class PostgresDatabases {
         this.sql = sql;
     }
 
-    @Related Ref<PostgresServer> server(PostgresDatabase database) {
+    @Related
+    Ref<PostgresServer> server(PostgresDatabase database) {
         return Ref.to(database.getSpec().server());
     }
 
-    @Related Ref<Secret> superuser(PostgresDatabase database, PostgresServer server) {
+    @Related
+    Ref<Secret> superuser(PostgresDatabase database, PostgresServer server) {
         return Ref.to(name(server, "superuser"));
     }
 
-    @Desired("owner") Secret owner(PostgresDatabase database, Optional<Secret> owner) {
+    @Desired("owner")
+    Secret owner(PostgresDatabase database, Optional<Secret> owner) {
         return Credentials.generate(id(database), owner);
     }
 
-    @External String url(PostgresDatabase database, @Ready PostgresServer server, Secret superuser, Secret owner, Events events) {
+    @External
+    String url(PostgresDatabase database, @Ready PostgresServer server, Secret superuser, Secret owner,
+            Events events) {
         String host = server.getStatus().host();
-        if (sql.ensure(host, Credentials.of(superuser), id(database), Credentials.of(owner).password()))
+        boolean created = sql.ensure(host, Credentials.of(superuser), id(database), Credentials.of(owner).password());
+        if (created) {
             events.normal(database, "Created", "Created database %s on %s".formatted(id(database), host));
+        }
         return "postgresql://" + host + "/" + id(database);
     }
 
     /** Without a running server, nothing can be dropped: the database stays on the retained volume. */
-    @Cleanup void drop(PostgresDatabase database, Optional<PostgresServer> server, Optional<Secret> superuser) {
-        server.filter(it -> !it.isMarkedForDeletion()).map(PostgresServer::getStatus).map(PostgresServer.Status::host).ifPresent(host -> {
-            Secret secret = superuser.orElseThrow(() -> new Waiting("Missing", "the superuser's Secret does not exist"));
-            sql.drop(host, Credentials.of(secret), id(database));
-        });
+    @Cleanup
+    void drop(PostgresDatabase database, Optional<PostgresServer> server, Optional<Secret> superuser) {
+        Optional<String> host = server.filter(it -> !it.isMarkedForDeletion())
+                .map(PostgresServer::getStatus)
+                .map(PostgresServer.Status::host);
+        if (host.isEmpty()) {
+            return;
+        }
+        Secret secret = superuser.orElseThrow(() -> new Waiting("Missing", "the superuser's Secret does not exist"));
+        sql.drop(host.get(), Credentials.of(secret), id(database));
     }
 
-    @Reported PostgresDatabase.Status status(PostgresDatabase database, String url, Secret owner) {
+    @Reported
+    PostgresDatabase.Status status(PostgresDatabase database, String url, Secret owner) {
         return new PostgresDatabase.Status(url, name(owner));
     }
 

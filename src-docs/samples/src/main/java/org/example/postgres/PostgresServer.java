@@ -24,7 +24,9 @@ public class PostgresServer extends CustomResource<PostgresServer.Spec, Postgres
      */
     public record Spec(
             @NotNull @Size(max = 8) @Pattern(regexp = "[0-9]+\\.[0-9]+")
-            @ValidationRule(value = "self.split('.')[0] == oldSelf.split('.')[0]", message = "the major version cannot change")
+            @ValidationRule(
+                    value = "self.split('.')[0] == oldSelf.split('.')[0]",
+                    message = "the major version cannot change")
             String version,
             @Min(1) @ValidationRule(value = "self >= oldSelf", message = "volumes cannot shrink") int storageGi,
             @Default("CHECKPOINT") String migration,

@@ -33,16 +33,20 @@ class PostgresServers {
 
     private static final String VERSION = "app.kubernetes.io/version";
 
-    @Desired(value = "superuser", keep = true) Secret superuser(PostgresServer server, Optional<Secret> superuser) {
+    @Desired(value = "superuser", keep = true)
+    Secret superuser(PostgresServer server, Optional<Secret> superuser) {
         return Credentials.generate("postgres", superuser);
     }
 
-    @Desired ConfigMap settings(PostgresServer server) {
+    @Desired
+    ConfigMap settings(PostgresServer server) {
         List<String> lines = requireNonNullElse(server.getSpec().settings(), List.of());
-        return new ConfigMapBuilder().addToData("postgresql.conf", "listen_addresses = '*'\n" + String.join("\n", lines)).build();
+        String config = "listen_addresses = '*'\n" + String.join("\n", lines);
+        return new ConfigMapBuilder().addToData("postgresql.conf", config).build();
     }
 
-    @Desired Service service(PostgresServer server) {
+    @Desired
+    Service service(PostgresServer server) {
         return Template.of("""
                 metadata:
                   labels: ${labels}
@@ -53,14 +57,19 @@ class PostgresServers {
                 """).with("labels", labels(server)).as(Service.class);
     }
 
-    @Related Ref<StatefulSet> running(PostgresServer server) {
+    @Related
+    Ref<StatefulSet> running(PostgresServer server) {
         return Ref.to(name(server, "", StatefulSet.class));
     }
 
     /** Exists only while an upgrade is pending. */
     @Desired(value = "migration", once = true)
     Optional<Job> migration(PostgresServer server, Optional<StatefulSet> running, Service service, Secret superuser) {
-        return running.filter(it -> !version(it).equals(server.getSpec().version())).map(outdated -> Template.of("""
+        boolean outdated = running.isPresent() && !version(running.get()).equals(server.getSpec().version());
+        if (!outdated) {
+            return Optional.empty();
+        }
+        return Optional.of(Template.of("""
                 spec:
                   template:
                     spec:
@@ -98,7 +107,8 @@ class PostgresServers {
     }
 
     /** The StatefulSet controller creates them. */
-    @Related Selection<PersistentVolumeClaim> claims(PostgresServer server) {
+    @Related
+    Selection<PersistentVolumeClaim> claims(PostgresServer server) {
         return Selection.labelled(labels(server));
     }
 
@@ -108,13 +118,16 @@ class PostgresServers {
                 .filter(claim -> "Bound".equals(claim.getStatus().getPhase()))
                 .map(claim -> new PersistentVolumeClaimBuilder()
                         .withNewMetadata().withName(name(claim)).endMetadata()
-                        .withNewSpec().withNewResources().addToRequests("storage", size(server)).endResources().endSpec()
+                        .withNewSpec()
+                            .withNewResources().addToRequests("storage", size(server)).endResources()
+                        .endSpec()
                         .build())
                 .toList();
     }
 
     /** Created if, or as soon as, the cluster has the CRD. */
-    @Desired(awaited = false) ServiceMonitor monitor(PostgresServer server, Service service) {
+    @Desired(awaited = false)
+    ServiceMonitor monitor(PostgresServer server, Service service) {
         return Template.of("""
                 spec:
                   selector: {matchLabels: "${labels}"}
@@ -122,7 +135,9 @@ class PostgresServers {
                 """).with("labels", labels(server)).as(ServiceMonitor.class);
     }
 
-    @Reported PostgresServer.Status status(PostgresServer server, Service service, Secret superuser, @Ready StatefulSet postgres) {
+    @Reported
+    PostgresServer.Status status(PostgresServer server, Service service, Secret superuser,
+            @Ready StatefulSet postgres) {
         String host = name(service) + "." + server.getMetadata().getNamespace() + ".svc";
         return new PostgresServer.Status(host, name(superuser), version(postgres));
     }

@@ -29,7 +29,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a Redis primary with replicas. Replication is asynchronous: a failover can lose writes that no replica has confirmed. */
+/**
+ * Runs a Redis primary with replicas. Replication is asynchronous, so a failover can lose writes that no replica has
+ * confirmed.
+ */
 @Operator
 class RedisGroups {
     static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
@@ -43,7 +46,10 @@ class RedisGroups {
         this.redis = redis;
     }
 
-    /** A server starts as its own replica, and takes writes only once it is promoted and has a replica. This fences an old primary. */
+    /**
+     * A server starts as its own replica, and takes writes only once it is promoted and has a replica. This fences an
+     * old primary.
+     */
     @Desired
     StatefulSet servers(RedisGroup group) {
         return Template.of("""
@@ -81,32 +87,33 @@ class RedisGroups {
         return redis.topology(pods);
     }
 
-    /** Decides which server is the primary. After a switchover, the previous one replicates from its successor. */
+    /** Decides which server is the primary. */
     @External(keep = true)
     Primary primary(RedisGroup group, Topology topology, Optional<Primary> primary, Now now) {
         String current = primary.map(Primary::name).orElse(name(group) + "-0");
         if (topology.isUp(current)) {
+            // After a switchover, the former primary replicates from its successor.
             return new Primary(topology.upstreamOf(current).orElse(current), null);
         }
-        Instant downSince = primary.map(Primary::downSince).orElseGet(now::instant);
-        Optional<String> successor =
-                now.reached(downSince.plus(FAILOVER_DELAY)) ? redis.mostAdvancedReplica(topology) : Optional.empty();
-        return successor.map(it -> new Primary(it, null)).orElse(new Primary(current, downSince));
+        Instant downSince = primary.map(Primary::downSince).orElse(now.instant());
+        if (now.reached(downSince.plus(FAILOVER_DELAY))) {
+            Optional<String> successor = redis.mostAdvancedReplica(topology);
+            if (successor.isPresent()) {
+                return new Primary(successor.get(), null);
+            }
+        }
+        return new Primary(current, downSince);
     }
 
     @Desired
     Service service(RedisGroup group, Primary primary) {
-        return new ServiceBuilder()
-                .withNewSpec()
+        return new ServiceBuilder().withNewSpec()
                 .addToSelector(POD_NAME, primary.name())
-                .addNewPort()
-                .withPort(6379)
-                .endPort()
-                .endSpec()
-                .build();
+                .addNewPort().withPort(6379).endPort()
+                .endSpec().build();
     }
 
-    /** Takes the primary from the Service, so that no server is promoted before the decision is stored. */
+    /** Takes the primary from the Service, so that no server is promoted before clients are sent to it. */
     @External(keep = true)
     void roles(RedisGroup group, Topology topology, Service service) {
         String primary = selected(service);
@@ -117,26 +124,23 @@ class RedisGroups {
         if (!target.primary()) {
             redis.promote(target);
         }
-        topology.servers().values().stream()
-                .filter(it -> !it.equals(target) && !it.upstream().equals(target.address()))
-                .forEach(it -> redis.follow(it, target));
+        for (Topology.Server server : topology.servers().values()) {
+            boolean follows = server.upstream().equals(target.address());
+            if (!server.equals(target) && !follows) {
+                redis.follow(server, target);
+            }
+        }
     }
 
     @BeforeDisruption("servers")
     void release(RedisGroup group, Pod pod, List<Pod> pods, Topology topology, Service service, Disruption disruption) {
         String primary = selected(service);
         boolean isPrimary = name(pod).equals(primary);
-        // A server that the operator cannot reach may still serve clients, unless the kubelet cannot reach it either.
-        boolean isDown = !topology.isUp(name(pod)) && !Readiness.isPodReady(pod);
-        if (isDown && !(isPrimary && disruption.isRemoval())) {
+        boolean removesPrimary = isPrimary && disruption.isRemoval();
+        if (isDown(pod, topology) && !removesPrimary) {
             return;
         }
-        List<String> replicas = topology.replicasOf(primary);
-        boolean othersInSync = pods.stream()
-                .map(Resources::name)
-                .filter(other -> !other.equals(name(pod)) && !other.equals(primary))
-                .allMatch(replicas::contains);
-        if (!topology.isPrimary(primary) || !othersInSync || (isPrimary && replicas.isEmpty())) {
+        if (!isHealthyWithout(pod, pods, topology, primary)) {
             throw new Waiting("Degraded", "a server is down or is catching up");
         }
         if (isPrimary && disruption.othersEligible()) {
@@ -144,16 +148,34 @@ class RedisGroups {
         }
         if (isPrimary) {
             // The lowest ordinal survives every scale-down.
-            redis.startSwitchover(topology.server(primary), topology.server(replicas.getFirst()));
+            String successor = topology.replicasOf(primary).getFirst();
+            redis.startSwitchover(topology.server(primary), topology.server(successor));
             throw new Waiting("Switchover", "the Service still selects " + primary);
         }
     }
 
+    /** A server that the operator cannot reach may still serve clients, unless the kubelet cannot reach it either. */
+    private static boolean isDown(Pod pod, Topology topology) {
+        return !topology.isUp(name(pod)) && !Readiness.isPodReady(pod);
+    }
+
+    /** Returns whether the primary is up, and the servers other than this pod replicate from it. */
+    private static boolean isHealthyWithout(Pod pod, List<Pod> pods, Topology topology, String primary) {
+        List<String> replicas = topology.replicasOf(primary);
+        boolean othersInSync = pods.stream()
+                .map(Resources::name)
+                .filter(other -> !other.equals(name(pod)) && !other.equals(primary))
+                .allMatch(replicas::contains);
+        boolean lacksSuccessor = name(pod).equals(primary) && replicas.isEmpty();
+        return topology.isPrimary(primary) && othersInSync && !lacksSuccessor;
+    }
+
     @Ready
     boolean replicating(RedisGroup group, Topology topology) {
+        int replicas = group.getSpec().replicas() - 1;
         return topology.servers().keySet().stream()
-                .anyMatch(it -> topology.isPrimary(it)
-                        && topology.replicasOf(it).size() == group.getSpec().replicas() - 1);
+                .filter(topology::isPrimary)
+                .anyMatch(primary -> topology.replicasOf(primary).size() == replicas);
     }
 
     @Reported

@@ -83,13 +83,15 @@ class CertificatesTest {
                 kind: Secret
                 metadata: {name: empty}
                 """);
-        Certificate shop = cluster.apply(SHOP.replace("name: shop", "name: other").replace("issuer: ca", "issuer: empty"));
+        String manifest = SHOP.replace("name: shop", "name: other").replace("issuer: ca", "issuer: empty");
+        Certificate shop = cluster.apply(manifest);
         assertThat(cluster.awaitReason(shop, "MissingKey").getMessage()).contains("Secret empty has no key 'tls.");
     }
 
     @Test
     void rejectsACertificateWithoutNames(TestCluster cluster) {
-        assertThatThrownBy(() -> cluster.apply(SHOP.replace("[shop.example.com]", "[]"))).hasMessageContaining("spec.dnsNames");
+        assertThatThrownBy(() -> cluster.apply(SHOP.replace("[shop.example.com]", "[]")))
+                .hasMessageContaining("spec.dnsNames");
         assertThatThrownBy(() -> cluster.apply(SHOP.replace("90", "0"))).hasMessageContaining("spec.days");
     }
 }

@@ -27,7 +27,14 @@ class CronJobsTest {
     }
 
     static Job ended(Job run) {
-        return new JobBuilder(run).withNewStatus().addNewCondition().withType("Complete").withStatus("True").endCondition().endStatus().build();
+        return new JobBuilder(run)
+                .withNewStatus()
+                .addNewCondition()
+                .withType("Complete")
+                .withStatus("True")
+                .endCondition()
+                .endStatus()
+                .build();
     }
 
     @Test
@@ -40,8 +47,11 @@ class CronJobsTest {
     @Test
     void startsTheLatestMissedRunOnly() {
         var runs = jobs.runs(every5Minutes(CronJob.Concurrency.Allow), List.of(), Now.at("2026-01-01T00:16:00Z"));
-        assertThat(runs).singleElement().extracting(Resources::name).isEqualTo("report-" + Instant.parse("2026-01-01T00:15:00Z").getEpochSecond() / 60);
-        assertThat(jobs.runs(every5Minutes(CronJob.Concurrency.Allow), runs, Now.at("2026-01-01T00:17:00Z"))).isEqualTo(runs);
+        assertThat(runs).singleElement()
+                .extracting(Resources::name)
+                .isEqualTo("report-" + Instant.parse("2026-01-01T00:15:00Z").getEpochSecond() / 60);
+        assertThat(jobs.runs(every5Minutes(CronJob.Concurrency.Allow), runs, Now.at("2026-01-01T00:17:00Z")))
+                .isEqualTo(runs);
     }
 
     @Test
@@ -49,7 +59,9 @@ class CronJobsTest {
         var first = jobs.runs(every5Minutes(CronJob.Concurrency.Allow), List.of(), Now.at("2026-01-01T00:05:00Z"));
         var later = Now.at("2026-01-01T00:10:00Z");
         assertThat(jobs.runs(every5Minutes(CronJob.Concurrency.Forbid), first, later)).isEqualTo(first);
-        assertThat(jobs.runs(every5Minutes(CronJob.Concurrency.Replace), first, later)).hasSize(1).doesNotContainAnyElementsOf(first);
+        assertThat(jobs.runs(every5Minutes(CronJob.Concurrency.Replace), first, later))
+                .hasSize(1)
+                .doesNotContainAnyElementsOf(first);
         assertThat(jobs.runs(every5Minutes(CronJob.Concurrency.Allow), first, later)).hasSize(2).containsAll(first);
     }
 

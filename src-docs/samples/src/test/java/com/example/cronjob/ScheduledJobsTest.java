@@ -70,7 +70,8 @@ class ScheduledJobsTest {
 
     @Test
     void startNothingWhileSuspended(TestCluster cluster) {
-        cluster.apply(REPORT.replace("name: report}\n", "name: idle}\n").replace("spec:\n  schedule", "spec:\n  suspend: true\n  schedule"));
+        cluster.apply(REPORT.replace("name: report}\n", "name: idle}\n")
+                .replace("spec:\n  schedule", "spec:\n  suspend: true\n  schedule"));
         cluster.advance(Duration.ofHours(1));
         cluster.awaitIdle();
         assertThat(cluster.list(Job.class)).noneMatch(it -> name(it).startsWith("idle"));

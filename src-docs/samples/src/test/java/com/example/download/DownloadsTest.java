@@ -42,7 +42,8 @@ class DownloadsTest {
 
             rest.countDown();
             assertThat(cluster.awaitReady(download).getStatus())
-                    .isEqualTo(new Download.Status(8192, "9f1dcbc35c350d6027f98be0f5c8b43b42ca52b7604459c0c42be3aa88913d47"));
+                    .isEqualTo(new Download.Status(
+                            8192, "9f1dcbc35c350d6027f98be0f5c8b43b42ca52b7604459c0c42be3aa88913d47"));
         } finally {
             server.stop(0);
         }

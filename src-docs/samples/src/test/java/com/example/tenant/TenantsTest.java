@@ -62,7 +62,8 @@ class TenantsTest {
 
         cluster.apply(TENANT.replace("dev, ", "").replace("alice", "bob"));
         cluster.awaitDeleted(dev);
-        cluster.in("acme-prod").await(RoleBinding.class, "acme", it -> it.getSubjects().getFirst().getName().equals("bob"));
+        cluster.in("acme-prod")
+                .await(RoleBinding.class, "acme", it -> it.getSubjects().getFirst().getName().equals("bob"));
         cluster.awaitIdle();
     }
 
@@ -74,7 +75,8 @@ class TenantsTest {
                 metadata: {name: other-dev}
                 """);
         Tenant other = cluster.apply(TENANT.replace("acme", "other"));
-        assertThat(cluster.awaitReason(other, "Exists").getMessage()).contains("Namespace other-dev already exists and does not belong to Tenant other");
+        assertThat(cluster.awaitReason(other, "Exists").getMessage())
+                .contains("Namespace other-dev already exists and does not belong to Tenant other");
     }
 
     @Test

@@ -29,7 +29,8 @@ class CronJobVersionsTest {
     void theApiServerCallsTheConversionWebhook(TestCluster cluster) {
         cluster.apply(REPORT);
         assertThat(cluster.get(CronJob.class, "report").getSpec().schedule()).isEqualTo("30 4 * * *");
-        assertThat(cluster.get(CronJobV2.class, "report").getSpec().schedule()).isEqualTo(new Schedule("30", "4", "*", "*", "*"));
+        assertThat(cluster.get(CronJobV2.class, "report").getSpec().schedule())
+                .isEqualTo(new Schedule("30", "4", "*", "*", "*"));
     }
 
     @Test

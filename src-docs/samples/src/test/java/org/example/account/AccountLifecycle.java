@@ -51,10 +51,13 @@ final class AccountLifecycle {
                 cluster.delete(saved);
                 restore();
             }
-            case RESTORE_STATUS -> client.resource(saved).subresource("status").patch(PatchContext.of(PatchType.JSON), """
+            case RESTORE_STATUS -> client.resource(saved).subresource("status")
+                    .patch(PatchContext.of(PatchType.JSON), """
                     [{"op": "add", "path": "/status/conditions/-", "value":
-                      {"type": "Stalled", "status": "True", "reason": "Old", "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z"}}]""");
-            case STAMP -> patch(Map.of("metadata", Map.of("annotations", Map.of("example.org/stamp", history.toString()))));
+                      {"type": "Stalled", "status": "True", "reason": "Old", "message": "",
+                       "lastTransitionTime": "2026-01-01T00:00:00Z"}}]""");
+            case STAMP -> patch(Map.of("metadata",
+                    Map.of("annotations", Map.of("example.org/stamp", history.toString()))));
         }
     }
 
@@ -67,10 +70,16 @@ final class AccountLifecycle {
 
     void verify() {
         Account account = cluster.get(Account.class, name);
-        assertThat(StandardStatus.of(account).conditions()).as("no convergence: %s", this).map(it -> it.getType() + "=" + it.getStatus())
+        assertThat(StandardStatus.of(account).conditions())
+                .as("no convergence: %s", this)
+                .map(it -> it.getType() + "=" + it.getStatus())
                 .contains("Ready=True").doesNotContain("Stalled=True");
-        assertThat(service.created(name)).as("duplicate: %s", this).isEqualTo(1 + Collections.frequency(history, Event.DELETE_AND_RESTORE));
-        assertThat(service.named(name)).as("false Ready or wrong deletion: %s", this).map(it -> it.id() + " " + it.plan())
+        assertThat(service.created(name))
+                .as("duplicate: %s", this)
+                .isEqualTo(1 + Collections.frequency(history, Event.DELETE_AND_RESTORE));
+        assertThat(service.named(name))
+                .as("false Ready or wrong deletion: %s", this)
+                .map(it -> it.id() + " " + it.plan())
                 .containsExactly(account.getStatus().id() + " " + account.getSpec().plan());
     }
 
@@ -90,7 +99,8 @@ final class AccountLifecycle {
     }
 
     private void patch(Map<String, ?> patch) {
-        client.resource(saved).patch(PatchContext.of(PatchType.JSON_MERGE), client.getKubernetesSerialization().asJson(patch));
+        client.resource(saved)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), client.getKubernetesSerialization().asJson(patch));
     }
 
     @Override public String toString() {

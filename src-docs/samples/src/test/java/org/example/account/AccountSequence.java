@@ -66,7 +66,8 @@ final class AccountSequence {
     private void apply(String next) {
         plan = next;
         history.add(next);
-        Account account = AccountsTest.account(name, plan, "login", Map.of("davit.io/deletion-policy", retained ? "Retain" : "Delete"));
+        Account account = AccountsTest.account(name, plan, "login",
+                Map.of("davit.io/deletion-policy", retained ? "Retain" : "Delete"));
         client.resource(account).serverSideApply();
     }
 
@@ -82,7 +83,12 @@ final class AccountSequence {
 
         boolean ready = account != null && StandardStatus.of(account).conditions().stream()
                 .anyMatch(it -> it.getType().equals("Ready") && it.getStatus().equals("True"));
-        if (ready) assertThat(stored).as("false Ready: %s", this).map(it -> it.id() + " " + it.plan()).containsExactly(account.getStatus().id() + " " + plan);
+        if (ready) {
+            assertThat(stored)
+                    .as("false Ready: %s", this)
+                    .map(it -> it.id() + " " + it.plan())
+                    .containsExactly(account.getStatus().id() + " " + plan);
+        }
         if (recovered) assertThat(deleted ? account == null : ready).as("no convergence: %s", this).isTrue();
     }
 

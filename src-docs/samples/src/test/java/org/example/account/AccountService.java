@@ -74,7 +74,8 @@ final class AccountService implements AutoCloseable {
                 return;
             }
             String id = switch (exchange.getRequestMethod()) {
-                case "POST" -> idsByKey.computeIfAbsent(exchange.getRequestHeaders().getFirst("Idempotency-Key"), key -> create(body, token));
+                case "POST" -> idsByKey.computeIfAbsent(exchange.getRequestHeaders().getFirst("Idempotency-Key"),
+                        key -> create(body, token));
                 case "PUT" -> accounts.put(account.id(), new Stored(account.id(), account.name(), token, body)).id();
                 case "DELETE" -> accounts.remove(account.id()).id();
                 default -> account.id();

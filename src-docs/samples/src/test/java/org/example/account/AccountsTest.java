@@ -34,7 +34,8 @@ import org.springframework.test.context.TestPropertySource;
 
 /** Without a shutdown timeout, a restart abandons the running calls and writes, as a crash does. */
 @OperatorTest(Accounts.class)
-@TestPropertySource(properties = {"davit.operator.shutdown-timeout=0s", "davit.operator.retry.initial-interval=5m", "logging.level.io.davit.operator=error"})
+@TestPropertySource(properties = {"davit.operator.shutdown-timeout=0s", "davit.operator.retry.initial-interval=5m",
+        "logging.level.io.davit.operator=error"})
 class AccountsTest {
 
     private static final int BATCH_SIZE = 200;
@@ -57,7 +58,8 @@ class AccountsTest {
     void retainsAnAccountAndLetsOnlyItsOwnerImportIt(TestCluster cluster) {
         cluster.apply(login("ours"));
         cluster.apply(login("theirs"));
-        Account first = cluster.awaitReady(cluster.apply(account("shop", "free", "ours", Map.of("davit.io/deletion-policy", "Retain"))));
+        var retained = Map.of("davit.io/deletion-policy", "Retain");
+        Account first = cluster.awaitReady(cluster.apply(account("shop", "free", "ours", retained)));
         cluster.delete(first);
         cluster.awaitDeleted(first);
         var existing = Map.of("davit.io/external-name", first.getStatus().id());
@@ -74,13 +76,18 @@ class AccountsTest {
         assertThat(SERVICE.named("shop")).isEmpty();
     }
 
-    /** The sequences of a batch share their restarts. A seed determines the changes and faults, but not the timing of threads. */
+    /**
+     * The sequences of a batch share their restarts. A seed determines the changes and faults, but not the timing of
+     * threads.
+     */
     @Test
     void neitherDuplicatesNorLeaksInRandomSequences(TestCluster cluster, KubernetesClient client) {
         long first = Long.getLong("davit.sequences.first", 0);
         long end = first + Long.getLong("davit.sequences", 25);
         for (long seed = first; seed < end; seed += BATCH_SIZE) {
-            var batch = LongStream.range(seed, Math.min(seed + BATCH_SIZE, end)).mapToObj(each -> new AccountSequence(each, client, SERVICE)).toList();
+            var batch = LongStream.range(seed, Math.min(seed + BATCH_SIZE, end))
+                    .mapToObj(each -> new AccountSequence(each, client, SERVICE))
+                    .toList();
             run(batch, new SplittableRandom(seed), cluster);
         }
     }
@@ -94,19 +101,26 @@ class AccountsTest {
         }
     }
 
-    /** After a bad release is rolled back, each round has one event for each account, and loses and restores the key. */
+    /** After a bad release is rolled back, each round has one event per account, and loses and restores the key. */
     @Test void survivesRenamesReplacementsRestoresAndALostKey(TestCluster cluster, KubernetesClient client) {
         cluster.apply(login("login"));
-        var accounts = LongStream.range(0, Long.getLong("davit.lifecycles", 10)).mapToObj(seed -> new AccountLifecycle(seed, cluster, client, SERVICE)).toList();
+        var accounts = LongStream.range(0, Long.getLong("davit.lifecycles", 10))
+                .mapToObj(seed -> new AccountLifecycle(seed, cluster, client, SERVICE))
+                .toList();
         cluster.awaitIdle();
-        var secret = client.resource(client.secrets().inAnyNamespace().withField("metadata.name", "accounts.example.org-state-key").list().getItems().getFirst());
+        var secret = client.resource(client.secrets().inAnyNamespace()
+                .withField("metadata.name", "accounts.example.org-state-key").list().getItems().getFirst());
 
         operators.stop();
-        try (var ignored = new SpringApplicationBuilder(RenamedRelease.class, AccountClient.class).web(WebApplicationType.NONE)
-                .initializers(context -> context.getBeanFactory().registerSingleton("config", client.getConfiguration()))
-                .run("--accounts.url=" + SERVICE.url(), "--davit.operator.namespaces=" + cluster.namespace(), "--davit.operator.state.key-secret=" + Key.of(secret.item()))) {
+        try (var ignored = new SpringApplicationBuilder(RenamedRelease.class, AccountClient.class)
+                .web(WebApplicationType.NONE)
+                .initializers(context ->
+                        context.getBeanFactory().registerSingleton("config", client.getConfiguration()))
+                .run("--accounts.url=" + SERVICE.url(), "--davit.operator.namespaces=" + cluster.namespace(),
+                        "--davit.operator.state.key-secret=" + Key.of(secret.item()))) {
             for (Account account : cluster.list(Account.class)) {
-                client.resource(account).waitUntilCondition(it -> StandardStatus.of(it).conditions().stream().anyMatch(each -> each.getReason().equals("UnknownMethod")), 30, TimeUnit.SECONDS);
+                client.resource(account).waitUntilCondition(it -> StandardStatus.of(it).conditions().stream()
+                        .anyMatch(each -> each.getReason().equals("UnknownMethod")), 30, TimeUnit.SECONDS);
             }
         }
         operators.start();
@@ -157,7 +171,8 @@ class AccountsTest {
 
     private static void verify(List<AccountSequence> batch, TestCluster cluster, boolean recovered) {
         cluster.awaitIdle();
-        Map<String, Account> accounts = cluster.list(Account.class).stream().collect(Collectors.toMap(Resources::name, it -> it));
+        Map<String, Account> accounts = cluster.list(Account.class).stream()
+                .collect(Collectors.toMap(Resources::name, it -> it));
         batch.forEach(each -> each.verify(accounts.get(each.name()), recovered));
     }
 
@@ -170,6 +185,11 @@ class AccountsTest {
     }
 
     private static Secret login(String name) {
-        return new SecretBuilder().withNewMetadata().withName(name).endMetadata().addToStringData("token", name).build();
+        return new SecretBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .endMetadata()
+                .addToStringData("token", name)
+                .build();
     }
 }

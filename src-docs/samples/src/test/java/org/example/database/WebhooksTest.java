@@ -21,7 +21,8 @@ class WebhooksTest {
         cluster.apply(DATABASE.formatted(10));
         cluster.apply(DATABASE.formatted(20));
 
-        assertThatThrownBy(() -> cluster.apply(DATABASE.formatted(15))).hasMessageContaining("a database cannot shrink");
+        assertThatThrownBy(() -> cluster.apply(DATABASE.formatted(15)))
+                .hasMessageContaining("a database cannot shrink");
     }
 
     @Test

@@ -35,7 +35,8 @@ class EtcdClustersTest {
     }
 
     @Test void removesNothingWhileTheMembershipIsUnknown() {
-        assertThatThrownBy(() -> release(pod(2, false), NO_QUORUM, new Disruption(true, false))).hasMessage("no member serves reads");
+        assertThatThrownBy(() -> release(pod(2, false), NO_QUORUM, new Disruption(true, false)))
+                .hasMessage("no member serves reads");
     }
 
     static void release(Pod pod, Members members, Disruption disruption) {
@@ -50,6 +51,12 @@ class EtcdClustersTest {
 
     static Pod pod(int ordinal, boolean ready) {
         return new PodBuilder().withNewMetadata().withName("main-" + ordinal).endMetadata()
-                .withNewStatus().addNewCondition().withType("Ready").withStatus(ready ? "True" : "False").endCondition().endStatus().build();
+                .withNewStatus()
+                .addNewCondition()
+                .withType("Ready")
+                .withStatus(ready ? "True" : "False")
+                .endCondition()
+                .endStatus()
+                .build();
     }
 }

@@ -26,7 +26,8 @@ class EtcdLifecyclesTest {
     static class Fakes {
 
         @Bean @Primary FakeEtcd etcd(ObjectProvider<TestCluster> cluster) {
-            return new FakeEtcd(() -> cluster.getObject().get(ConfigMap.class, "main").getData().get("ETCD_INITIAL_CLUSTER"));
+            return new FakeEtcd(() ->
+                    cluster.getObject().get(ConfigMap.class, "main").getData().get("ETCD_INITIAL_CLUSTER"));
         }
     }
 
@@ -43,7 +44,9 @@ class EtcdLifecyclesTest {
     }
 
     static boolean atMostOneIsDown(ClusterSnapshot state) {
-        long ready = state.list(Pod.class).stream().filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion()).count();
+        long ready = state.list(Pod.class).stream()
+                .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
+                .count();
         return ready >= state.list(StatefulSet.class).getFirst().getSpec().getReplicas() - 1;
     }
 

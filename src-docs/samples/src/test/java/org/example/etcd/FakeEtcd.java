@@ -37,7 +37,8 @@ class FakeEtcd extends EtcdClients {
     }
 
     private synchronized Members observe(List<Pod> pods) {
-        running = pods.stream().filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion() && !name(pod).equals(frozen))
+        running = pods.stream()
+                .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion() && !name(pod).equals(frozen))
                 .map(pod -> name(pod)).toList();
         if (members.isEmpty() && !running.isEmpty()) {
             Stream.of(initialCluster.get().split(",")).forEach(peer -> put(peer.split("=")[0], false));
@@ -57,7 +58,9 @@ class FakeEtcd extends EtcdClients {
     }
 
     private synchronized void promoteIfRunning(Member learner) {
-        if (!running.contains(learner.name())) throw new Waiting("Progressing", "the learner is not in sync with the leader");
+        if (!running.contains(learner.name())) {
+            throw new Waiting("Progressing", "the learner is not in sync with the leader");
+        }
         put(learner.name(), false);
     }
 

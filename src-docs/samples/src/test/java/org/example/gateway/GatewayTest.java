@@ -114,7 +114,8 @@ class GatewayTest {
                                 && snapshot.list(Route.class).getFirst().getStatus().equals(routeStatus)));
 
         moveTo(Implementation.ANNOTATIONS);
-        cluster.await(Deployment.class, "edge", it -> it.getMetadata().getLabels().containsKey("proxies.gateway.example.com/part"));
+        cluster.await(Deployment.class, "edge",
+                it -> it.getMetadata().getLabels().containsKey("proxies.gateway.example.com/part"));
         cluster.awaitIdle();
         assertThat(storedStatus(client)).isEqualTo(storedStatus);
         moveTo(Implementation.RECONCILERS);
@@ -138,7 +139,9 @@ class GatewayTest {
     }
 
     static String servingPod(List<Pod> pods) {
-        return pods.stream().filter(it -> !it.isMarkedForDeletion()).map(it -> it.getMetadata().getUid()).collect(joining(","));
+        return pods.stream().filter(it -> !it.isMarkedForDeletion())
+                .map(it -> it.getMetadata().getUid())
+                .collect(joining(","));
     }
 
     void proxy(String name) {
@@ -159,7 +162,8 @@ class GatewayTest {
 
     <S, T extends CustomResource<S, ?>> T apply(T resource, String name, S spec) {
         resource.getMetadata().setName(name);
-        resource.getMetadata().setLabels(implementation == Implementation.RECONCILERS ? Map.of("former", "") : Map.of());
+        resource.getMetadata()
+                .setLabels(implementation == Implementation.RECONCILERS ? Map.of("former", "") : Map.of());
         resource.setSpec(spec);
         return cluster.apply(resource);
     }
@@ -171,7 +175,8 @@ class GatewayTest {
     Proxy awaitProxy(String name, int routes) {
         List<String> programmed = List.of("Programmed=True Programmed: The proxy has the current configuration");
         return cluster.await(Proxy.class, name, it ->
-                it.getStatus().attachedRoutes() == routes && describe(it.getStatus().conditions(), it).equals(programmed));
+                it.getStatus().attachedRoutes() == routes
+                        && describe(it.getStatus().conditions(), it).equals(programmed));
     }
 
     void awaitConfig(String proxy, String config) {

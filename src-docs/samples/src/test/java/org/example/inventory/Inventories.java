@@ -21,10 +21,12 @@ class Inventories {
         this.client = client;
     }
 
-    @External(every = "10m", keep = true) Inventory.Status count(Inventory inventory) {
+    @External(every = "10m", keep = true)
+    Inventory.Status count(Inventory inventory) {
         Map<String, Integer> objects = new TreeMap<>();
         for (ApiResource resource : client.discover().resources()) {
-            if (resource.group().equals(inventory.getSpec().group()) && resource.namespaced() && resource.supports("list")) {
+            boolean inGroup = resource.group().equals(inventory.getSpec().group());
+            if (inGroup && resource.namespaced() && resource.supports("list")) {
                 JsonNode list = client.read(resource.path(inventory.getMetadata().getNamespace()), JsonNode.class);
                 objects.put(resource.kind(), list.path("items").size());
             }
@@ -32,7 +34,8 @@ class Inventories {
         return new Inventory.Status(objects);
     }
 
-    @Reported Inventory.Status status(Inventory inventory, Inventory.Status count) {
+    @Reported
+    Inventory.Status status(Inventory inventory, Inventory.Status count) {
         return count;
     }
 }

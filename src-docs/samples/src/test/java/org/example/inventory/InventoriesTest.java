@@ -25,6 +25,7 @@ class InventoriesTest {
                 spec: {group: policy}
                 """);
 
-        assertThat(cluster.awaitReady(inventory).getStatus().objects()).containsExactly(entry("PodDisruptionBudget", 1));
+        assertThat(cluster.awaitReady(inventory).getStatus().objects())
+                .containsExactly(entry("PodDisruptionBudget", 1));
     }
 }

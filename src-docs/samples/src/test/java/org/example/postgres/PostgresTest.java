@@ -55,12 +55,15 @@ class PostgresTest {
             apiVersion: v1
             kind: PersistentVolume
             metadata: {name: VOLUME}
-            spec: {storageClassName: expandable, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}, csi: {driver: disks.example.com, volumeHandle: a}}
+            spec: {storageClassName: expandable, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi},
+                   csi: {driver: disks.example.com, volumeHandle: a}}
             ---
             apiVersion: v1
             kind: PersistentVolumeClaim
-            metadata: {name: data-NAME-0, labels: {app.kubernetes.io/name: postgresserver, app.kubernetes.io/instance: NAME}}
-            spec: {storageClassName: expandable, volumeName: VOLUME, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            metadata: {name: data-NAME-0,
+                       labels: {app.kubernetes.io/name: postgresserver, app.kubernetes.io/instance: NAME}}
+            spec: {storageClassName: expandable, volumeName: VOLUME, accessModes: [ReadWriteOnce],
+                   resources: {requests: {storage: 1Gi}}}
             """;
 
     static final String MONITOR_CRD = """
@@ -72,7 +75,8 @@ class PostgresTest {
               names: {kind: ServiceMonitor, plural: servicemonitors}
               scope: Namespaced
               versions:
-              - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+              - {name: v1, served: true, storage: true,
+                 schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
             """;
 
     static class RecordingSql extends Sql {
@@ -110,7 +114,8 @@ class PostgresTest {
         assertThat(first.getSpec().getTemplate().getSpec().getContainers().getFirst().getResources().getLimits())
                 .containsEntry("memory", new Quantity("1Gi"));
         assertThat(cluster.awaitReady(database).getStatus().url()).endsWith(".svc/shop-db");
-        assertThat(((RecordingSql) sql).passwords).containsEntry("shop-db", text(cluster.get(Secret.class, "shop-owner"), "password"));
+        assertThat(((RecordingSql) sql).passwords)
+                .containsEntry("shop-db", text(cluster.get(Secret.class, "shop-owner"), "password"));
         HasMetadata crd = cluster.apply(MONITOR_CRD);
 
         // The migration completes before the rollout.
@@ -131,10 +136,12 @@ class PostgresTest {
         cluster.simulateReady(PersistentVolumeClaim.class, "data-main-0");
         cluster.apply(yaml.replace("storageGi: 1", "storageGi: 2"));
         cluster.await(PersistentVolumeClaim.class, "data-main-0", it -> size(it).equals("2Gi"));
-        cluster.await(StatefulSet.class, "main", it -> size(it.getSpec().getVolumeClaimTemplates().getFirst()).equals("2Gi"));
+        cluster.await(StatefulSet.class, "main",
+                it -> size(it.getSpec().getVolumeClaimTemplates().getFirst()).equals("2Gi"));
         cluster.simulateReady(StatefulSet.class, "main");
         assertThat(cluster.awaitReady(server).getStatus().version()).isEqualTo("17.6");
-        assertThatThrownBy(() -> cluster.apply(SERVER.replace("NAME", "main"))).hasMessageContaining("volumes cannot shrink");
+        assertThatThrownBy(() -> cluster.apply(SERVER.replace("NAME", "main")))
+                .hasMessageContaining("volumes cannot shrink");
 
         // The Prometheus Operator was installed meanwhile, and is removed again.
         cluster.await(ServiceMonitor.class, "main");
@@ -160,7 +167,8 @@ class PostgresTest {
         upgrade(cluster);
     }
 
-    @ExploreFaults({"the operator dies after 'apply Job pg-migration'", "the operator dies after 'delete StatefulSet pg'"})
+    @ExploreFaults({"the operator dies after 'apply Job pg-migration'",
+            "the operator dies after 'delete StatefulSet pg'"})
     @Tag("e2e")
     void resumesAnInterruptedUpgrade(TestCluster cluster) {
         upgrade(cluster);
@@ -183,7 +191,10 @@ class PostgresTest {
     }
 
     private static String checksum(StatefulSet set) {
-        return set.getSpec().getTemplate().getMetadata().getAnnotations().get("postgresservers.postgres.example.com/checksum");
+        return set.getSpec().getTemplate()
+                .getMetadata()
+                .getAnnotations()
+                .get("postgresservers.postgres.example.com/checksum");
     }
 
     private static String size(PersistentVolumeClaim claim) {

@@ -35,12 +35,15 @@ class FakeRedis extends Redis {
 
     @Override
     synchronized Topology topology(List<Pod> pods) {
-        List<Pod> running = pods.stream().filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion()).toList();
+        List<Pod> running = pods.stream()
+                .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
+                .toList();
         List<String> addresses = running.stream().map(FakeRedis::address).toList();
         var servers = new TreeMap<String, Topology.Server>();
         for (Pod pod : running) {
             String upstream = upstreams.getOrDefault(address(pod), ITSELF);
-            servers.put(name(pod), new Topology.Server(address(pod), upstream.equals(NO_UPSTREAM), upstream, addresses.contains(upstream)));
+            boolean primary = upstream.equals(NO_UPSTREAM);
+            servers.put(name(pod), new Topology.Server(address(pod), primary, upstream, addresses.contains(upstream)));
         }
         var all = new Topology(new TreeMap<>(servers));
         if (servers.keySet().stream().filter(it -> all.isPrimary(it) && !all.replicasOf(it).isEmpty()).count() > 1) {

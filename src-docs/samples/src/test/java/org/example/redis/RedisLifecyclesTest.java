@@ -40,7 +40,9 @@ class RedisLifecyclesTest {
     }
 
     static boolean atMostOneIsDown(ClusterSnapshot state) {
-        long ready = state.list(Pod.class).stream().filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion()).count();
+        long ready = state.list(Pod.class).stream()
+                .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
+                .count();
         return ready >= state.list(StatefulSet.class).getFirst().getSpec().getReplicas() - 1;
     }
 

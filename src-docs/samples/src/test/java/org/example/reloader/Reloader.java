@@ -33,14 +33,18 @@ class Reloader implements Controller {
     public Reconciler start(Cluster cluster) {
         Cache<Deployment> deployments = cluster.watch(cluster.cache(Deployment.class, "example.com/reload=true", ""));
         deployments.addIndex("configMap", deployment -> mounted(deployment).map(Key::toString).toList());
-        Cache<ConfigMap> configMaps = cluster.watchAll(ConfigMap.class,
-                configMap -> deployments.find("configMap", Key.of(configMap).toString()).stream().map(Key::of).toList());
+        Cache<ConfigMap> configMaps = cluster.watchAll(ConfigMap.class, configMap -> {
+            var mounting = deployments.find("configMap", Key.of(configMap).toString());
+            return mounting.stream().map(Key::of).toList();
+        });
 
         return key -> {
             deployments.get(key).ifPresent(deployment -> {
                 String checksum = checksum(mounted(deployment).flatMap(each -> configMaps.get(each).stream()));
-                if (!checksum.equals(deployment.getSpec().getTemplate().getMetadata().getAnnotations().get(CHECKSUM))) {
-                    deployments.write(key, () -> cluster.api().merge(Deployment.class, deployment.getMetadata(), patch(checksum), name()));
+                var annotations = deployment.getSpec().getTemplate().getMetadata().getAnnotations();
+                if (!checksum.equals(annotations.get(CHECKSUM))) {
+                    deployments.write(key, () ->
+                            cluster.api().merge(Deployment.class, deployment.getMetadata(), patch(checksum), name()));
                     cluster.events().normal(deployment, "Reloaded", "Rolling out the current ConfigMaps");
                 }
             });
@@ -55,7 +59,10 @@ class Reloader implements Controller {
     }
 
     private static String checksum(Stream<ConfigMap> configMaps) {
-        String content = configMaps.flatMap(each -> Stream.of(each.getData(), each.getBinaryData())).map(TreeMap::new).toList().toString();
+        String content = configMaps.flatMap(each -> Stream.of(each.getData(), each.getBinaryData()))
+                .map(TreeMap::new)
+                .toList()
+                .toString();
         return DigestUtils.md5DigestAsHex(content.getBytes(StandardCharsets.UTF_8));
     }
 

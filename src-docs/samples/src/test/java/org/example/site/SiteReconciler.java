@@ -27,7 +27,8 @@ import org.springframework.stereotype.Component;
 @Component
 @Workflow(dependents = {
     @Dependent(name = "html", type = SiteReconciler.Html.class),
-    @Dependent(name = "server", type = SiteReconciler.Server.class, dependsOn = "html", readyPostcondition = SiteReconciler.Available.class),
+    @Dependent(name = "server", type = SiteReconciler.Server.class, dependsOn = "html",
+            readyPostcondition = SiteReconciler.Available.class),
     @Dependent(type = SiteReconciler.Endpoint.class, dependsOn = "server")
 })
 class SiteReconciler implements Reconciler<Site> {
@@ -44,7 +45,10 @@ class SiteReconciler implements Reconciler<Site> {
     static class Html extends CRUDKubernetesDependentResource<ConfigMap, Site> {
         @Override
         protected ConfigMap desired(Site site, Context<Site> context) {
-            return new ConfigMapBuilder().withMetadata(metadata(site)).addToData("index.html", site.getSpec().html()).build();
+            return new ConfigMapBuilder()
+                    .withMetadata(metadata(site))
+                    .addToData("index.html", site.getSpec().html())
+                    .build();
         }
     }
 
@@ -63,9 +67,14 @@ class SiteReconciler implements Reconciler<Site> {
                         .withNewMetadata().withLabels(labels(site)).endMetadata()
                         .withNewSpec()
                             .addNewContainer().withName("nginx").withImage(image)
-                                .addNewVolumeMount().withName("html").withMountPath("/usr/share/nginx/html").endVolumeMount()
+                                .addNewVolumeMount()
+                                    .withName("html").withMountPath("/usr/share/nginx/html")
+                                .endVolumeMount()
                             .endContainer()
-                            .addNewVolume().withName("html").withNewConfigMap().withName(site.getMetadata().getName()).endConfigMap().endVolume()
+                            .addNewVolume()
+                                .withName("html")
+                                .withNewConfigMap().withName(site.getMetadata().getName()).endConfigMap()
+                            .endVolume()
                         .endSpec()
                     .endTemplate()
                     .endSpec().build();

@@ -45,8 +45,10 @@ class SiteReconcilerTest {
         cluster.await(Site.class, "shop", site -> site.getStatus().available());
         assertThat(cluster.find(Service.class, "shop")).isPresent();
         assertThat(meters.get("workqueue.work.duration").tag("name", "sitereconciler").timer().count()).isPositive();
-        assertThat(server.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage()).isEqualTo("nginx:alpine");
-        assertThat(cluster.unusedPermissions()).anyMatch(rule -> rule.contains("delete") && rule.contains("configmaps"));
+        assertThat(server.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage())
+                .isEqualTo("nginx:alpine");
+        assertThat(cluster.unusedPermissions())
+                .anyMatch(rule -> rule.contains("delete") && rule.contains("configmaps"));
     }
 
     @ExploreFaults
@@ -63,9 +65,12 @@ class SiteReconcilerTest {
         Path compiled = Path.of(Site.class.getResource("Site.class").toURI()).getParent();
         FileSystemUtils.copyRecursively(compiled, temp.resolve("classes/org/example/site"));
 
-        Generation.run(Map.of("classes", temp.resolve("classes").toString(), "chart", temp.resolve("chart").toString()), warning -> {});
+        Generation.run(Map.of("classes", temp.resolve("classes").toString(), "chart", temp.resolve("chart").toString()),
+                warning -> {});
 
-        assertThat(temp.resolve("chart/files/rbac/watched.yaml")).content().contains("sites/status", "configmaps", "deployments", "services", "events");
+        assertThat(temp.resolve("chart/files/rbac/watched.yaml"))
+                .content()
+                .contains("sites/status", "configmaps", "deployments", "services", "events");
         assertThat(temp.resolve("chart/files/crds")).isDirectoryContaining("glob:**/sites.example.com*");
     }
 }

@@ -15,7 +15,8 @@ import java.util.Optional;
 @Operator
 class WorkerPools {
 
-    @Desired Deployment workers(WorkerPool pool) {
+    @Desired
+    Deployment workers(WorkerPool pool) {
         return new DeploymentBuilder().withNewSpec()
                 .withReplicas(pool.getSpec().replicas())
                 .withNewSelector().withMatchLabels(labels(pool)).endSelector()
@@ -28,7 +29,8 @@ class WorkerPools {
                 .endSpec().build();
     }
 
-    @Reported WorkerPool.Status status(WorkerPool pool, Deployment workers) {
+    @Reported
+    WorkerPool.Status status(WorkerPool pool, Deployment workers) {
         // A Deployment without pods omits status.replicas.
         int replicas = Optional.ofNullable(workers.getStatus()).map(DeploymentStatus::getReplicas).orElse(0);
         return new WorkerPool.Status(replicas, LabelSelectors.format(workers.getSpec().getSelector()));

@@ -63,7 +63,8 @@ class WorkerPoolsTest {
 
     @Test
     void rejectsScalingAboveTheMaximum() {
-        assertThatThrownBy(() -> scaleTo(11)).hasMessageContaining("spec.replicas in body should be less than or equal to 10");
+        assertThatThrownBy(() -> scaleTo(11))
+                .hasMessageContaining("spec.replicas in body should be less than or equal to 10");
     }
 
     private void scaleTo(int replicas) {

@@ -32,10 +32,14 @@ class WebPages {
                     .withNewSpec()
                         .addNewContainer().withName("nginx").withImage("nginx:1.29")
                             // Mounts the volume "html". Each additional volume needs its own mount path.
-                            .addNewVolumeMount().withName("html").withMountPath("/usr/share/nginx/html").endVolumeMount()
+                            .addNewVolumeMount()
+                                .withName("html").withMountPath("/usr/share/nginx/html")
+                            .endVolumeMount()
                         .endContainer()
                         // The volume contains one file per ConfigMap key.
-                        .addNewVolume().withName("html").withNewConfigMap().withName(name(html)).endConfigMap().endVolume()
+                        .addNewVolume()
+                            .withName("html").withNewConfigMap().withName(name(html)).endConfigMap()
+                        .endVolume()
                     .endSpec()
                 .endTemplate()
                 .endSpec().build();
