@@ -13,6 +13,13 @@ import java.lang.annotation.Target;
  *
  * <p>Parameters that take other methods' results must be {@code Optional} or {@code List}. The results of {@link
  * External} methods are stored for it, and so are Secrets and ConfigMaps, in case they are deleted first.
+ *
+ * <p>If a call of the {@link External} method began but left no result, it is repeated until it returns one. The
+ * argument is empty if that method throws {@link Stalled} or {@code IllegalArgumentException}, lacks an argument, or
+ * runs in the background. A cleanup that takes the {@link ExternalIdentity} runs without the repetition.
+ *
+ * <p>The cleanup receives the resource with its {@link Defaults}, and with the last accepted spec if a {@link Check}
+ * rejects the current one. Nothing is called for a resource that was always rejected.
  */
 @Documented
 @Target(ElementType.METHOD)

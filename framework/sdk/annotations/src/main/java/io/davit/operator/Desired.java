@@ -17,6 +17,13 @@ import java.lang.annotation.Target;
  *
  * <p>A kind of another API group may be missing from the cluster. Only the resources that want such an object wait for
  * its CRD, and with {@code awaited = false} none does.
+ *
+ * <p>Objects are not pruned while one of the method's {@code Optional} arguments is empty because another method failed
+ * or waits. A PVC is not pruned while one of the resource's pods or workloads names it. A ConfigMap, Secret or service
+ * account is not pruned while a pod or workload that names it has a guard, or a method that fails or waits.
+ *
+ * <p>If the API server rejects an object, a method that takes it and returns Pods still creates its missing ones, from
+ * the live object. In an operator with an {@link Observed} method or a guard, this holds for every kind except Jobs.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -39,6 +46,8 @@ public @interface Desired {
      * Whether the method returns only some fields of objects that others manage, which it takes from a {@link Related}
      * method. Only these fields are applied. The objects are never created, labeled or deleted, and they keep the last
      * values when they are no longer returned.
+     *
+     * <p>Each resource has its own field manager, so several resources can own different fields of one object.
      */
     boolean partial() default false;
 
@@ -63,6 +72,9 @@ public @interface Desired {
     /**
      * Whether to delete and recreate an object if a change affects an immutable field and the replacement passes a dry
      * run.
+     *
+     * <p>The old object still exists during the dry run, so an exhausted quota or a fixed node port prevents the
+     * recreation. A Pod with {@code restartPolicy: Always} is also recreated when the kubelet has evicted it.
      */
     boolean recreate() default false;
 

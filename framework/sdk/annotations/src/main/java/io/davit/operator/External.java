@@ -17,6 +17,14 @@ import java.lang.annotation.Target;
  * <p>A parameter with the method's own name receives its previous result, also after a restart. Such a result, and one
  * that a {@link Cleanup} method takes, is stored encrypted, up to 64 KiB of JSON per resource. To create something only
  * once even if a response is lost, take an {@link ExternalIdentity}.
+ *
+ * <p>Arguments are compared by content, not with {@code equals}. The method is also called after a restart, and at a
+ * time for which {@link Now#reached} returned false. The resource is ready only if the last call with the current
+ * arguments succeeded. A resync does not clear that, nor does the first call after a restart until it fails or reports
+ * progress.
+ *
+ * <p>After 3 seconds, the reconciliation continues with independent methods, and the call no longer counts toward
+ * {@code max-concurrent-reconciles}. A call that has timed out is not repeated until it has returned.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -12,6 +12,9 @@ import java.lang.annotation.Target;
  *
  * <p>It is also called for the initial members, and for a member whose deferred removal is no longer wanted, so it must
  * do nothing for one that has already joined.
+ *
+ * <p>It is called again for a member that comes back with a new PVC, from a volume claim template or from a {@link
+ * Desired} method. The resource then gets the Warning Event {@code VolumeReplaced}.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -9,11 +9,17 @@ import java.lang.annotation.Target;
 /**
  * Marks a method that reads the state of the managed system, such as its members and their health. It must change
  * nothing. Its result is never stored or reused: each method that takes it receives an observation that was made after
- * the operator's last change.
+ * the operator's last change. A parameter that is named after a {@link Desired} method receives its live objects, even
+ * if that method takes the observation.
  *
- * <p>A parameter that is named after a {@link Desired} method receives its live objects, even if that method takes the
- * observation. If the call fails or times out, the observation is unknown: an {@code Optional} parameter is empty, other
- * methods that take it wait, and the resource is not ready.
+ * <p>If the call fails or times out, the observation is unknown, and the resource is not ready. A method that requires
+ * the observation is then not called, and such a guard defers every member. A method that takes it as an {@code
+ * Optional} runs with an empty one, but nothing that depends on the result is pruned, and no ready member that depends
+ * on it is disrupted.
+ *
+ * <p>A {@link Desired} method must take the observation as an {@code Optional}, or as {@link Done} if this method is
+ * {@code void}, so that an outage never blocks a repair. With {@code Done}, it creates its missing objects while the
+ * observation is unknown, and updates none.
  */
 @Documented
 @Target(ElementType.METHOD)

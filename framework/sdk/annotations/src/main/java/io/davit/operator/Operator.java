@@ -44,7 +44,14 @@ public @interface Operator {
      */
     String name() default "";
 
-    /** A label selector such as {@code example.com/share=yes}. Only matching resources are reconciled. */
+    /**
+     * A label selector such as {@code example.com/share=yes}. Only matching resources are reconciled.
+     *
+     * <p>An installation adds its selector to the annotation {@code <operator>/managed-by-selector} of each resource
+     * that matches. It cleans up a resource that stops matching only if the annotation has its selector, and no other
+     * selector that still matches. To clean up a resource that a changed selector excludes, set the annotation to the
+     * new selector, and restart the operator.
+     */
     String selector() default "";
 
     /**
@@ -82,6 +89,10 @@ public @interface Operator {
      * The field managers of the implementation that this operator replaces, such as {@code greetingreconciler}. The
      * operator takes over their fields in the status of its resources and in the objects that it adopts, and removes
      * those that it does not set. {@code kubectl get --show-managed-fields -o yaml} shows the names.
+     *
+     * <p>This grants {@code patch} on the resource and {@code delete} on kinds with {@code keep = true}, and adds a
+     * read to each status write, so remove it after the migration. An object with further owners is adopted only if the
+     * method returns references to them too, and none of them is its controller.
      */
     String[] formerFieldManagers() default {};
 

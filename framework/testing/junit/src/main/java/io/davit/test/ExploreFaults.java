@@ -36,6 +36,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *
  * <p>The exploration stops at the first fault that changes the result. These tests have the JUnit tag {@code
  * explore-faults}.
+ *
+ * <p>A process that survives a run is reused for the next one, and a run that fails in a reused process is repeated in
+ * a new one. While a run with a fault waits and the operators are idle, the clock advances, so that delayed retries
+ * run. The system property {@code davit.faults.only} selects {@link OptionalFault}s by name without an edit of the
+ * test.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -61,6 +66,10 @@ public @interface ExploreFaults {
     /**
      * Beans, by the type under which they are injected, at each of whose calls faults are also injected. This finds a
      * method that cannot resume between two calls, or that ignores an error. The test fails if no such bean is called.
+     *
+     * <p>A failing call throws an {@code IOException} or an {@code SQLException} if the method declares it, and
+     * otherwise an {@code UncheckedIOException}. Calls from the test, from the bean itself and during startup get no
+     * faults.
      */
     Class<?>[] atCallsOf() default {};
 
@@ -73,6 +82,8 @@ public @interface ExploreFaults {
     /**
      * Kinds, such as {@code Job}, and fields of fakes, such as {@code FakeVault.sessions}, whose content the operators may
      * destroy and create again after a fault. Their final state is still compared.
+     *
+     * <p>Fakes are read between external calls, so a method that removes an entry and adds an equal one goes unnoticed.
      */
     String[] disposable() default {};
 

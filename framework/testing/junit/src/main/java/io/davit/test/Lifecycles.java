@@ -35,6 +35,13 @@ import org.springframework.util.ClassUtils;
  * not be true falsely. When the faults stop, the resource must reach the state of a fresh installation of its spec.
  *
  * <p>Manifests are inline YAML or the names of files, as for {@link TestCluster#apply(String)}.
+ *
+ * <p>The system property {@code davit.lifecycles.seeds} selects the seeds, as in {@code 7,20-29,1000-}. {@code
+ * davit.lifecycles.time} overrides the time of {@link #exploreFor}, {@code davit.lifecycles.max-failures} goes on after
+ * a failure, and {@code davit.lifecycles.shrink-time} limits the time for shrinking each failure.
+ *
+ * <p>The comparison covers only the resource's namespace. It leaves out the PVCs of StatefulSets and objects with
+ * {@code keep = true}. A lifecycle need not converge after crashes have used up the attempts of a task.
  */
 public final class Lifecycles {
 
