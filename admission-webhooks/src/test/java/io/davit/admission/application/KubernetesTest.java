@@ -182,7 +182,7 @@ class KubernetesTest extends KubernetesTestBase {
     @Test
     @Order(6)
     void keepsLastValidPolicyAfterInvalidUpdate() throws IOException {
-        ObjectNode policy = manifestFromGuide("name: replica-limit")
+        ObjectNode policy = Examples.manifestFromGuide("policies.md", "name: replica-limit")
                 .put("apiVersion", "davit.io/v1")
                 .put("kind", "ValidatingPolicy");
         policy.withArray("/spec/validationActions").add("Deny");

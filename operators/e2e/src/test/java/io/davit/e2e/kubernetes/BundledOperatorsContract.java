@@ -123,8 +123,7 @@ abstract class BundledOperatorsContract {
         String before = shop.readPasswordAndChecksums();
         node.run("kubectl create rolebinding davit-edit --clusterrole=edit -n shop --serviceaccount="
                 + backupServiceAccount());
-        node.apply(withOffsiteLocation(guide.yamlContaining("kind: Backup\n"))
-                .replaceFirst("  source: shop.*\n", SHOP_SOURCES.indent(2)));
+        node.apply(guide.yamlContaining("kind: Backup\n").replaceFirst("  source: shop.*\n", SHOP_SOURCES.indent(2)));
         runBackup("nightly");
         assertThat(node.directory().resolve("buckets/backups/clusters/west/restic"))
                 .isDirectoryRecursivelyContaining("glob:**/snapshots/*");
@@ -134,7 +133,7 @@ abstract class BundledOperatorsContract {
         node.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin --serviceaccount="
                 + backupServiceAccount());
         try {
-            node.apply(withOffsiteLocation(Guide.readPage("restore.md").yamlContaining("kind: Restore")));
+            node.apply(Guide.readPage("restore.md").yamlContaining("kind: Restore"));
             assertThat(node.awaitCondition("restore/shop-again", "Ready").toString())
                     .doesNotContain(VolumeCluster.FALLBACK_WARNING);
         } finally {
@@ -150,8 +149,7 @@ abstract class BundledOperatorsContract {
     @Test
     @Order(30)
     void cliRestoresIntoAnotherNamespace() throws Exception {
-        node.apply(withOffsiteLocation(
-                Guide.readPage("backup.md").yamlContaining("kind: Backup\n").replace("nightly", "objects")));
+        node.apply(Guide.readPage("backup.md").yamlContaining("kind: Backup\n").replace("nightly", "objects"));
         runBackup("objects");
 
         objectStore.runDavit("backup restore objects --map shop=shop-copy --kubeconfig \"$KUBECONFIG\"");

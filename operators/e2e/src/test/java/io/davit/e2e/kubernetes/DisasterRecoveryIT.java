@@ -1,7 +1,6 @@
 package io.davit.e2e.kubernetes;
 
 import static io.davit.e2e.Terminal.quote;
-import static io.davit.e2e.kubernetes.BundledOperatorsContract.withOffsiteLocation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Guide;
@@ -48,7 +47,7 @@ class DisasterRecoveryIT {
         Map<String, JsonNode> objects = original.normalizedObjects();
         lostNode.run("kubectl create rolebinding davit-edit --clusterrole=edit -n ledger"
                 + " --serviceaccount=davit-backup:davit-backup");
-        lostNode.apply(withOffsiteLocation(guide.yamlContaining("kind: Backup\n"))
+        lostNode.apply(guide.yamlContaining("kind: Backup\n")
                 .replaceFirst(
                         "source: shop.*",
                         "sources: [{namespaces: [ledger]}, {volume: {namespace: ledger, claimName: data-ledger-0}}]"));
@@ -66,7 +65,7 @@ class DisasterRecoveryIT {
         LedgerApplication restored = LedgerApplication.provision(replacementNode, "disk-b");
         replacementNode.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin"
                 + " --serviceaccount=davit-backup:davit-backup");
-        replacementNode.apply(withOffsiteLocation(Guide.readPage("restore.md").yamlContaining("kind: Restore")));
+        replacementNode.apply(Guide.readPage("restore.md").yamlContaining("kind: Restore"));
         replacementNode.awaitCondition("restore/shop-again", "Ready");
         restored.awaitReady();
 

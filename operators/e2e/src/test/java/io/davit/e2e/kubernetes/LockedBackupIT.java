@@ -111,7 +111,7 @@ spec:
     @Test
     @Order(2)
     void startsChecksOnlyOnceTheirNetworkIsClosed() throws Exception {
-        Guide guide = Guide.readPage("backup-drills.md");
+        Guide guide = Guide.readPage("backup-monitoring.md");
         node.run(guide.commandContaining("kubectl create namespace drills"));
         node.run(guide.commandContaining("kubectl label namespace drills"));
         node.run(guide.commandContaining("kubectl create rolebinding davit-drills"));

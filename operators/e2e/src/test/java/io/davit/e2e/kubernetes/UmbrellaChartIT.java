@@ -81,10 +81,10 @@ class UmbrellaChartIT extends BundledOperatorsContract {
                     .collect(Collectors.joining("\n"));
             node.run("kubectl create --validate=false --namespace releases -f " + node.writeTempFile(secrets));
         }
-        node.apply(withOffsiteLocation(Guide.readPage("backup.md")
+        node.apply(Guide.readPage("backup.md")
                 .yamlContaining("kind: Backup\n")
                 .replace("nightly", "releases")
-                .replace("source: shop", "source: releases")));
+                .replace("source: shop", "source: releases"));
 
         runBackup("releases");
 

@@ -80,7 +80,7 @@ class VolumeBackupIT {
         cluster.objectStore().runDavit("backup restore plain --map plain=plain-copy --kubeconfig \"$KUBECONFIG\"");
         cluster.assertSameFiles(files, copy);
 
-        Guide guide = Guide.readPage("backup-format.md");
+        Guide guide = Guide.readPage("backup-internals.md");
         cluster.objectStore()
                 .runDavit(guide.commandContaining("backup restic-password").replace("./davit ", ""));
         String folder =
