@@ -77,6 +77,9 @@ serviceAccount:
 probes: true
 managementPort: 8081
 
+# The loopback port on which davit explain reads the recent reconciles, through a port forward. 0 disables it.
+explainPort: 9471
+
 # Serves /actuator/prometheus on managementPort, with a Service and prometheus.io annotations. Needs io.micrometer:micrometer-registry-prometheus.
 metrics:
   enabled: true

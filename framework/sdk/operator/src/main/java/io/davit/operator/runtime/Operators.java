@@ -1,9 +1,11 @@
 package io.davit.operator.runtime;
 
 import io.davit.model.internal.ExponentialBackoff;
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.explain.Explanation;
+import io.davit.operator.runtime.explain.ResourceReport;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import java.time.Duration;
 import java.util.List;
@@ -70,12 +72,21 @@ public final class Operators implements SmartLifecycle {
 
     /** Stops the operators, and starts them again in the background with new caches. */
     public void reconnect() throws InterruptedException {
+        reconnect(() -> {});
+    }
+
+    /** Like {@link #reconnect()}, with an action that no operator observes until it is complete. */
+    public void reconnect(Runnable whileStopped) throws InterruptedException {
         stop();
         for (Thread connector : connectorThreads) {
             connector.join();
         }
         connectorThreads.clear();
-        start();
+        try {
+            whileStopped.run();
+        } finally {
+            start();
+        }
     }
 
     @Override
@@ -119,6 +130,14 @@ public final class Operators implements SmartLifecycle {
                 .filter(each -> each.name().equals(cluster))
                 .findFirst()
                 .flatMap(each -> each.explanations(operator).find(resource));
+    }
+
+    /** Returns a report of each operator that has reconciled the resource in this process. */
+    public List<ResourceReport> reports(Key resource, String uid) {
+        return clusters().stream()
+                .flatMap(cluster -> cluster.operators().stream())
+                .flatMap(operator -> operator.report(resource, uid).stream())
+                .toList();
     }
 
     /** The clusters whose operators have started. */

@@ -30,6 +30,9 @@ spec:
   template:
     metadata:
       labels: {{- include "davit.labelsWith" (list . .Values.podLabels) | nindent 8 }}
+        {{- with .Values.explainPort }}
+        davit.io/explain-port: {{ int . | quote }}
+        {{- end }}
       {{- with include "davit.podAnnotations" . | fromYaml }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -57,6 +60,10 @@ spec:
         {{- if .Values.sharding }}
         - name: DAVIT_OPERATOR_SHARDING_ENABLED
           value: "true"
+        {{- end }}
+        {{- with .Values.explainPort }}
+        - name: DAVIT_OPERATOR_EXPLAINPORT
+          value: {{ int . | quote }}
         {{- end }}
         - name: MANAGEMENT_SERVER_PORT
           value: {{ .Values.managementPort | quote }}

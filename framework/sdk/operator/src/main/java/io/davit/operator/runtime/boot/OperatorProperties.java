@@ -31,6 +31,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     has operators and is started by its main method, not by a test or a servlet container.
  * @param shrinkHeap Whether to request a full GC when the heap of the serial collector has grown, so that the JVM returns
  *     unused memory to the operating system. Enabled in the container images.
+ * @param explainPort Loopback port on which davit explain reads the recent reconciliations through a port forward. Set by
+ *     the chart. 0 disables it.
  * @param retry Backoff for failed reconciliations.
  * @param leaderElection Leader election among replicas.
  * @param sharding Distribution of resources among replicas.
@@ -51,6 +53,7 @@ public record OperatorProperties(
         @DefaultValue("20s") Duration shutdownTimeout,
         @Nullable Boolean exitOnOutOfMemory,
         @DefaultValue("false") boolean shrinkHeap,
+        @DefaultValue("0") int explainPort,
         @DefaultValue Retry retry,
         @DefaultValue LeaderElection leaderElection,
         @DefaultValue Sharding sharding,
@@ -66,6 +69,10 @@ public record OperatorProperties(
                         "davit.operator.namespace-selector must be a label selector such as team=shop: "
                                 + e.getMessage());
             }
+        }
+        if (explainPort < 0 || explainPort > 65535) {
+            throw new IllegalArgumentException(
+                    "davit.operator.explain-port must be between 0 and 65535, not " + explainPort);
         }
         if (maxConcurrentDisruptions < 1) {
             throw new IllegalArgumentException(

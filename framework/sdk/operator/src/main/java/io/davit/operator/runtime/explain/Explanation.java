@@ -34,5 +34,10 @@ public record Explanation(
      * @param verb {@code created}, {@code changed}, {@code deleted} or {@code called}
      * @param fields the first few fields that differed
      */
-    public record Action(String method, String verb, String object, List<String> fields) {}
+    public record Action(String method, String verb, String object, List<String> fields) {
+
+        public String describe() {
+            return verb + " " + object + (fields.isEmpty() ? "" : " (" + String.join(", ", fields) + ")");
+        }
+    }
 }

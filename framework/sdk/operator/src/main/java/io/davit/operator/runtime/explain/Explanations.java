@@ -20,6 +20,13 @@ public final class Explanations {
                 }
             });
 
+    private final ReconcileHistory history = new ReconcileHistory();
+
+    /** Returns the earlier reconciliations that wrote or failed. */
+    public ReconcileHistory history() {
+        return history;
+    }
+
     /** @param key of the resource, such as {@code default/hello} */
     public void put(String key, Explanation explanation) {
         latestByResource.put(key, explanation);
@@ -31,5 +38,6 @@ public final class Explanations {
 
     public void remove(String key) {
         latestByResource.remove(key);
+        history.remove(key);
     }
 }

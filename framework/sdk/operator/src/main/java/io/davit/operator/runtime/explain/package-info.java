@@ -1,4 +1,4 @@
-/** Explains a resource's last reconciliation: its trigger, its writes, and what it is waiting for. */
+/** Explains a resource's reconciliations: their triggers, their writes, and what it is waiting for. */
 @NullMarked
 package io.davit.operator.runtime.explain;
 

@@ -230,6 +230,8 @@ final class OperatorFactory {
                 queue,
                 calls,
                 reporter.explanations(),
+                related,
+                stateAnnotation,
                 new TaskShutdown(api, caches.resources().scope().kind(), states, statusWriter, shared.clock()));
     }
 

@@ -205,6 +205,7 @@ record ResourceReconciler(
         try {
             resources.get(key).ifPresent(resource -> {
                 reporter.meters().record(key, List.of(problem));
+                reporter.explanations().history().add(resource, now, "", List.of(), List.of(problem));
                 reporter.warn(resource, problem);
                 statusWriter.write(resource, null, List.of(), List.of(problem), now);
             });

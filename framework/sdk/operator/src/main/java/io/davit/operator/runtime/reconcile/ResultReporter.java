@@ -37,6 +37,14 @@ record ResultReporter(
             ReconcileEvents.record(events, operatorName, resource, explanation);
         }
         explanations.put(key, explanation);
+        explanations
+                .history()
+                .add(
+                        resource,
+                        explanation.at(),
+                        explanation.trigger(),
+                        explanation.actions(),
+                        explanation.waitingFor());
         meters.record(Key.of(resource), explanation.waitingFor());
         if (!explanation.actions().isEmpty()) {
             LOG.info("{}: {}", explanation.resource(), summarize(explanation.actions()));
@@ -57,9 +65,6 @@ record ResultReporter(
     }
 
     private static String summarize(List<Action> actions) {
-        return actions.stream()
-                .map(action -> action.verb() + " " + action.object()
-                        + (action.fields().isEmpty() ? "" : " (" + String.join(", ", action.fields()) + ")"))
-                .collect(Collectors.joining(", "));
+        return actions.stream().map(Action::describe).collect(Collectors.joining(", "));
     }
 }

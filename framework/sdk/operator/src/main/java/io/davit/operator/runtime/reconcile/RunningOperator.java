@@ -1,11 +1,16 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.explain.Explanations;
+import io.davit.operator.runtime.explain.ResourceReport;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.related.RelatedObjects;
+import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +23,8 @@ public final class RunningOperator implements AutoCloseable {
     private final ResourceQueue queue;
     private final BackgroundWork calls;
     private final Explanations explanations;
+    private final RelatedObjects related;
+    private final StateAnnotation stateAnnotation;
     private final TaskShutdown taskShutdown;
 
     RunningOperator(
@@ -26,6 +33,8 @@ public final class RunningOperator implements AutoCloseable {
             ResourceQueue queue,
             BackgroundWork calls,
             Explanations explanations,
+            RelatedObjects related,
+            StateAnnotation stateAnnotation,
             TaskShutdown taskShutdown) {
         this.taskShutdown = taskShutdown;
         this.plan = plan;
@@ -33,6 +42,8 @@ public final class RunningOperator implements AutoCloseable {
         this.queue = queue;
         this.calls = calls;
         this.explanations = explanations;
+        this.related = related;
+        this.stateAnnotation = stateAnnotation;
     }
 
     public OperatorPlan plan() {
@@ -53,6 +64,28 @@ public final class RunningOperator implements AutoCloseable {
 
     public Explanations explanations() {
         return explanations;
+    }
+
+    public StateAnnotation stateAnnotation() {
+        return stateAnnotation;
+    }
+
+    /** Returns what this replica knows about the resource; empty if it has not reconciled this instance of it. */
+    public Optional<ResourceReport> report(Key key, String uid) {
+        List<ResourceReport.Reconcile> history = explanations.history().find(key.toString(), uid);
+        boolean reconciled = !history.isEmpty()
+                || (explanations.find(key.toString()).isPresent()
+                        && resources()
+                                .get(key)
+                                .filter(each -> uid.equals(each.getMetadata().getUid()))
+                                .isPresent());
+        return reconciled
+                ? Optional.of(new ResourceReport(
+                        plan.name(),
+                        history,
+                        related.referencesOf(key),
+                        stateAnnotation.keys().location().toString()))
+                : Optional.empty();
     }
 
     /** Finds the kinds that the cluster serves, and returns the caches that must sync before {@link #start}. */

@@ -66,6 +66,14 @@ final class ReferenceIndex {
         return Set.copyOf(resourcesByIndexKey.getOrDefault("=" + object, Set.of()));
     }
 
+    /** Returns the objects that a resource references by their names. */
+    synchronized Stream<Key> namesRegisteredBy(Key resource) {
+        return indexKeysByResource.getOrDefault(resource, Set.of()).stream()
+                .filter(indexKey -> indexKey.startsWith("="))
+                .sorted()
+                .map(indexKey -> Key.parse(indexKey.substring(1)));
+    }
+
     private synchronized void setIndexKeys(Key resource, Set<String> newKeys) {
         if (!newKeys.equals(indexKeysByResource.get(resource))) {
             unregister(resource);

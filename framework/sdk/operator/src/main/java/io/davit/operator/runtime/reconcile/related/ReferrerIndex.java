@@ -53,7 +53,7 @@ final class ReferrerIndex {
                 .toList();
     }
 
-    private synchronized List<Key> referrersOf(Key target) {
+    synchronized List<Key> referrersOf(Key target) {
         if (!built) {
             cache.keys().forEach(this::update);
             built = true;

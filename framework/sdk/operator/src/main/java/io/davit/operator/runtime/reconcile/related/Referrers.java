@@ -47,6 +47,13 @@ final class Referrers {
                 .flatMap(target -> resourcesByTarget.resourcesReferencing(target).stream());
     }
 
+    /** Returns the objects that refer to the target of the resource's last selection. */
+    Stream<Key> keysFor(Key resource) {
+        return resourcesByTarget
+                .namesRegisteredBy(resource)
+                .flatMap(target -> indexes.values().stream().flatMap(index -> index.referrersOf(target).stream()));
+    }
+
     void release(Key resource) {
         resourcesByTarget.unregister(resource);
     }

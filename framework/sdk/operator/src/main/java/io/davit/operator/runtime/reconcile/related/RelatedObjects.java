@@ -9,6 +9,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.DeletionLog;
 import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.explain.ResourceReport.Reference;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.informer.RelatedCache;
@@ -27,14 +28,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the objects that an operator's {@code @Related} methods reference. */
 public final class RelatedObjects {
 
-    private record Source(RelatedCache<?> relatedCache, ReferenceIndex referenceIndex, Referrers referrers) {
+    /** @param selectedLabels the labels of each resource's selection, of which the index has only one */
+    private record Source(
+            Step step,
+            RelatedCache<?> relatedCache,
+            ReferenceIndex referenceIndex,
+            Referrers referrers,
+            Map<Key, Map<String, String>> selectedLabels) {
 
         InformerCache<?> informerCache() {
             return relatedCache.informerCache();
@@ -44,6 +53,45 @@ public final class RelatedObjects {
             referenceIndex.unregister(resource);
             referrers.release(resource);
             relatedCache.releaseReferences(resource);
+            selectedLabels.remove(resource);
+        }
+
+        Stream<Reference> referencesOf(Key resource) {
+            boolean required = step.relatedAnnotation().required();
+            String namespace = selectionNamespace(resource);
+            return Stream.of(
+                            referenceIndex
+                                    .namesRegisteredBy(resource)
+                                    .map(key -> reference(key.namespace(), key.name(), "", required)),
+                            referrers
+                                    .keysFor(resource)
+                                    .filter(key -> namespace == null || namespace.equals(key.namespace()))
+                                    .map(key -> reference(key.namespace(), key.name(), "", false)),
+                            Stream.ofNullable(selectedLabels.get(resource))
+                                    .map(labels -> reference(namespace, null, selectorFor(labels), false)))
+                    .flatMap(each -> each);
+        }
+
+        /** Returns the namespace to which a resource's selections are limited, if there is one. */
+        @Nullable
+        String selectionNamespace(Key resource) {
+            return step.relatedAnnotation().anyNamespace()
+                            || !informerCache().scope().kind().namespaced()
+                    ? null
+                    : resource.namespace();
+        }
+
+        private String selectorFor(Map<String, String> labels) {
+            return Stream.concat(
+                            Stream.of(step.relatedAnnotation().selector()).filter(each -> !each.isEmpty()),
+                            labels.entrySet().stream().map(label -> label.getKey() + "=" + label.getValue()))
+                    .collect(Collectors.joining(","));
+        }
+
+        private Reference reference(
+                @Nullable String namespace, @Nullable String name, String selector, boolean required) {
+            Kind<?> kind = informerCache().scope().kind();
+            return new Reference(kind.apiVersion(), kind.name(), namespace, name, selector, required);
         }
     }
 
@@ -61,7 +109,12 @@ public final class RelatedObjects {
             RelatedCache<?> cache = createCache(type, step, informerFactory, watchedNamespaces);
             sourcesByMethod.put(
                     step.name(),
-                    new Source(cache, new ReferenceIndex(), new Referrers(plan.type(), cache.informerCache())));
+                    new Source(
+                            step,
+                            cache,
+                            new ReferenceIndex(),
+                            new Referrers(plan.type(), cache.informerCache()),
+                            new ConcurrentHashMap<>()));
         });
     }
 
@@ -104,20 +157,15 @@ public final class RelatedObjects {
             case Optional<?> optional -> resolveReferences(resource, step, optional.get(), method);
             case Ref<?> ref -> resolveByName(resource, step, List.of(ref), source, method);
             case List<?> refs -> resolveByName(resource, step, refs, source, method);
-            case Selection<?> selection ->
-                new StepResult.Objects(select(resource, step, selection, source, method), true);
+            case Selection<?> selection -> new StepResult.Objects(select(resource, selection, source, method), true);
             default ->
                 throw new InvalidResultException(
                         method + " returned a " + result.getClass().getSimpleName());
         };
     }
 
-    private List<? extends HasMetadata> select(
-            Key resource, Step step, Selection<?> selection, Source source, String method) {
-        String namespace = step.relatedAnnotation().anyNamespace()
-                        || !source.informerCache().scope().kind().namespaced()
-                ? null
-                : resource.namespace();
+    private List<? extends HasMetadata> select(Key resource, Selection<?> selection, Source source, String method) {
+        String namespace = source.selectionNamespace(resource);
         Stream<? extends HasMetadata> objects;
         if (selection.reference() instanceof Selection.Reference<?> reference) {
             objects = source.referrers().find(resource, reference, method).stream()
@@ -125,6 +173,7 @@ public final class RelatedObjects {
                             || namespace.equals(object.getMetadata().getNamespace()));
         } else {
             source.referenceIndex().registerLabels(resource, selection.labels());
+            source.selectedLabels().put(resource, selection.labels());
             objects = source.relatedCache().listByLabels(resource, namespace, selection.labels()).stream();
         }
         return objects.filter(object -> !deletions.isStale(object)).toList();
@@ -182,6 +231,14 @@ public final class RelatedObjects {
                     "%s references an object in namespace %s; set anyNamespace = true if that is intended"
                             .formatted(method, namespace));
         }
+    }
+
+    /** Returns what the methods have last returned for the resource. */
+    public List<Reference> referencesOf(Key resource) {
+        return sourcesByMethod.values().stream()
+                .flatMap(source -> source.referencesOf(resource))
+                .distinct()
+                .toList();
     }
 
     public void releaseReferences(Key resource) {
