@@ -24,7 +24,8 @@ record ApplicationOperators(
         SharedCluster cluster,
         @Nullable TestedPermissions permissions,
         boolean verifiesCaches,
-        @Nullable CreatedNamespaces createdNamespaces)
+        @Nullable CreatedNamespaces createdNamespaces,
+        Optional<LoadedObjects> loadedObjects)
         implements RunningOperators {
 
     ApplicationOperators(
@@ -32,7 +33,7 @@ record ApplicationOperators(
             SharedCluster cluster,
             @Nullable TestedPermissions permissions,
             boolean verifiesCaches) {
-        this(operators, cluster, permissions, verifiesCaches, null);
+        this(operators, cluster, permissions, verifiesCaches, null, Optional.empty());
     }
 
     @Override

@@ -20,15 +20,20 @@ record CreatedNamespaces(ConfigurableListableBeanFactory beans, AppliedObjects a
         if (namespace == null || isWatched(namespace) || !wasCreatedByTest(namespace) || !isReconciled(object)) {
             return;
         }
-        beans.getBean(TestedPermissions.class).requestLog().addNamespace(namespace);
-        beans.getBean(OperatorServiceAccount.class).grantInOtherNamespace(namespace);
-        beans.getBean(WatchedNamespaces.class).add(namespace);
+        grantAndWatch(beans, namespace);
         try {
             beans.getBean(Operators.class).reconnect();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while the operators were restarting", e);
         }
+    }
+
+    /** Takes effect when the operators reconnect. */
+    static void grantAndWatch(ConfigurableListableBeanFactory beans, String namespace) {
+        beans.getBean(TestedPermissions.class).requestLog().addNamespace(namespace);
+        beans.getBean(OperatorServiceAccount.class).grantInOtherNamespace(namespace);
+        beans.getBean(WatchedNamespaces.class).add(namespace);
     }
 
     /** Says why the operators ignore the resources of a namespace, if they do. */

@@ -1,6 +1,7 @@
 package io.davit.test;
 
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.registry.resource.Catalog;
 import io.davit.storage.Entry;
 import io.davit.storage.Store;
 import io.fabric8.kubernetes.client.Config;
@@ -30,11 +31,12 @@ final class EmbeddedCluster extends SharedCluster {
     private final OperatorClock clock = new OperatorClock(realTime);
     private final Map<String, ServiceAccountRequestLog> requestLogsByUser = new ConcurrentHashMap<>();
     private final RunningDavit davit;
-    private final List<TestControllers.Running> controllers;
+    private final List<TestControllers> testControllers;
+    private volatile List<TestControllers.Running> controllers = List.of();
 
     EmbeddedCluster(TestSettings settings) {
         super(settings);
-        List<TestControllers> testControllers = ServiceLoader.load(TestControllers.class).stream()
+        testControllers = ServiceLoader.load(TestControllers.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .toList();
         davit = RunningDavit.start(
@@ -42,10 +44,8 @@ final class EmbeddedCluster extends SharedCluster {
                 !testControllers.isEmpty(),
                 options -> options.withAuthorizer(delegate -> new RecordingAuthorizer(delegate, requestLogsByUser))
                         .withAdmissionPlugins(EXTRA_ADMISSION_PLUGINS, List.of()));
-        controllers = testControllers.stream()
-                .map(each -> each.start(davit.config("admin"), settings.nodes(), clock, davit.signer()))
-                .toList();
-        if (controllers.isEmpty()) {
+        startControllers();
+        if (testControllers.isEmpty()) {
             LOG.warn(
                     "No controllers are on the class path, so dependents and the contents of deleted namespaces are not garbage collected."
                             + " Add the dependency io.davit:davit-operator-test to get them.");
@@ -78,6 +78,24 @@ final class EmbeddedCluster extends SharedCluster {
         return davit.store();
     }
 
+    Catalog catalog() {
+        return davit.catalog();
+    }
+
+    /** Starts the controllers and the simulated nodes, unless they are running. */
+    synchronized void startControllers() {
+        if (controllers.isEmpty()) {
+            controllers = testControllers.stream()
+                    .map(each -> each.start(davit.config("admin"), settings().nodes(), clock, davit.signer()))
+                    .toList();
+        }
+    }
+
+    synchronized void stopControllers() {
+        controllers.forEach(TestControllers.Running::close);
+        controllers = List.of();
+    }
+
     @Override
     boolean runsPods() {
         return false;
@@ -95,7 +113,7 @@ final class EmbeddedCluster extends SharedCluster {
 
     @Override
     boolean hasGarbageCollector() {
-        return !controllers.isEmpty();
+        return !testControllers.isEmpty();
     }
 
     @Override
@@ -133,7 +151,7 @@ final class EmbeddedCluster extends SharedCluster {
 
     @Override
     public void close() {
-        controllers.forEach(TestControllers.Running::close);
+        stopControllers();
         davit.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.davit.test;
 
+import io.davit.model.json.Json;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The HTTP-based implementation of {@link TestCluster}. */
 final class HttpTestCluster implements TestCluster {
@@ -60,6 +62,29 @@ final class HttpTestCluster implements TestCluster {
     @SuppressWarnings("unchecked")
     public <T extends HasMetadata> T apply(T object) {
         return (T) genericClient.convert(apply(genericClient.toGeneric(object), Validation.WARN), object.getClass());
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <T extends HasMetadata> T load(String yaml) {
+        LoadedObjects loaded = testRun.operators()
+                .loadedObjects()
+                .orElseThrow(
+                        () -> new UnsupportedOperationException(
+                                "load needs the API server in this JVM, and does not work with @ExploreFaults: no other lets a test set UIDs and generations"));
+        List<ObjectNode> objects = ManifestReader.readTrees(yaml, testRun.testClass());
+        waiter.awaitIdle();
+        loaded.load(objects);
+        GenericKubernetesResource saved =
+                genericClient.serialization().unmarshal(Json.text(objects.getFirst()), GenericKubernetesResource.class);
+        ObjectRef resource = ObjectRef.of(saved);
+        testRun.appliedObjects().add(resource, true);
+        waiter.awaitIdle();
+        GenericKubernetesResource current = genericClient.resource(resource).get();
+        if (current != null) {
+            loaded.requireReconciled(current);
+        }
+        return (T) genericClient.convert(current == null ? saved : current);
     }
 
     private GenericKubernetesResource apply(GenericKubernetesResource desired, Validation unknownFields) {
@@ -170,7 +195,7 @@ final class HttpTestCluster implements TestCluster {
         if (testRun.runsPods()) {
             return awaitReadyOrJobComplete(kind, object);
         }
-        if (SimulatedStatus.dependsOnPods(object) && hasNodes()) {
+        if (SimulatedStatus.dependsOnPods(object) && hasRunningNodes()) {
             return awaitReady(object);
         }
         if (SimulatedStatus.dependsOnPods(object)
@@ -217,8 +242,12 @@ final class HttpTestCluster implements TestCluster {
         return last == null ? object : genericClient.convert(last, kind);
     }
 
-    private boolean hasNodes() {
-        return !genericClient.client().nodes().list().getItems().isEmpty();
+    private boolean hasRunningNodes() {
+        return testRun.operators()
+                        .loadedObjects()
+                        .filter(LoadedObjects::isLoaded)
+                        .isEmpty()
+                && !genericClient.client().nodes().list().getItems().isEmpty();
     }
 
     @Override

@@ -27,14 +27,19 @@ final class ManifestReader {
     /** The objects, one or more, as they were written. */
     static List<GenericKubernetesResource> read(
             String yamlOrFileName, Class<?> test, KubernetesSerialization serialization) {
+        return readTrees(yamlOrFileName, test).stream()
+                .map(object -> serialization.unmarshal(Json.text(object), GenericKubernetesResource.class))
+                .toList();
+    }
+
+    static List<ObjectNode> readTrees(String yamlOrFileName, Class<?> test) {
         boolean isFile = FILE_NAME_PATTERN.matcher(yamlOrFileName).matches();
         byte[] content = isFile ? readFile(yamlOrFileName, test) : yamlOrFileName.getBytes(StandardCharsets.UTF_8);
-        List<GenericKubernetesResource> objects =
-                parseDocuments(content, isFile ? yamlOrFileName : "the manifest").stream()
-                        .filter(document -> !document.isNull())
-                        .flatMap(ManifestReader::objectsIn)
-                        .map(object -> serialization.unmarshal(Json.text(object), GenericKubernetesResource.class))
-                        .toList();
+        List<ObjectNode> objects = parseDocuments(content, isFile ? yamlOrFileName : "the manifest").stream()
+                .filter(document -> !document.isNull())
+                .flatMap(ManifestReader::objectsIn)
+                .map(ObjectNode.class::cast)
+                .toList();
         if (objects.isEmpty()) {
             throw new IllegalArgumentException("no object in '" + yamlOrFileName + "'");
         }

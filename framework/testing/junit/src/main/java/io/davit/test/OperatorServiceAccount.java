@@ -162,11 +162,16 @@ final class OperatorServiceAccount implements DisposableBean {
 
     /** Grants the permissions in one more watched namespace. A RoleBinding in it would not last through its deletion. */
     void grantInOtherNamespace(String namespace) {
+        String binding = name + "-in-" + namespace;
+        if (createdObjects.stream()
+                .anyMatch(each -> binding.equals(each.getMetadata().getName()))) {
+            return;
+        }
         permissions.stream()
                 .filter(each -> each.scope() == PermissionScope.WATCHED)
                 .findFirst()
                 .ifPresent(permission -> {
-                    create(clusterRoleBinding(name + "-in-" + namespace, name));
+                    create(clusterRoleBinding(binding, name));
                     awaitPermission(permission, namespace);
                 });
     }

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -155,7 +156,10 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                         cluster,
                         beans.getBean(TestedPermissions.class),
                         !(cluster instanceof EmbeddedCluster),
-                        new CreatedNamespaces(beans, appliedObjects)),
+                        new CreatedNamespaces(beans, appliedObjects),
+                        cluster instanceof EmbeddedCluster embedded
+                                ? Optional.of(new LoadedObjects(embedded, beans))
+                                : Optional.empty()),
                 appliedObjects,
                 new Invariants());
     }

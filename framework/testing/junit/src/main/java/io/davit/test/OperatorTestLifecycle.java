@@ -50,6 +50,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
     public void afterTestMethod(TestContext context) {
         findRun(context).ifPresent(run -> {
             run.invariants().clear();
+            run.operators().loadedObjects().ifPresent(LoadedObjects::unload);
             DeniedRequests.assertNone(run.operators());
         });
     }

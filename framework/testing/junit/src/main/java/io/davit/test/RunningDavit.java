@@ -10,6 +10,7 @@ import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
 import io.davit.pki.Signer;
 import io.davit.registry.request.Caller;
+import io.davit.registry.resource.Catalog;
 import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -134,6 +135,10 @@ public final class RunningDavit implements AutoCloseable {
     /** Returns the server's store. */
     Store store() {
         return store;
+    }
+
+    Catalog catalog() {
+        return server.registry().catalog();
     }
 
     /** Returns the signer of the client CA, for controllers that sign certificate requests. */

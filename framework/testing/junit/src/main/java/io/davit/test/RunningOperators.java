@@ -35,6 +35,11 @@ interface RunningOperators {
 
     void advanceClock(Duration by);
 
+    /** Returns empty if the test cannot load saved resources. */
+    default Optional<LoadedObjects> loadedObjects() {
+        return Optional.empty();
+    }
+
     /** Runs an apply of the test. A fault may be injected around it. */
     default GenericKubernetesResource apply(ObjectRef object, Supplier<GenericKubernetesResource> request) {
         return request.get();

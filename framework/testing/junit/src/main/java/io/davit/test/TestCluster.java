@@ -29,6 +29,21 @@ public interface TestCluster {
      */
     <T extends HasMetadata> T apply(T object);
 
+    /**
+     * Loads a file from {@code davit explain --save}, given as for {@link #apply(String)}, and waits until the operators
+     * have reconciled it and are idle. The objects keep their namespaces, UIDs, generations, owners and status. Use
+     * {@link #in} to read them.
+     *
+     * <p>They are removed after the test method, or by the next call. Until then, the cluster's own controllers and nodes
+     * are stopped, so the test must not run in parallel with others. Neither timing nor external systems are reproduced.
+     *
+     * @return the saved resource, in the state in which the operators have left it
+     * @throws UnsupportedOperationException in an external cluster, or with {@link ExploreFaults}
+     */
+    default <T extends HasMetadata> T load(String yaml) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot load saved resources");
+    }
+
     /** Requests the object's deletion without waiting; see {@link #awaitDeleted}. Succeeds if it is already deleted. */
     void delete(HasMetadata object);
 

@@ -14,7 +14,8 @@ import java.util.ServiceLoader;
 public interface TestControllers {
 
     /**
-     * Starts the controllers, once for all tests in the JVM.
+     * Starts the controllers, once for all tests in the JVM, and again after a test has stopped them with {@link
+     * TestCluster#load}.
      *
      * @param administrator a client configuration with full access
      * @param nodes the nodes to simulate, so that Deployments become available and Jobs complete

@@ -117,6 +117,7 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
     private void deleteNamespace() {
         if (exists) {
             exists = false;
+            testRun.operators().loadedObjects().ifPresent(LoadedObjects::unload);
             serviceAccount.grantClusterWide();
             recordDenial(new TestCleanup(testRun, name).run());
         }

@@ -8,6 +8,8 @@ public final class Digest {
     private static final long FNV_PRIME = 0x100000001b3L;
     private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
 
+    static final long EMPTY_ARRAY = FNV_OFFSET_BASIS + 2;
+
     private Digest() {}
 
     public static long compute(JsonNode value) {
@@ -30,11 +32,16 @@ public final class Digest {
     }
 
     private static long hashArray(JsonNode value) {
-        long hash = FNV_OFFSET_BASIS + 2;
+        long hash = EMPTY_ARRAY;
         for (JsonNode item : value) {
-            hash = mix(hash * FNV_PRIME ^ compute(item));
+            hash = append(hash, compute(item));
         }
         return hash;
+    }
+
+    /** Returns the digest of an array with one more item. */
+    static long append(long array, long item) {
+        return mix(array * FNV_PRIME ^ item);
     }
 
     private static long hashString(String text, int typeTag) {

@@ -22,4 +22,9 @@ public final class WatchedNamespaces {
     public void add(String namespace) {
         names.add(namespace);
     }
+
+    /** Undoes {@link #add}. */
+    public void remove(String namespace) {
+        names.remove(namespace);
+    }
 }

@@ -31,7 +31,7 @@ public final class StateAnnotation {
     /** The suffix of the annotation with a resource's members, which methods must not see either. */
     public static final String MEMBER_STATE_SUFFIX = "/member-state";
 
-    private static final String ANNOTATION_SUFFIX = "/external-state";
+    static final String ANNOTATION_SUFFIX = "/external-state";
     private static final String UNRECORDED_SUFFIX = "/unrecorded-calls";
     private static final Pattern VALUE_PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
     private static final SecureRandom RANDOM = new SecureRandom();

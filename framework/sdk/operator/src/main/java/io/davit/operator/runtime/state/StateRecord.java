@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.Digest;
+import io.davit.operator.runtime.api.JsonStrings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +73,27 @@ public final class StateRecord {
 
     byte[] toBytes() {
         return json.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the JSON of this record with other strings in the results and in the copies for cleanups. */
+    String withStringsReplaced(UnaryOperator<String> replacement) {
+        ObjectNode copy = json.deepCopy();
+        JsonStrings.replace(copy.path(CLEANUP_INPUTS_FIELD), replacement);
+        for (JsonNode call : copy.path(CALLS_FIELD)) {
+            if (call.path(RESULT_FIELD).isTextual()) {
+                try {
+                    JsonNode result =
+                            ResultCodec.MAPPER.readTree(call.path(RESULT_FIELD).asText());
+                    ((ObjectNode) call)
+                            .put(
+                                    RESULT_FIELD,
+                                    JsonStrings.replace(result, replacement).toString());
+                } catch (IOException e) {
+                    ((ObjectNode) call).put(RESULT_FIELD, "redacted"); // as unreadable as before
+                }
+            }
+        }
+        return copy.toString();
     }
 
     boolean exceedsResultSizeLimit() {

@@ -1,26 +1,23 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.RestartOnChange;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Digest;
+import io.davit.operator.runtime.api.ContentChecksum;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.lang.reflect.Parameter;
-import java.util.HexFormat;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** Turns what a {@code @Desired} method returns into the object to apply. */
@@ -53,14 +50,13 @@ final class ReturnedObjects {
         if (restartTriggerIndexes.length == 0 || !restartable) {
             return object;
         }
-        ArrayNode data = JsonNodeFactory.instance.arrayNode();
+        List<ObjectNode> data = new ArrayList<>();
         for (int index : restartTriggerIndexes) {
-            Arguments.asList(arguments.values().get(index))
-                    .forEach(each -> data.add(checksumInput(api, (HasMetadata) each)));
+            Arguments.asList(arguments.values().get(index)).forEach(each -> data.add(api.tree((HasMetadata) each)));
         }
         ObjectNode tree = api.tree(object);
         tree.withObject(guardedPod ? "/metadata/annotations" : "/spec/template/metadata/annotations")
-                .put(plan.name() + "/checksum", HexFormat.of().toHexDigits(Digest.compute(data)));
+                .put(plan.name() + "/checksum", ContentChecksum.compute(data));
         return api.value(tree, object.getClass());
     }
 
@@ -77,14 +73,5 @@ final class ReturnedObjects {
         }
         throw new InvalidResultException("%s returned a %s of %s; add its class to @Desired(kinds = …)"
                 .formatted(method, object.getKind(), object.getApiVersion()));
-    }
-
-    /**
-     * Returns what the checksum covers. Changing it would restart all pods. A Secret's UID is the salt, so that those who
-     * can read only the pods cannot test guesses of its data.
-     */
-    private static JsonNode checksumInput(ApiClient api, HasMetadata object) {
-        ObjectNode data = api.tree(object).retain("data", "binaryData");
-        return object instanceof Secret ? data.put("uid", object.getMetadata().getUid()) : data;
     }
 }
