@@ -26,21 +26,25 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit explain}: diagnoses pods, nodes, PVCs, scheduling and connectivity. */
+/** {@code davit explain}: diagnoses resources of any kind, pods, nodes, PVCs, scheduling and connectivity. */
 @Command(
         name = "explain",
-        description = "Explains decisions of the control plane.",
+        description =
+                "Shows a resource's root cause, its objects and its recent reconciles, or explains a decision of the control plane.",
+        footer = {"", "For example: davit explain postgrescluster/main -n shop"},
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "(pod | node | claim | schedule | connection)")
+        synopsisSubcommandLabel = "[pod | node | claim | schedule | connection]")
 public final class ExplainCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;
 
+    @Mixin
+    private ResourceExplainer resource = new ResourceExplainer();
+
     @Override
     public void run() {
-        throw new ParameterException(
-                spec.commandLine(), "missing subcommand: pod, node, claim, schedule or connection");
+        resource.run(spec.commandLine());
     }
 
     @Command(
@@ -85,13 +89,21 @@ public final class ExplainCommand implements Runnable {
                 (cluster, _, namespaceName, claim) -> Diagnosis.diagnosePvc(cluster, namespaceName, claim));
     }
 
+    /** Rejects the options of this command itself, because ignoring a {@code --context} would explain another cluster. */
+    private void startSubcommand() {
+        if (!spec.commandLine().getParseResult().matchedArgs().isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "options and arguments must follow the subcommand");
+        }
+        Logging.setVerbosity(0);
+    }
+
     private interface Explainer {
         Optional<String> explain(ObjectSource cluster, ObjectSource.Server server, String namespace, String name);
     }
 
     private void diagnose(
             String kind, String name, NamespaceOption namespace, KubeconfigOption kubeconfig, Explainer explainer) {
-        Logging.setVerbosity(0);
+        startSubcommand();
         ClientConfig clientConfig = kubeconfig.clientConfig();
         String namespaceName = namespace.resolve(clientConfig);
         PrintWriter out = spec.commandLine().getOut();
@@ -121,7 +133,7 @@ public final class ExplainCommand implements Runnable {
                             description = "The KubeSchedulerConfiguration that davit up was started with.")
                     @Nullable
                     Path configuration) {
-        Logging.setVerbosity(0);
+        startSubcommand();
         SchedulerConfiguration schedulers = configuration == null
                 ? SchedulerConfiguration.defaults(Scheduler.DEFAULT_SCHEDULER_NAME)
                 : SchedulerConfigReader.read(configuration);
@@ -171,7 +183,7 @@ public final class ExplainCommand implements Runnable {
                     @Nullable
                     RuleFormat rules,
             @Mixin KubeconfigOption kubeconfig) {
-        Logging.setVerbosity(0);
+        startSubcommand();
         ClientConfig clientConfig = kubeconfig.clientConfig();
         PrintWriter out = spec.commandLine().getOut();
         try (RawApiClient api = new RawApiClient(clientConfig)) {

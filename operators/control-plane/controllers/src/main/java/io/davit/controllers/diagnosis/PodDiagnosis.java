@@ -16,9 +16,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class PodDiagnosis {
 
     private static final String CRASH_LOOP_BACK_OFF = "CrashLoopBackOff";
+    private static final Set<String> STARTING_REASONS = Set.of("ContainerCreating", "PodInitializing");
     private static final int EXIT_NOT_EXECUTABLE = 126;
     private static final int EXIT_NOT_FOUND = 127;
     private static final int MAX_LOG_LINE_BYTES = 500;
@@ -46,6 +49,28 @@ final class PodDiagnosis {
     List<String> findCauses() {
         String node = pod.getSpec().getNodeName();
         return node == null || node.isEmpty() ? schedulingCauses() : containerCauses();
+    }
+
+    /** Returns whether something has gone wrong, as opposed to a pod that is starting or has not passed its probes. */
+    boolean hasFault() {
+        return !PodStates.isScheduled(pod)
+                || "Failed".equals(pod.getStatus().getPhase())
+                || containerStatuses().anyMatch(PodDiagnosis::hasFault);
+    }
+
+    private static boolean hasFault(ContainerStatus status) {
+        return !Boolean.TRUE.equals(status.getReady())
+                && (lastFailure(status) != null
+                        || (status.getState().getWaiting() instanceof ContainerStateWaiting waiting
+                                && !STARTING_REASONS.contains(String.valueOf(waiting.getReason()))));
+    }
+
+    /** Returns the statuses of the containers, starting with those that have failed or cannot start. */
+    private Stream<ContainerStatus> containerStatuses() {
+        return Stream.concat(
+                        pod.getStatus().getInitContainerStatuses().stream(),
+                        pod.getStatus().getContainerStatuses().stream())
+                .sorted(Comparator.comparing(each -> !hasFault(each)));
     }
 
     private List<String> schedulingCauses() {
@@ -75,8 +100,7 @@ final class PodDiagnosis {
 
     private List<String> containerCauses() {
         PodStatus status = pod.getStatus();
-        List<String> causes = Stream.concat(
-                        status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
+        List<String> causes = containerStatuses()
                 .flatMap(each -> containerCause(each).stream())
                 .toList();
         if (!causes.isEmpty() || PodStates.isReady(pod) || "Succeeded".equals(status.getPhase())) {

@@ -1,0 +1,108 @@
+package io.davit.controllers.diagnosis.tree;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.explain.ExplainServer;
+import io.davit.operator.runtime.explain.ResourceReport;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the pods of Davit operators about resources. It asks all, because leaders and shards change. */
+public final class OperatorPods {
+
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    public record PodReport(Key pod, ResourceReport report) {}
+
+    /** @param failures a line for each pod that could not be asked, or why none was found */
+    public record Responses(List<PodReport> reports, List<String> failures) {}
+
+    private final PodConnection connection;
+    private final Map<Key, Integer> portsByPod = new LinkedHashMap<>();
+    private final List<String> failures = new CopyOnWriteArrayList<>();
+    private final Set<Key> failedPods = ConcurrentHashMap.newKeySet();
+
+    /** @param namespace that of the operator; null to search all, or else the resource's */
+    public OperatorPods(
+            ClusterReader cluster,
+            PodConnection connection,
+            @Nullable String namespace,
+            @Nullable String resourceNamespace) {
+        this.connection = connection;
+        if (!findPods(cluster, namespace) && namespace == null && resourceNamespace != null) {
+            findPods(cluster, resourceNamespace);
+        }
+    }
+
+    private boolean findPods(ClusterReader cluster, @Nullable String namespace) {
+        try {
+            for (HasMetadata pod : cluster.listMetadata(
+                    cluster.coreType("Pod"), namespace, "labelSelector", ExplainServer.PORT_LABEL)) {
+                String port = pod.getMetadata().getLabels().getOrDefault(ExplainServer.PORT_LABEL, "");
+                if (port.matches("[0-9]{1,5}")) {
+                    portsByPod.put(Key.of(pod), Integer.valueOf(port));
+                }
+            }
+            return true;
+        } catch (KubernetesClientException e) {
+            failures.add(
+                    namespace == null
+                            ? "cannot search all namespaces for the operator (%s); name its namespace with --operator-namespace"
+                                    .formatted(ClusterReader.describe(e))
+                            : "cannot list the pods in namespace %s: %s"
+                                    .formatted(namespace, ClusterReader.describe(e)));
+            return false;
+        }
+    }
+
+    Responses ask(LiveObject resource) {
+        List<Key> pods = portsByPod.keySet().stream()
+                .filter(pod -> !failedPods.contains(pod))
+                .toList();
+        List<PodReport> reports = ClusterReader.inParallel(pods, pod -> ask(pod, resource)).stream()
+                .flatMap(List::stream)
+                .toList();
+        return new Responses(reports, failures.stream().sorted().toList());
+    }
+
+    private List<PodReport> ask(Key pod, LiveObject resource) {
+        String request = "GET " + ExplainServer.path(resource.key(), resource.uid()) + " HTTP/1.0\r\n\r\n";
+        try {
+            byte[] response = connection.exchange(
+                    pod, portsByPod.getOrDefault(pod, 0), request.getBytes(StandardCharsets.US_ASCII));
+            return parse(new String(response, StandardCharsets.UTF_8)).stream()
+                    .map(report -> new PodReport(pod, report))
+                    .toList();
+        } catch (IOException | KubernetesClientException e) {
+            failedPods.add(pod);
+            failures.add("cannot ask Pod %s: %s".formatted(pod, e.getMessage()));
+            return List.of();
+        }
+    }
+
+    /** Any pod can have the label, so a response may be anything. */
+    private static List<ResourceReport> parse(String response) throws IOException {
+        String[] headAndBody = response.split("\r\n\r\n", 2);
+        if (headAndBody.length < 2 || !headAndBody[0].startsWith("HTTP/1.1 200 ")) {
+            throw new IOException(
+                    response.isEmpty() ? "it does not respond on its explain port" : "it is not an operator");
+        }
+        try {
+            return List.of(MAPPER.readValue(headAndBody[1], ResourceReport[].class));
+        } catch (JsonProcessingException e) {
+            throw new IOException("its response is not a report", e);
+        }
+    }
+}
