@@ -96,6 +96,21 @@ public record OperatorPlan(
         return has(Role.GUARD) || has(Role.OBSERVED);
     }
 
+    /**
+     * Returns whether a method keeps up with the running system, as for a failover. A workload's method is excluded,
+     * because it rolls out the spec, which must wait for its inputs.
+     */
+    public boolean actsOnObservation(Step step) {
+        boolean acts = switch (step.role()) {
+            case DERIVED, DESIRED, PARTIAL, EXTERNAL -> !step.returnsWorkload();
+            default -> false;
+        };
+        return acts
+                && step.inputStepNames()
+                        .map(this::step)
+                        .anyMatch(source -> source.role() == Role.OBSERVED || actsOnObservation(source));
+    }
+
     /** Returns whether a method takes an observation, directly or not. */
     public boolean dependsOnObservation(Step step) {
         return has(Role.OBSERVED)

@@ -10,11 +10,19 @@ import io.davit.operator.Observed;
 import io.davit.operator.Related;
 import io.davit.operator.Task;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +33,15 @@ import java.util.stream.Stream;
  * @param annotations the method's Davit annotations, with their placeholders resolved
  */
 public record Step(Method method, Role role, Shape resultShape, List<Input> inputs, List<Annotation> annotations) {
+
+    private static final Set<Class<?>> WORKLOAD_KINDS = Set.of(
+            Pod.class,
+            Job.class,
+            CronJob.class,
+            Deployment.class,
+            ReplicaSet.class,
+            StatefulSet.class,
+            DaemonSet.class);
 
     public Step(Method method, Role role, Shape resultShape, List<Input> inputs) {
         this(method, role, resultShape, inputs, List.of(method.getAnnotations()));
@@ -42,6 +59,15 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
         return role.hasObjects() && HasMetadata.class.isAssignableFrom(resultShape.type())
                 ? List.of(resultShape.type().asSubclass(HasMetadata.class))
                 : List.of();
+    }
+
+    /** Returns whether this is a {@link Role#DESIRED} method for pods, or for objects that create pods. */
+    public boolean returnsWorkload() {
+        return role == Role.DESIRED && kinds().stream().anyMatch(Step::isWorkload);
+    }
+
+    public static boolean isWorkload(Class<?> kind) {
+        return WORKLOAD_KINDS.contains(kind);
     }
 
     /** Returns the annotation of a {@link Role#DESIRED} or {@link Role#PARTIAL} method. */

@@ -8,6 +8,7 @@ import io.davit.operator.plan.Step;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
@@ -86,6 +87,11 @@ final class OperatorPermissions {
 
     private void addDesiredObjectRules(Step step) {
         Desired desired = step.desiredAnnotation();
+        if (step.returnsWorkload() && desired.awaited() && !step.kinds().equals(List.of(CronJob.class))) {
+            String reason = qualifiedStepName(step) + ", why pods are not ready";
+            add(Permission.forKind(Pod.class, "", reason, "list"), desired.anyNamespace());
+            add(Permission.forKind(Event.class, "", reason, "list"), desired.anyNamespace());
+        }
         for (Class<?> kind : step.kinds()) {
             add(Permission.forKind(kind, "", qualifiedStepName(step), WATCH_VERBS), desired.anyNamespace());
             add(

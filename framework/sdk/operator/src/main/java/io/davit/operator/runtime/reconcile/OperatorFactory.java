@@ -30,6 +30,8 @@ import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
 import io.davit.operator.runtime.reconcile.dependent.OptionalKinds;
 import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
+import io.davit.operator.runtime.reconcile.diagnosis.Diagnosis;
+import io.davit.operator.runtime.reconcile.diagnosis.PodCauses;
 import io.davit.operator.runtime.reconcile.disruption.DisruptionSlots;
 import io.davit.operator.runtime.reconcile.disruption.GuardedObjects;
 import io.davit.operator.runtime.reconcile.disruption.Guards;
@@ -205,6 +207,7 @@ final class OperatorFactory {
                 newObserver(),
                 newProcedures(maxConcurrentDisruptions),
                 readiness,
+                new Diagnosis(plan, new PodCauses(plan, dependents, api, events), statusWriter),
                 calls,
                 statusWriter,
                 tracing);

@@ -5,6 +5,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.diagnosis.Diagnosis;
 import io.davit.operator.runtime.reconcile.disruption.Deadlocks;
 import io.davit.operator.runtime.reconcile.disruption.Procedures;
 import io.davit.operator.runtime.reconcile.observation.Observations;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Reconciles an existing resource: prepares it, runs each method's step, disrupts at most one member, prunes undesired objects and writes the status.
@@ -53,6 +55,7 @@ record Reconciliation(
         Observer observer,
         Procedures procedures,
         ReadinessRules readiness,
+        Diagnosis diagnosis,
         BackgroundWork backgroundWork,
         StatusWriter<HasMetadata> statusWriter,
         ObservationRegistry tracing) {
@@ -98,13 +101,13 @@ record Reconciliation(
                         Severity.WAITING,
                         "Paused",
                         "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION)));
-                return writeStatus(newScope(resource.get(), true));
+                return writeStatus(newScope(resource.get(), true), UnaryOperator.identity());
             }
             Preparation.Result prepared = preparation.run(resource, states, now);
             add(prepared.rejection());
             attempt("adoption", () -> objects.adoptExisting(resource.get()));
             if (!(prepared.resource() instanceof HasMetadata accepted)) {
-                return writeStatus(newScope(resource.get(), true));
+                return explainAndWriteStatus(newScope(resource.get(), true));
             }
             StepScope scope = newScope(accepted, !prepared.rejection().hasProblems());
             Observations observations = observer.begin(scope);
@@ -113,13 +116,19 @@ record Reconciliation(
                 states.external().copies().save(scope);
                 return Report.EMPTY;
             });
+            Report methodProblems = Report.EMPTY.withProblems(report.problems());
             if (plan.has(Role.GUARD)) {
                 attempt("members", () -> runProcedure(scope, observations));
             }
             attempt("deletion", () -> objects.prune(resource.get(), scope, round));
-            add(observations.report());
+            // A failed observation precedes the members that wait for it.
+            report = Report.of(List.of(methodProblems, observations.report(), report));
             checkReadiness(scope);
-            return writeStatus(scope);
+            return explainAndWriteStatus(scope);
+        }
+
+        private Result explainAndWriteStatus(StepScope scope) {
+            return writeStatus(scope, found -> diagnosis.explain(found, scope, resource.get(), round.membership()));
         }
 
         private void runMethods(StepScope scope, Observations observations) {
@@ -204,7 +213,7 @@ record Reconciliation(
                     })));
         }
 
-        private Result writeStatus(StepScope scope) {
+        private Result writeStatus(StepScope scope, UnaryOperator<Report> explanation) {
             ReportedStatus reported = ReportedStatus.of(plan, scope, statusWriter);
             // A resource stays ready during the calls that follow a restart, and keeps a status that depends on them.
             if (scope.waitsOnlyForFirstCalls(report) && statusWriter.isReady(resource.get())) {
@@ -214,6 +223,7 @@ record Reconciliation(
                 }
             }
             add(tasks.validateStatus(reported.status()));
+            report = explanation.apply(report);
             List<Condition> conditions = new ArrayList<>();
             if (plan.writesStandardConditions()) {
                 states.external().proofCondition(resource.get()).ifPresent(conditions::add);

@@ -94,6 +94,7 @@ record ResourceReconciler(
     /** Discards what is in memory about a resource. */
     void forget(Key key) {
         objects.forget(key);
+        reconciliation.diagnosis().forget(key);
         states.reset(key);
         reporter.forget(key);
     }

@@ -114,6 +114,17 @@ public final class StatusWriter<P extends HasMetadata> {
                 : StatusContract.isCurrent(currentStatus(resource), generationOf(resource));
     }
 
+    /** Returns when the resource stopped being ready, if its status says so for the current generation. */
+    public Optional<Instant> notReadySince(HasMetadata resource) {
+        return storedConditions(resource).stream()
+                .filter(each -> ResourceConditions.READY_TYPE.equals(each.getType())
+                        && "False".equals(each.getStatus())
+                        && Objects.equals(each.getObservedGeneration(), generationOf(resource)))
+                .findFirst()
+                .map(Condition::getLastTransitionTime)
+                .map(Instant::parse);
+    }
+
     /** Like {@link #isReady(HasMetadata)}, but allows for the generation that a deletion adds. */
     public boolean wasReadyWhenDeleted(HasMetadata resource) {
         return resource.isMarkedForDeletion() && isReady(resource, 1);

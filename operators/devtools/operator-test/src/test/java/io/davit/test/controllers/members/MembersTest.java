@@ -138,8 +138,11 @@ class MembersTest extends QuorumTests {
         database.healthy = () -> false;
 
         request("davit.io/restart", "a-0");
-        assertThat(cluster.awaitReason(quorum, "Degraded").getMessage())
-                .contains("kubectl annotate -n %s %s a davit.io/bypass-guard=a-0"
+        assertThat(cluster.awaitReason(quorum, "Degraded").getMessage()).doesNotContain("bypass");
+        cluster.advance(Duration.ofMinutes(15));
+        awaitMessage(
+                quorum,
+                "kubectl annotate -n %s %s a davit.io/bypass-guard=a-0; this can cause an outage"
                         .formatted(cluster.namespace(), quorum.getFullResourceName()));
         assertThat(uids(Pod.class)).isEqualTo(before);
 

@@ -1,9 +1,13 @@
 package io.davit.test.controllers.members;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.davit.await.Await;
+import io.davit.operator.Resources;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -13,8 +17,11 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +55,9 @@ abstract class QuorumTests {
         CombinedOperators.Failover.class,
         CombinedOperators.Configured.class,
         CombinedOperators.Guessing.class,
-        CombinedOperators.SinglePod.class
+        CombinedOperators.SinglePod.class,
+        ProblemCausesTest.Plain.class,
+        ProblemCausesTest.Joining.class
     })
     static class Application {}
 
@@ -102,7 +111,25 @@ abstract class QuorumTests {
     }
 
     void awaitMessage(Quorum quorum, String part) {
-        awaitUntil(() -> cluster.awaitReason(quorum, "Progressing").getMessage().contains(part));
+        Await.atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(readyMessage(quorum)).contains(part));
+    }
+
+    /** Returns an empty string until the operator has seen the resource's generation. */
+    String readyMessage(Quorum quorum) {
+        GenericKubernetesResource stored = client.genericKubernetesResources(
+                        ResourceDefinitionContext.fromResourceType(Quorum.class))
+                .withName(Resources.name(quorum))
+                .require();
+        List<Map<String, Object>> conditions =
+                Objects.requireNonNullElse(stored.get("status", "conditions"), List.of());
+        return conditions.stream()
+                .filter(each -> "Ready".equals(each.get("type"))
+                        && String.valueOf(stored.getMetadata().getGeneration())
+                                .equals(String.valueOf(each.get("observedGeneration"))))
+                .map(each -> String.valueOf(each.get("message")))
+                .findFirst()
+                .orElse("");
     }
 
     void awaitWarning(String reason, String part) {

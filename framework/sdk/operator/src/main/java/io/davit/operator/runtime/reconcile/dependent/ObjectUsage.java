@@ -66,7 +66,7 @@ public final class ObjectUsage {
     }
 
     /** Returns whether a workload may have pods of an earlier template, whose needs are unknown. */
-    static boolean hasOutdatedPods(HasMetadata workload) {
+    public static boolean hasOutdatedPods(HasMetadata workload) {
         return switch (workload) {
             case Deployment it
             when it.getStatus() != null ->

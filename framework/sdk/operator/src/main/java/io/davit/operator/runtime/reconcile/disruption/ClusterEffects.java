@@ -9,6 +9,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.reconcile.observation.Observations;
+import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Gates;
@@ -18,6 +19,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -129,6 +131,11 @@ final class ClusterEffects implements ProcedureEffects {
                         observations);
     }
 
+    @Override
+    public Instant recordDeferred(List<Offer> offers) {
+        return membership.memory().recordDeferred(offers, scope.now());
+    }
+
     private Step methodFor(Offer offer) {
         return procedures
                 .plan()
@@ -200,7 +207,7 @@ final class ClusterEffects implements ProcedureEffects {
     }
 
     private String annotateCommand() {
-        return RosterAnnotation.annotateCommand(resource.get());
+        return Commands.annotate(resource.get());
     }
 
     private HasMetadata objectOf(Member member) {

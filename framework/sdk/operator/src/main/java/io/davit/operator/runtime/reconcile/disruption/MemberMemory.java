@@ -2,10 +2,13 @@ package io.davit.operator.runtime.reconcile.disruption;
 
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What a replica remembers about the members of one resource. Only its reconciliations use it, one at a time. */
@@ -21,7 +24,10 @@ public final class MemberMemory {
 
     private record PodStorage(String podUid, Storage storage) {}
 
+    private record Wait(Member.Id member, Offer.Type step) {}
+
     private final Map<Key, PodStorage> storageByPod = new HashMap<>();
+    private Map<Wait, Instant> deferredSince = Map.of();
     private @Nullable Deferral pendingDeferral;
 
     Optional<Deferral> pendingDeferral() {
@@ -30,6 +36,17 @@ public final class MemberMemory {
 
     void setPendingDeferral(@Nullable Deferral deferral) {
         pendingDeferral = deferral;
+    }
+
+    /** See {@link ProcedureEffects#recordDeferred}. */
+    Instant recordDeferred(List<Offer> offers, Instant now) {
+        List<Wait> waits = offers.stream()
+                .map(offer -> new Wait(offer.member().id(), offer.type()))
+                .toList();
+        Map<Wait, Instant> before = deferredSince;
+        deferredSince = waits.stream()
+                .collect(Collectors.toUnmodifiableMap(wait -> wait, wait -> before.getOrDefault(wait, now)));
+        return waits.isEmpty() ? now : before.getOrDefault(waits.getFirst(), now);
     }
 
     /** Looks up the PVCs of a scheduled pod once, because Kubernetes does not delete them while it exists. */

@@ -10,6 +10,7 @@ import io.davit.operator.runtime.reconcile.dependent.DeletionPlanner;
 import io.davit.operator.runtime.reconcile.dependent.ObjectId;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
@@ -126,6 +127,23 @@ public final class Membership {
                 ? Optional.of(new Problem(
                         task.name(), Severity.WAITING, "Progressing", "waits for the disruption of a member to end"))
                 : Optional.empty();
+    }
+
+    /** Returns a member of each method that is not ready and has a remedy. */
+    public List<StuckMember> findStuckMembers(StepScope scope, HasMetadata owner) {
+        if (desiredByMethod.isEmpty()) {
+            return List.of();
+        }
+        Roster roster = rosters.read(owner);
+        return desiredByMethod.keySet().stream()
+                .flatMap(step -> StuckMember.find(
+                        RosterAnnotation.groupOf(step),
+                        read(step, scope, roster).members(),
+                        roster,
+                        guarded.revisionOf(desiredOf(step)),
+                        Commands.annotate(owner))
+                        .stream())
+                .toList();
     }
 
     /** Selects the dependents that must not be pruned, because only the procedure removes members. */

@@ -31,6 +31,7 @@ public final class Procedure {
     private final ProcedureEffects effects;
     private final String annotateCommand;
     private final Instant now;
+    private final Deferrals deferrals = new Deferrals();
     private Roster roster;
 
     /** @param annotateCommand such as {@code kubectl annotate -n shop etcdclusters.example.com main} */
@@ -56,6 +57,7 @@ public final class Procedure {
         Report waiting =
                 plan.blocked().isEmpty() ? Report.EMPTY : blocked(plan.blocked().getFirst());
         if (synced.equals(roster) && repairs.isEmpty() && plan.offers().isEmpty() && !recovered) {
+            effects.recordDeferred(List.of());
             return waiting.and(progress).and(settle(settled));
         }
         if (!effects.isCurrent()) {
@@ -86,7 +88,8 @@ public final class Procedure {
             store(roster.withLast(null).withSettled(settled));
             report = report.and(Requeue.IMMEDIATELY); // tasks may start
         }
-        return report.and(attempt.report())
+        return report.and(deferrals.report(effects.recordDeferred(deferrals.offers()), now, annotateCommand))
+                .and(attempt.report())
                 .and(attempt.ends() ? Report.EMPTY : waiting)
                 .and(progress);
     }
@@ -126,7 +129,7 @@ public final class Procedure {
     }
 
     private Attempt tryOffers(List<Offer> offers) {
-        Report deferrals = Report.EMPTY;
+        Report report = Report.EMPTY;
         for (Offer offer : offers) {
             boolean othersEligible = offers.stream()
                     .anyMatch(other -> other.type() == offer.type()
@@ -143,9 +146,9 @@ public final class Procedure {
             if (attempt.ends()) {
                 return attempt;
             }
-            deferrals = deferrals.and(attempt.report());
+            report = report.and(attempt.report());
         }
-        return new Attempt(false, deferrals);
+        return new Attempt(false, report);
     }
 
     private Attempt join(Offer offer) {
@@ -156,6 +159,7 @@ public final class Procedure {
     }
 
     private Attempt advance(Offer offer, Entry entry) {
+        deferrals.clear();
         store(roster.with(offer.member(), entry).consume(Request.BYPASS, offer.member()));
         return new Attempt(true, Report.of(Requeue.IMMEDIATELY));
     }
@@ -188,6 +192,7 @@ public final class Procedure {
         }
         Member member = offer.member();
         Entry entry = roster.entryOf(member);
+        deferrals.clear();
         Roster next = withDisruption(offer).consume(Request.BYPASS, member);
         // The request becomes part of the entry, so that it takes effect exactly once.
         store(
@@ -220,6 +225,7 @@ public final class Procedure {
                     !begun || verdict.type() == Verdict.Type.HUNG,
                     declined(offer, verdict).report());
         }
+        deferrals.clear();
         Report report = effects.disrupt(offer);
         Entry released = roster.entryOf(member)
                 .withPhase(replace ? Phase.REPLACED : Phase.REMOVED)
@@ -245,30 +251,13 @@ public final class Procedure {
     }
 
     private Attempt declined(Offer offer, Verdict verdict) {
-        Report report = verdict.report().withoutProblems();
-        for (Problem cause : verdict.report().problems()) {
-            report = report.and(Report.of(
-                    new Problem(cause.method(), cause.severity(), cause.reason(), describe(offer, cause.message()))));
-        }
-        return new Attempt(verdict.type() == Verdict.Type.HUNG, report);
+        deferrals.add(offer, verdict.report().problems());
+        return new Attempt(verdict.type() == Verdict.Type.HUNG, verdict.report().withoutProblems());
     }
 
     private Report blocked(DisruptionPlanner.Blocked blocked) {
-        return Report.of(problem("Progressing", describe(blocked.step(), blocked.cause())))
+        return Report.of(problem("Progressing", Deferrals.describe(List.of(blocked.step()), blocked.cause())))
                 .and(Requeue.after(Duration.ofSeconds(5)));
-    }
-
-    private String describe(Offer offer, String cause) {
-        String name = offer.member().id().name();
-        String step = switch (offer.type()) {
-            case ADMIT -> "be created";
-            case JOIN -> "join";
-            case REPLACE -> "be replaced";
-            case REMOVE -> "be removed";
-            case RESTART -> "restart";
-        };
-        return name + " waits to " + step + ": " + cause + " (to proceed anyway: " + annotateCommand + " "
-                + Request.BYPASS.annotation + "=" + name + ")";
     }
 
     private void store(Roster next) {

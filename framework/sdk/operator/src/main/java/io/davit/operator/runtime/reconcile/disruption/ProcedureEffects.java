@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
 import io.davit.operator.runtime.reconcile.step.Report;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +44,9 @@ public interface ProcedureEffects {
 
     /** Calls the guard or the {@code @Join} method with a fresh observation. */
     Verdict consult(Offer offer, boolean othersEligible);
+
+    /** Remembers which steps have been declined, and returns since when the first of them has been. */
+    Instant recordDeferred(List<Offer> offers);
 
     /** Returns the UIDs of the PVCs that a removal deletes. */
     List<String> volumesOf(Offer removal);

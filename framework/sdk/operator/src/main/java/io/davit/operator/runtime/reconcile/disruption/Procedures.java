@@ -8,6 +8,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.Call;
 import io.davit.operator.runtime.reconcile.observation.Observations;
+import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.Report;
@@ -88,7 +89,7 @@ public record Procedures(
                 .flatMap(group -> group.members().stream())
                 .toList();
         ProcedureEffects effects = new ClusterEffects(this, membership, groups, resource, scope, observations);
-        String command = RosterAnnotation.annotateCommand(resource.get());
+        String command = Commands.annotate(resource.get());
         try {
             return new Procedure(roster, members, effects, command, scope.now())
                     .run(new Circumstances(taskUnderWay || hasCallOnSystem(key), deadlocks, membership.revisions()))

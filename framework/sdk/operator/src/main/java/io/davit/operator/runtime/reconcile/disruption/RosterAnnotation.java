@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.operator.Resources;
 import io.davit.operator.Stalled;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
@@ -16,6 +15,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.step.Annotations;
+import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -85,7 +85,7 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
             throw new Stalled(
                     "MemberStateCorrupt",
                     "the annotation %s was modified; to rebuild it from the live members, run %s %s-"
-                            .formatted(key(), annotateCommand(resource), key()));
+                            .formatted(key(), Commands.annotate(resource), key()));
         }
     }
 
@@ -118,12 +118,6 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
         } catch (KubernetesClientException e) {
             throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(resource)) : e;
         }
-    }
-
-    static String annotateCommand(HasMetadata resource) {
-        String namespace = resource.getMetadata().getNamespace();
-        return "kubectl annotate " + (namespace == null ? "" : "-n " + namespace + " ") + resource.getFullResourceName()
-                + " " + Resources.name(resource);
     }
 
     private String toJson(HasMetadata resource, Roster roster) {

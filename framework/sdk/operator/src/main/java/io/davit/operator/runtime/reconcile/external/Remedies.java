@@ -1,9 +1,9 @@
 package io.davit.operator.runtime.reconcile.external;
 
-import io.davit.operator.Resources;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.davit.operator.runtime.state.StoredState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -11,15 +11,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 /** Renders an {@link Obstacle} as a reason, and a message with the command that removes it. */
 public record Remedies(StateAnnotation annotation) {
 
-    /** Returns the arguments that select a resource on a command line. */
-    public static String target(HasMetadata resource) {
-        String namespace = resource.getMetadata().getNamespace();
-        return resource.getFullResourceName() + "/" + Resources.name(resource)
-                + (namespace == null ? "" : " -n " + namespace);
-    }
-
     RuntimeException explain(Obstacle obstacle, HasMetadata resource) {
-        String target = target(resource) + options();
+        String target = Commands.target(resource) + options();
         return switch (obstacle) {
             case Obstacle.UnknownRecord(StoredState cause) -> explain(cause, target);
             case Obstacle.UnknownMethod(String name) ->

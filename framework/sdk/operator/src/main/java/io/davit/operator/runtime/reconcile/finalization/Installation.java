@@ -7,8 +7,8 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.StaleObjectException;
-import io.davit.operator.runtime.reconcile.external.Remedies;
 import io.davit.operator.runtime.reconcile.step.Annotations;
+import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.state.InstallationMark;
 import io.davit.operator.runtime.status.Problem;
@@ -68,7 +68,7 @@ public final class Installation {
                 Problem.Severity.STALLED,
                 "NotManaged",
                 "not cleaned up, because it is outside the selector '%s' and may belong to another installation; otherwise restart the operator after: kubectl annotate --overwrite %s '%s=%s'"
-                        .formatted(mark.selector(), Remedies.target(resource), mark.annotationKey(), mark.selector()));
+                        .formatted(mark.selector(), Commands.target(resource), mark.annotationKey(), mark.selector()));
     }
 
     private void write(CurrentResource resource, String value) {

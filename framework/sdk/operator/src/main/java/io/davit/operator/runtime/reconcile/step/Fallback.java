@@ -6,14 +6,8 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Shape.Cardinality;
 import io.davit.operator.plan.Step;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.DaemonSet;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** What becomes of a method while a result that it requires is unknown. */
@@ -27,22 +21,13 @@ enum Fallback {
     /** The method receives the live objects, because it must keep up with the running system, as for a failover. */
     LIVE_OBJECTS;
 
-    private static final Set<Class<?>> WORKLOAD_KINDS = Set.of(
-            Pod.class,
-            Job.class,
-            CronJob.class,
-            Deployment.class,
-            ReplicaSet.class,
-            StatefulSet.class,
-            DaemonSet.class);
-
     static Fallback of(OperatorPlan plan, Step step, Input.Result input, StepResult.Unknown result) {
         Step source = plan.step(input.stepName());
         if (source.role() == Role.OBSERVED) {
             return step.role() == Role.DESIRED ? CREATE_ONLY : WAIT;
         }
         // An object that publishes a decision, such as a Service for the primary, may be about to change.
-        boolean usable = source.role() == Role.DESIRED && !actsOnObservation(plan, source);
+        boolean usable = source.role() == Role.DESIRED && !plan.actsOnObservation(source);
         if (usable && !input.requiresReady() && followsRunningSystem(plan, step)) {
             return LIVE_OBJECTS;
         }
@@ -59,7 +44,7 @@ enum Fallback {
             case RELATED, DERIVED ->
                 consumersOf(plan, step).anyMatch(each -> followsRunningSystem(plan, each))
                         && !feedsWorkload(plan, step);
-            default -> actsOnObservation(plan, step);
+            default -> plan.actsOnObservation(step);
         };
     }
 
@@ -67,28 +52,12 @@ enum Fallback {
     private static boolean feedsWorkload(OperatorPlan plan, Step step) {
         return consumersOf(plan, step).anyMatch(each -> switch (each.role()) {
             case RELATED, DERIVED -> feedsWorkload(plan, each);
-            default -> returnsWorkload(each);
+            default -> each.returnsWorkload();
         });
     }
 
     private static Stream<Step> consumersOf(OperatorPlan plan, Step source) {
         return plan.steps().stream().filter(step -> step.inputStepNames().anyMatch(source.name()::equals));
-    }
-
-    /** A workload's method is excluded, because it rolls out the spec, which must wait for its inputs. */
-    private static boolean actsOnObservation(OperatorPlan plan, Step step) {
-        boolean acts = switch (step.role()) {
-            case DERIVED, DESIRED, PARTIAL, EXTERNAL -> !returnsWorkload(step);
-            default -> false;
-        };
-        return acts
-                && step.inputStepNames()
-                        .map(plan::step)
-                        .anyMatch(source -> source.role() == Role.OBSERVED || actsOnObservation(plan, source));
-    }
-
-    private static boolean returnsWorkload(Step step) {
-        return step.role() == Role.DESIRED && step.kinds().stream().anyMatch(WORKLOAD_KINDS::contains);
     }
 
     /** A Job could act on the change that is held back. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Decides whether a method's object is ready: by the operator's {@code @Ready} method, or by the kstatus rules. */
 public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOperator<HasMetadata> copier) {
@@ -22,12 +23,33 @@ public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOper
         List<Report> reports = new ArrayList<>();
         for (Step step : plan.steps()) {
             if (step.role() != Role.RELATED && scope.resultOf(step.name()) instanceof StepResult.Objects result) {
-                result.objects()
-                        .forEach(object -> reports.add(check(
-                                scope, step, object, step.desiredAnnotation().awaited())));
+                reports.add(mergeWaits(Report.of(result.objects().stream()
+                        .map(object -> check(
+                                scope, step, object, step.desiredAnnotation().awaited()))
+                        .toList())));
             }
         }
         return Report.of(reports);
+    }
+
+    /** Keeps the many objects of one method from pushing other problems out of a condition. */
+    private static Report mergeWaits(Report report) {
+        List<Problem> waits = report.problems().stream()
+                .filter(problem -> problem.severity() == Severity.WAITING)
+                .toList();
+        if (waits.size() < 2) {
+            return report;
+        }
+        Problem first = waits.getFirst();
+        Problem merged = new Problem(
+                first.method(),
+                first.severity(),
+                first.reason(),
+                "%s (and %d more not ready)".formatted(first.message(), waits.size() - 1));
+        return report.withProblems(Stream.concat(
+                        report.problems().stream().filter(problem -> problem.severity() != Severity.WAITING),
+                        Stream.of(merged))
+                .toList());
     }
 
     /** Returns whether an object is ready by the rules of its method. */

@@ -67,7 +67,11 @@ public record Report(
     }
 
     public Report withoutProblems() {
-        return new Report(actions, List.of(), requeue, callRetryCount, conflict);
+        return withProblems(List.of());
+    }
+
+    public Report withProblems(List<Problem> others) {
+        return new Report(actions, others, requeue, callRetryCount, conflict);
     }
 
     public boolean hasProblems() {

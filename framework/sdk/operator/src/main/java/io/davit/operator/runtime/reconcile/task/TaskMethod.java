@@ -9,9 +9,11 @@ import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions.Facts;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions.StatusVerdict;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions.Transition;
+import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -123,10 +125,15 @@ public final class TaskMethod {
     }
 
     Outcome outcome(Decision decision, HasMetadata resource) {
-        return transitions.outcome(
+        Outcome outcome = transitions.outcome(
                 decision.transition(),
                 decision.facts(),
                 step.isVoid() ? Done.INSTANCE : latestResult(resource).orElse(null));
+        boolean failed = decision.record().flatMap(TaskRecord::failure).isPresent();
+        return failed && outcome.result() instanceof StepResult.Unavailable(Problem cause)
+                ? Outcome.unavailable(TaskRemedy.addTo(cause, calls.plan(), step, resource))
+                        .and(outcome.report().requeue())
+                : outcome;
     }
 
     List<Condition> conditions(Decision decision, HasMetadata resource) {

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * record, and calls {@link #stored}, so an attempt starts only after it has been recorded. All methods are pure.
  */
 public final class TaskTransitions {
+    static final String CANCELLED_REASON = "Cancelled";
+
     private static final String RESTARTED_REASON = "OperatorRestarted";
     private static final String CRASH_HINT =
             "if its container was OOMKilled, raise resources.limits.memory; otherwise see kubectl logs --previous";
@@ -247,7 +249,7 @@ public final class TaskTransitions {
 
     private Optional<Problem> findCancellation(History history, TaskRecord current, Facts facts) {
         if (facts.cancelled()) {
-            return Optional.of(stalled("Cancelled", "the task was cancelled"));
+            return Optional.of(stalled(CANCELLED_REASON, "the task was cancelled"));
         }
         CallFailure last = history.lastFailure();
         return deadline(current, facts)

@@ -1,0 +1,49 @@
+package io.davit.operator.runtime.reconcile.diagnosis;
+
+import io.davit.operator.runtime.reconcile.diagnosis.PodInspector.Finding;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest look at the pods of an object that is not ready. Pods are not watched, so it is repeated: soon after the
+ * object's status has changed, and otherwise less and less often. All methods are pure.
+ *
+ * @param since when this generation of the object was first seen not ready
+ * @param time that of the latest look; null before the first
+ * @param resourceVersion the object's at that time
+ */
+record Inspection(long generation, Instant since, @Nullable Instant time, String resourceVersion, Finding finding) {
+
+    /** Most pods start within this time, and then cost no request. */
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(10);
+
+    private static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
+
+    static Inspection begin(HasMetadata object, Instant since) {
+        return new Inspection(generationOf(object), since, null, "", Finding.NONE);
+    }
+
+    boolean isOf(HasMetadata object) {
+        return generation == generationOf(object);
+    }
+
+    Instant dueAt(HasMetadata object) {
+        if (time == null) {
+            return since.plus(MIN_INTERVAL);
+        }
+        boolean changed = !resourceVersion.equals(object.getMetadata().getResourceVersion());
+        long seconds = changed ? 0 : Duration.between(since, time).toSeconds() / 2;
+        return time.plusSeconds(Math.clamp(seconds, MIN_INTERVAL.toSeconds(), MAX_INTERVAL.toSeconds()));
+    }
+
+    Inspection with(HasMetadata object, Finding latest, Instant now) {
+        return new Inspection(generation, since, now, object.getMetadata().getResourceVersion(), latest);
+    }
+
+    private static long generationOf(HasMetadata object) {
+        return Objects.requireNonNullElse(object.getMetadata().getGeneration(), 0L);
+    }
+}
