@@ -48,6 +48,10 @@ record ClusterFactory(
         return clusters;
     }
 
+    int clusterCount() {
+        return operatorBeans.isEmpty() ? 0 : Math.max(1, properties.clusters().size());
+    }
+
     /** Returns the client configuration of each cluster by its name. */
     Map<String, Config> clusterConfigs(ObjectProvider<Config> defaultConfig) {
         Map<String, Config> configs = new TreeMap<>();

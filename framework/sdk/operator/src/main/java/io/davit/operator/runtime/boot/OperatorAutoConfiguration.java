@@ -31,7 +31,9 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.io.IOException;
@@ -76,7 +78,7 @@ import org.springframework.util.ClassUtils;
  * part in reading and writing objects.
  */
 @AutoConfiguration
-@EnableConfigurationProperties({OperatorProperties.class, StorageMigrationProperties.class})
+@EnableConfigurationProperties({OperatorProperties.class, StorageMigrationProperties.class, MonitoringProperties.class})
 public final class OperatorAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorAutoConfiguration.class);
@@ -90,6 +92,22 @@ public final class OperatorAutoConfiguration {
                     "Operators do not run in this test; use @OperatorTest, or set davit.operator.kubeconfig in the test's properties");
         }
         return mode;
+    }
+
+    @Bean
+    MeterBinder davitInstallationGauges(
+            MonitoringProperties properties, Environment environment, ObjectProvider<ClusterFactory> clusters) {
+        String installation = Objects.requireNonNullElse(
+                properties.installation(), environment.getProperty("spring.application.name", "operator"));
+        return meters -> {
+            Gauge.builder("davit.operator.info", () -> 1)
+                    .description("Always 1. The label installation tells the replicas of several installations apart")
+                    .tag("installation", installation)
+                    .register(meters);
+            Gauge.builder("davit.operator.clusters", () -> clusters.getObject().clusterCount())
+                    .description("The number of clusters in which the application needs a leader")
+                    .register(meters);
+        };
     }
 
     @Bean

@@ -6,7 +6,6 @@ import io.davit.operator.runtime.api.PlaceholderSerialization;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.informer.SelectedNamespaces;
-import io.davit.operator.runtime.metrics.Telemetry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
@@ -40,12 +39,12 @@ final class JosdkReconcilers implements AutoCloseable {
             KubernetesJson json,
             EventRecorder events,
             Settings settings,
-            Telemetry telemetry,
+            JosdkMetrics metrics,
             JosdkNamespaces namespaces,
             SelectedNamespaces selectedNamespaces,
             OperatorBeans beans) {
         this.namespaces = namespaces;
-        this.metrics = new JosdkMetrics(telemetry);
+        this.metrics = metrics;
         JosdkNamespaceGate gate = new JosdkNamespaceGate(selectedNamespaces, metrics);
         this.executor = new LeaderOnlyExecutor(gate::guard);
         if (beans.reconcilers().isEmpty()) {

@@ -95,7 +95,7 @@ public final class OperatorCluster implements AutoCloseable {
                 json,
                 events,
                 settings,
-                telemetry,
+                new JosdkMetrics(telemetry, clock, selectedNamespaces, leadership::isLeading),
                 new JosdkNamespaces(api, settings.namespaces(), clock),
                 selectedNamespaces,
                 beans);

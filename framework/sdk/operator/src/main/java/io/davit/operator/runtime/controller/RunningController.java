@@ -11,6 +11,8 @@ import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.IsolatedCallbacks;
 import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.informer.WatchScope;
+import io.davit.operator.runtime.metrics.ReconcileOutcome;
+import io.davit.operator.runtime.monitoring.ConditionPoller;
 import io.davit.operator.runtime.reconcile.SharedRuntime;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.workqueue.ControllerLoop;
@@ -30,6 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +54,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     private final ClusterClient clusterClient;
     private final Controller.Reconciler reconciler;
     private @Nullable String primaryKind;
+    private @Nullable ConditionPoller conditions;
     private volatile boolean registrationClosed;
     private volatile boolean started;
 
@@ -180,6 +184,14 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     public <T extends HasMetadata> Cache<T> watch(Cache<T> primary) {
         if (primaryKind == null) {
             primaryKind = Kind.of(primary.type()).name();
+            conditions = new ConditionPoller(
+                    name,
+                    primary.type(),
+                    new PrimaryResources(primary, sharedRuntime.selectedNamespaces()),
+                    sharedRuntime.telemetry(),
+                    sharedRuntime.clock(),
+                    this::isLeading);
+            onStop(conditions);
         }
         return watch(primary, Key::of);
     }
@@ -261,6 +273,21 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         return all;
     }
 
+    private record PrimaryResources(Cache<?> cache, SelectedNamespaces selected) implements ConditionPoller.Resources {
+
+        @Override
+        public Stream<Key> keys() {
+            return cache.all().stream().map(Key::of);
+        }
+
+        @Override
+        public Optional<? extends HasMetadata> find(Key key) {
+            return selected.contains(key.namespace()) && !cache.isForbidden(key.namespace())
+                    ? cache.getOrPlaceholder(key)
+                    : Optional.empty();
+        }
+    }
+
     private final class Handler implements ControllerLoop.Handler {
 
         @Override
@@ -277,7 +304,14 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         }
 
         @Override
-        public void reconcile(Key key) throws Exception {
+        public void onReconciled(Key key, ReconcileOutcome outcome) {
+            if (conditions != null) {
+                conditions.onReconciled(key, outcome);
+            }
+        }
+
+        @Override
+        public ReconcileOutcome reconcile(Key key) throws Exception {
             OperatorClock clock = sharedRuntime.clock();
             Duration ahead = clock.ahead();
             Controller.Result result = reconciler.reconcile(key);
@@ -285,6 +319,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
             Instant end = clock.now().minus(clock.ahead().minus(ahead));
             loop.requeueAt(key, result.after().map(end::plus).orElse(null));
             loop.resetBackoff(key);
+            return result.after().isPresent() ? ReconcileOutcome.REQUEUE_AFTER : ReconcileOutcome.SUCCESS;
         }
     }
 }

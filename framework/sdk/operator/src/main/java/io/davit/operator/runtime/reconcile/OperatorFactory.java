@@ -19,6 +19,8 @@ import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
+import io.davit.operator.runtime.metrics.MethodTimer;
+import io.davit.operator.runtime.monitoring.ResourceMeters;
 import io.davit.operator.runtime.preview.DryRunWrites;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.BoundedCalls;
@@ -176,20 +178,30 @@ final class OperatorFactory {
                 plan.steps(Role.TASK).flatMap(TaskCondition::conditionTypes).collect(Collectors.toSet()));
 
         this.finalizer = new Finalizer(api, plan.name(), plan.formerFinalizers());
-        this.calls = new BackgroundWork(clock);
+        this.calls = new BackgroundWork(clock, invoker.timer());
         this.boundedCalls = new BoundedCalls(calls, clock);
         this.rosters = new RosterAnnotation(plan, api, caches.resources());
         this.memberClient = new MemberClient(plan.name(), api, deletions);
     }
 
     static MethodInvoker newInvoker(
-            OperatorPlan plan, Object bean, ApiClient api, LeaderCallGuard guard, ExternalCallInterceptor interceptor) {
+            OperatorPlan plan,
+            Object bean,
+            ApiClient api,
+            LeaderCallGuard guard,
+            ExternalCallInterceptor interceptor,
+            ObservationRegistry observations) {
         return new MethodInvoker(
-                plan.type(), plan.steps(), bean, resource -> DeepCopy.copyResource(api, resource), guard, interceptor);
+                plan.type(),
+                plan.steps(),
+                bean,
+                resource -> DeepCopy.copyResource(api, resource),
+                guard,
+                interceptor,
+                new MethodTimer(plan.name(), observations));
     }
 
     RunningOperator newOperator(SharedRuntime shared, int maxConcurrentDisruptions) {
-        ObservationRegistry tracing = shared.telemetry().observations();
         ObjectSteps objects = newObjectSteps();
         ResourceStates states = new ResourceStates();
         ResultReporter reporter = new ResultReporter(
@@ -197,7 +209,12 @@ final class OperatorFactory {
                 new Explanations(),
                 shared.eventRecorder(),
                 statusWriter,
-                new ResourceMeters(plan.name(), shared.telemetry()));
+                new ResourceMeters(
+                        plan.name(),
+                        caches.resources().scope().kind().name(),
+                        shared.telemetry(),
+                        shared.clock(),
+                        shared.leaderGuard()::isLeading));
         Reconciliation reconciliation = new Reconciliation(
                 plan,
                 new Preparation(plan, checks, finalizer, calls),
@@ -209,14 +226,13 @@ final class OperatorFactory {
                 readiness,
                 new Diagnosis(plan, new PodCauses(plan, dependents, api, events), statusWriter),
                 calls,
-                statusWriter,
-                tracing);
+                statusWriter);
         ResourceReconciler reconciler = new ResourceReconciler(
                 plan,
                 api,
                 caches.resources(),
                 states,
-                newMethodStates(shared.backoffFactory().get(), tracing),
+                newMethodStates(shared.backoffFactory().get()),
                 reconciliation,
                 newFinalization(objects.pruner()),
                 new Installation(plan, api),
@@ -254,9 +270,7 @@ final class OperatorFactory {
                         newObserver(),
                         newFinalization(objects.pruner()),
                         new Installation(plan, api),
-                        newExternalStates(
-                                new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(1), 1),
-                                ObservationRegistry.NOOP),
+                        newExternalStates(new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(1), 1)),
                         clock));
     }
 
@@ -328,8 +342,8 @@ final class OperatorFactory {
                 plan, rosters, slots, new Guards(resolver, invoker, boundedCalls, api), memberClient, events, calls);
     }
 
-    private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff, ObservationRegistry tracing) {
-        ExternalStates external = newExternalStates(backoff, tracing);
+    private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff) {
+        ExternalStates external = newExternalStates(backoff);
         TaskCalls taskCalls = new TaskCalls(plan, invoker, calls, api, statusWriter, caches.resources());
         Map<Step, TaskTransitions> transitions = new LinkedHashMap<>();
         plan.steps(Role.TASK).forEach(step -> transitions.put(step, new TaskTransitions(step, backoff)));
@@ -340,12 +354,12 @@ final class OperatorFactory {
         };
     }
 
-    private ExternalStates newExternalStates(Backoff<?> backoff, ObservationRegistry tracing) {
+    private ExternalStates newExternalStates(Backoff<?> backoff) {
         return new ExternalStates(
                 plan,
                 api,
                 stateAnnotation,
-                new ExternalCalls(invoker, calls, api, tracing),
+                new ExternalCalls(invoker, calls, api),
                 events,
                 caches.resources(),
                 statusWriter,

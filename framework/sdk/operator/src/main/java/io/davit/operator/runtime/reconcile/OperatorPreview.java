@@ -19,6 +19,7 @@ import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -63,7 +64,12 @@ public final class OperatorPreview implements AutoCloseable {
         InformerFactory informers = new InformerFactory(api);
         // The guard would reject any method with side effects.
         MethodInvoker invoker = OperatorFactory.newInvoker(
-                plan, bean, api, new LeaderCallGuard(() -> false), ExternalCallInterceptor.NONE);
+                plan,
+                bean,
+                api,
+                new LeaderCallGuard(() -> false),
+                ExternalCallInterceptor.NONE,
+                ObservationRegistry.NOOP);
         return new OperatorFactory(
                         plan, invoker, api, informers, namespaces, stateKeySecret, new EventRecorder(api, clock), clock)
                 .newPreview(writes, informers, clock);

@@ -30,8 +30,6 @@ import io.davit.operator.runtime.status.StatusWrite;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.micrometer.observation.Observation;
-import io.micrometer.observation.ObservationRegistry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,8 +55,7 @@ record Reconciliation(
         ReadinessRules readiness,
         Diagnosis diagnosis,
         BackgroundWork backgroundWork,
-        StatusWriter<HasMetadata> statusWriter,
-        ObservationRegistry tracing) {
+        StatusWriter<HasMetadata> statusWriter) {
     static final String PAUSED_ANNOTATION = "davit.io/paused";
 
     /** @param updated the response to the status write, if there was one */
@@ -203,14 +200,10 @@ record Reconciliation(
         }
 
         private Report runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
-            return Observation.createNotStarted("controller.runtime.reconcile.method", tracing)
-                    .contextualName(plan.name() + " " + step.name())
-                    .lowCardinalityKeyValue("controller", plan.name())
-                    .lowCardinalityKeyValue("method", step.name())
-                    .observe(() -> add(step, scope, resolver.withArguments(step, scope, arguments -> {
-                        arguments.describe().forEach(observedArguments::putIfAbsent);
-                        return body.run(arguments);
-                    })));
+            return add(step, scope, resolver.withArguments(step, scope, arguments -> {
+                arguments.describe().forEach(observedArguments::putIfAbsent);
+                return body.run(arguments);
+            }));
         }
 
         private Result writeStatus(StepScope scope, UnaryOperator<Report> explanation) {

@@ -4,6 +4,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.metrics.ReconcileOutcome;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
 import io.davit.operator.runtime.reconcile.step.Report;
@@ -257,16 +258,19 @@ public final class ResourceQueue {
         }
 
         @Override
-        public void reconcile(Key key) {
+        public ReconcileOutcome reconcile(Key key) {
             Optional<String> event = states.getOrCreate(key).consumeEnqueueReason();
             String trigger =
                     event.orElse(requeued.remove(key) ? "a scheduled requeue was due" : "the operator started");
             Instant start = shared.clock().now();
-            switch (reconciler.reconcile(key, start)) {
+            ReconcileResult result = reconciler.reconcile(key, start);
+            switch (result) {
                 case ReconcileResult.Completed completed -> complete(key, completed, trigger, event.isEmpty(), start);
                 case ReconcileResult.Postponed(Requeue requeue) -> schedule(key, requeue);
+                case ReconcileResult.Failed ignored -> schedule(key, Requeue.WITH_BACKOFF);
                 case ReconcileResult.Gone ignored -> forget(key);
             }
+            return result.outcome();
         }
     }
 }

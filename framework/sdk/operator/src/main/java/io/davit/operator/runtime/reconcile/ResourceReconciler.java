@@ -157,6 +157,7 @@ record ResourceReconciler(
         }
         Report report = finalizeUnselected(resource, methods, now);
         report.problems().forEach(problem -> reporter.warn(resource, problem));
+        reporter.count(resource, report.problems());
         // No watch reports a change that would solve a problem.
         return report.hasProblems() ? RETRY_WITH_BACKOFF : new ReconcileResult.Gone();
     }
@@ -205,14 +206,14 @@ record ResourceReconciler(
         Problem problem = new Problem(null, Severity.FAILED, "ReconcileFailed", Causes.describe(thrown));
         try {
             resources.get(key).ifPresent(resource -> {
-                reporter.meters().record(key, List.of(problem));
                 reporter.explanations().history().add(resource, now, "", List.of(), List.of(problem));
+                reporter.count(resource, List.of(problem));
                 reporter.warn(resource, problem);
                 statusWriter.write(resource, null, List.of(), List.of(problem), now);
             });
         } catch (RuntimeException e) {
             LOG.debug("{}: could not record the failure in the status: {}", name, e.getMessage());
         }
-        return RETRY_WITH_BACKOFF;
+        return new ReconcileResult.Failed();
     }
 }

@@ -5,6 +5,8 @@ import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.explain.Explanations;
+import io.davit.operator.runtime.monitoring.ResourceMeters;
+import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.status.StatusWriter;
@@ -45,7 +47,7 @@ record ResultReporter(
                         explanation.trigger(),
                         explanation.actions(),
                         explanation.waitingFor());
-        meters.record(Key.of(resource), explanation.waitingFor());
+        count(resource, explanation.waitingFor());
         if (!explanation.actions().isEmpty()) {
             LOG.info("{}: {}", explanation.resource(), summarize(explanation.actions()));
         }
@@ -53,6 +55,10 @@ record ResultReporter(
         explanation.waitingFor().stream()
                 .filter(problem -> problem.severity() != Severity.WAITING || !statusWriter.storesConditions())
                 .forEach(problem -> warn(resource, problem));
+    }
+
+    void count(HasMetadata resource, List<Problem> problems) {
+        meters.record(resource, problems, Annotations.isTrue(resource, Reconciliation.PAUSED_ANNOTATION));
     }
 
     void warn(HasMetadata resource, Problem problem) {

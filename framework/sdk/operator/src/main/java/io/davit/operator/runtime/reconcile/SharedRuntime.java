@@ -91,7 +91,8 @@ public record SharedRuntime(
             ExternalCallInterceptor externalCalls,
             int maxConcurrentDisruptions,
             String stateKeySecret) {
-        MethodInvoker invoker = OperatorFactory.newInvoker(plan, bean, api, leaderGuard, externalCalls);
+        MethodInvoker invoker =
+                OperatorFactory.newInvoker(plan, bean, api, leaderGuard, externalCalls, telemetry.observations());
         return new OperatorFactory(
                         plan, invoker, api, informerFactory.newView(), namespaces, stateKeySecret, eventRecorder, clock)
                 .newOperator(this, maxConcurrentDisruptions);

@@ -250,7 +250,7 @@ public final class Readiness {
     }
 
     /** The status of any kind, whether or not its class has fields for conditions. */
-    private static JsonNode statusOf(HasMetadata object) {
+    static JsonNode statusOf(HasMetadata object) {
         Object value = object instanceof GenericKubernetesResource generic
                 ? generic.getAdditionalProperties().get("status")
                 : STATUS_ACCESSORS

@@ -4,7 +4,9 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.metrics.OutcomeMeters;
 import io.davit.operator.runtime.metrics.QueueMeters;
+import io.davit.operator.runtime.metrics.ReconcileOutcome;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.micrometer.observation.Observation;
@@ -34,7 +36,10 @@ public final class ControllerLoop implements AutoCloseable {
         boolean isSuspended(Key key);
 
         /** Reconciles a key. If it throws, the key is retried with backoff. */
-        void reconcile(Key key) throws Exception;
+        ReconcileOutcome reconcile(Key key) throws Exception;
+
+        /** Called after each reconciliation, also if it has thrown. */
+        default void onReconciled(Key key, ReconcileOutcome outcome) {}
 
         /** Called before a scheduled requeue. */
         default void onRequeueDue(Key key) {}
@@ -51,6 +56,7 @@ public final class ControllerLoop implements AutoCloseable {
     private final OperatorClock clock;
     private final ObservationRegistry observationRegistry;
     private final QueueMeters meters;
+    private final OutcomeMeters outcomes;
     private final WorkQueue<Key> queue;
     private final RequeueTimer<Key> requeueTimer;
     private final Set<Key> suspendedKeys = ConcurrentHashMap.newKeySet();
@@ -68,6 +74,7 @@ public final class ControllerLoop implements AutoCloseable {
         this.clock = clock;
         this.observationRegistry = telemetry.observations();
         this.meters = new QueueMeters(name, telemetry);
+        this.outcomes = new OutcomeMeters(name, telemetry);
         this.queue = new WorkQueue<>(name, workers, meters, this::process);
         this.requeueTimer = new RequeueTimer<>(clock, key -> {
             handler.onRequeueDue(key);
@@ -167,18 +174,22 @@ public final class ControllerLoop implements AutoCloseable {
     }
 
     private void reconcileWithMetrics(Key key) {
-        Observation.createNotStarted("controller.runtime.reconcile.time", observationRegistry)
+        ReconcileOutcome outcome = Observation.createNotStarted(
+                        "controller.runtime.reconcile.time", observationRegistry)
                 .contextualName(name + " reconcile")
                 .lowCardinalityKeyValue("controller", name)
                 .highCardinalityKeyValue("resource", key.toString())
                 .observe(() -> reconcile(key));
+        outcomes.record(outcome);
+        handler.onReconciled(key, outcome);
     }
 
-    private void reconcile(Key key) {
+    private ReconcileOutcome reconcile(Key key) {
         try {
-            handler.reconcile(key);
+            return handler.reconcile(key);
         } catch (NotLeadingException e) {
             requeueSoon(key);
+            return ReconcileOutcome.REQUEUE;
         } catch (OutOfMemoryError e) {
             throw e;
         } catch (Exception | Error e) {
@@ -191,6 +202,7 @@ public final class ControllerLoop implements AutoCloseable {
                     CredentialRedactor.redact(Causes.describeWithType(e)));
             LOG.debug("{}: {}", name, key, e);
             requeueTimer.schedule(key, clock.now().plus(delay));
+            return ReconcileOutcome.ERROR;
         }
     }
 }

@@ -3,8 +3,10 @@ package io.davit.operator.runtime.reconcile.call;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.metrics.MethodTimer;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.micrometer.observation.Observation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,12 +22,18 @@ public final class BackgroundWork {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final InstantSource clock;
+    private final MethodTimer timer;
     private final Map<Key, List<Call>> callsByResource = new ConcurrentHashMap<>();
     private BiConsumer<Key, String> enqueueListener = (resource, reason) -> {};
     private boolean closed;
     private int leadershipTerm;
 
     public BackgroundWork(InstantSource clock) {
+        this(clock, MethodTimer.NONE);
+    }
+
+    public BackgroundWork(InstantSource clock, MethodTimer timer) {
+        this.timer = timer;
         this.clock = clock;
     }
 
@@ -40,10 +48,11 @@ public final class BackgroundWork {
             throw new NotLeadingException();
         }
         Key resource = Key.of(arguments.resource());
+        Observation parent = timer.currentObservation();
         Call call = new Call(
                 arguments,
                 clock,
-                body,
+                (self, given) -> Observation.tryScopedChecked(parent, () -> body.run(self, given)),
                 reason -> enqueueListener.accept(resource, reason),
                 finished -> remove(resource, finished));
         call.start();

@@ -11,12 +11,9 @@ import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.fabric8.kubernetes.client.CustomResource;
-import io.micrometer.observation.Observation;
-import io.micrometer.observation.ObservationRegistry;
 
 /** Starts the calls of an operator's {@code @External} and {@code @Cleanup} methods. */
-public record ExternalCalls(
-        MethodInvoker invoker, BackgroundWork backgroundWork, ApiClient api, ObservationRegistry observations) {
+public record ExternalCalls(MethodInvoker invoker, BackgroundWork backgroundWork, ApiClient api) {
 
     ExternalPhase.Inputs inputsOf(Arguments arguments, ExternalResult result) {
         Long generation = arguments.resource() instanceof CustomResource<?, ?> custom
@@ -35,13 +32,11 @@ public record ExternalCalls(
     /** Stores the intent, and then starts the call, which stores its result. */
     Call start(Arguments arguments, ExternalResult result) {
         ExternalResult.Intent intent = result.persistCallStart(arguments.resource());
-        Observation parent = observations.getCurrentObservation();
         return backgroundWork.startCall(result.injectArguments(arguments), (call, injected) -> {
             Progress<Object> progress = call::reportProgress;
             Object value;
             try {
-                value = Observation.tryScopedChecked(
-                        parent, () -> invoker.callForValue(injected.with(Input.Progress.class, progress)));
+                value = invoker.callForValue(injected.with(Input.Progress.class, progress));
             } catch (Gone gone) {
                 throw result.recordGone(intent, gone);
             }

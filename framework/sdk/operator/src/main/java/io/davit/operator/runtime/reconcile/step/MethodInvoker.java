@@ -7,6 +7,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
+import io.davit.operator.runtime.metrics.MethodTimer;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.reflect.InvocationTargetException;
@@ -24,6 +25,7 @@ public final class MethodInvoker {
     private final UnaryOperator<HasMetadata> resourceCopier;
     private final LeaderCallGuard leaderGuard;
     private final ExternalCallInterceptor interceptor;
+    private final MethodTimer timer;
 
     /**
      * @param beanClass the bean's target class, without proxies
@@ -35,7 +37,8 @@ public final class MethodInvoker {
                 bean,
                 UnaryOperator.identity(),
                 new LeaderCallGuard(() -> true),
-                ExternalCallInterceptor.NONE);
+                ExternalCallInterceptor.NONE,
+                MethodTimer.NONE);
     }
 
     /**
@@ -48,7 +51,9 @@ public final class MethodInvoker {
             Object bean,
             UnaryOperator<HasMetadata> resourceCopier,
             LeaderCallGuard leaderGuard,
-            ExternalCallInterceptor interceptor) {
+            ExternalCallInterceptor interceptor,
+            MethodTimer timer) {
+        this.timer = timer;
         this.interceptor = interceptor;
         this.resourceCopier = resourceCopier;
         this.leaderGuard = leaderGuard;
@@ -71,15 +76,22 @@ public final class MethodInvoker {
         if (arguments[0] instanceof HasMetadata resource) {
             arguments[0] = copier.apply(resource);
         }
-        if (step.role() == Role.OBSERVED) {
-            return AsyncResults.await(invoke(step.method(), arguments));
-        }
         return step.role().hasSideEffects()
                 ? leaderGuard.<@Nullable Object>callAsLeader(() -> interceptor.intercept(
-                        qualifiedName(step),
-                        Key.of((HasMetadata) arguments[0]),
-                        () -> AsyncResults.await(invoke(step.method(), arguments))))
-                : invoke(step.method(), arguments);
+                        qualifiedName(step), Key.of((HasMetadata) arguments[0]), () -> invokeTimed(step, arguments)))
+                : invokeTimed(step, arguments);
+    }
+
+    /** The time includes the wait for an asynchronous result. */
+    private @Nullable Object invokeTimed(Step step, Object[] arguments) throws Exception {
+        return timer.<@Nullable Object>time(step.name(), () -> {
+            Object result = invoke(step.method(), arguments);
+            return step.role() == Role.OBSERVED || step.role().hasSideEffects() ? AsyncResults.await(result) : result;
+        });
+    }
+
+    public MethodTimer timer() {
+        return timer;
     }
 
     /** Like {@link #call}, but returns {@link Done} for a method without a result, and rejects any other null. */

@@ -1,0 +1,38 @@
+package io.davit.operator.runtime.monitoring;
+
+import io.davit.operator.runtime.monitoring.ResourceHealth.NotReady;
+import io.davit.operator.runtime.monitoring.ResourceHealth.State;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A period in which a resource is not ready. All methods are pure.
+ *
+ * @param noticedAt when this process first saw it
+ * @param earliestStart the resource's creation, or the end of a pause
+ */
+record Outage(State state, String reason, NotReady notReady, Instant noticedAt, Instant earliestStart) {
+
+    /** Begins an outage, or continues the previous one. */
+    static Outage of(State state, String reason, NotReady notReady, @Nullable Outage previous, Instant now) {
+        if (previous == null || !previous.notReady.createdAt().equals(notReady.createdAt())) {
+            return new Outage(state, reason, notReady, now, notReady.createdAt());
+        }
+        boolean resumed = previous.notReady.paused() && !notReady.paused();
+        return new Outage(state, reason, notReady, previous.noticedAt, resumed ? now : previous.earliestStart);
+    }
+
+    boolean isDeletion() {
+        return notReady.deletedAt() != null;
+    }
+
+    /** Returns when the deletion was requested, or else when the resource stopped being ready. */
+    Instant start() {
+        if (notReady.deletedAt() instanceof Instant deletedAt) {
+            return deletedAt;
+        }
+        Instant since = Objects.requireNonNullElse(notReady.since(), noticedAt);
+        return since.isBefore(earliestStart) ? earliestStart : since;
+    }
+}
