@@ -170,12 +170,22 @@ serviceMonitor:
   interval: 30s
   labels: {}
 
-# Create a PrometheusRule with the alerts in the chart's files/alerts. Requires the Prometheus Operator.
+# Create a PrometheusRule with the standard alerts and those in the chart's files/alerts. Requires the Prometheus Operator.
 alerts:
   enabled: false
   labels: {}
+  # The rest applies to the standard alerts. For how long a resource may be stalled, not ready, or in deletion:
+  stalledSeconds: 300
+  notReadySeconds: 900
+  deletionSeconds: 900
+  # Names of alerts to omit.
+  disabled: []
+  # Labels for each alert, such as team or severity.
+  ruleLabels: {}
+  # The directory with the Markdown files of Davit's guide, to which the alerts link.
+  guideUrl: ""
 
-# Create a ConfigMap for each dashboard in the chart's files/dashboards, for Grafana's sidecar to load.
+# Create ConfigMaps with the standard dashboard and those in the chart's files/dashboards, for Grafana's sidecar to load.
 dashboards:
   enabled: false
   labels:

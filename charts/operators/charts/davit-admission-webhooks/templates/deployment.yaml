@@ -81,6 +81,7 @@ spec:
         {{- include "davit.exposure" (list . (empty (include "davit.servesMetrics" .) | ternary "health" "health,prometheus")) | nindent 8 }}
         - name: SPRING_APPLICATION_JSON
           value: {{ dict "davit" (dict "admission" $admission "webhook" $webhook) | toJson | quote }}
+        {{- with include "davit.monitoringEnv" . }}{{ nindent 8 . }}{{ end }}
         {{- with include "davit.egressEnv" . }}{{ nindent 8 . }}{{ end }}
         {{- with .Values.env }}
         {{- toYaml . | nindent 8 }}

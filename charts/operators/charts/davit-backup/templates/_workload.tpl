@@ -75,6 +75,18 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 {{- if or .Values.serviceMonitor.enabled (dig "enabled" (dig "probes" true .Values.AsMap) (.Values.metrics | default dict)) }}true{{ end }}
 {{- end }}
 
+{{- /* Identifies the release in its metrics, alerts and dashboard. */}}
+{{- define "davit.installation" -}}
+{{ .Release.Namespace }}/{{ include "davit.name" . }}
+{{- end }}
+
+{{- define "davit.monitoringEnv" -}}
+{{- if or .Values.alerts.enabled .Values.dashboards.enabled -}}
+- name: DAVIT_OPERATOR_MONITORING_INSTALLATION
+  value: {{ include "davit.installation" . | quote }}
+{{- end }}
+{{- end }}
+
 {{- /* The prometheus.io scrape annotations, used when there is no ServiceMonitor. */}}
 {{- define "davit.podAnnotations" -}}
 {{- $annotations := dict }}

@@ -5,12 +5,14 @@
     for: 1m
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/policy-enforcement.md#verify-enforcement
       summary: Admission policies are not being enforced.
       description: No replica is running, or the API server cannot reach any. See the replicas' logs for the API server's error.
   - alert: AdmissionWebhooksUnregisteredByWatchdog
     expr: time() - max(davit_admission_unregistered_timestamp_seconds) < 3600
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/policy-enforcement.md#fail-closed
       summary: The watchdog unregistered the webhooks within the last hour, so writes were admitted unchecked.
       description: See the Event WebhooksUnregistered for the cause, and the policy reports for violations.
   - alert: AdmissionPolicyNotReady
@@ -18,18 +20,21 @@
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/webhook-service.md#add-custom-policies
       summary: A policy or exception does not work as written.
       description: Run kubectl get validatingpolicies.davit.io,mutatingpolicies.davit.io,policyexceptions.davit.io.
   - alert: AdmissionCacheOverBudget
     expr: max(davit_admission_cache_evicted_collections) > 0
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/policy-enforcement.md#memory-limits
       summary: Some policies fail because the objects that they read do not fit into memory.
       description: See the replicas' logs for the kind and namespace.
   - alert: AdmissionWebhooksFailOpen
     expr: sum by (name) (increase(apiserver_admission_webhook_fail_open_count{name=~".*policies.admission.davit.io"}[10m])) > 0
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/policy-enforcement.md#fail-closed
       summary: The API server admitted writes without a response from {{ $labels.name }}.
       description: The next scan will report any objects that violate a policy.
   - alert: AdmissionPolicySlow
@@ -37,6 +42,7 @@
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/webhook-service.md#metrics
       summary: The policy {{ $labels.policy }} takes more than 100 ms.
       description: It delays every matching write, and the API server times out after 3 seconds.
   - alert: AdmissionScanIncomplete
@@ -44,11 +50,13 @@
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/webhook-service.md#grant-read-access
       summary: The scan cannot list some of the resources that the policies match.
       description: See the replicas' logs for the resources, and add them to the chart value policies.reads.
   - alert: PolicyExceptionEndsSoon
     expr: (min by (exception) (davit_admission_exception_end_timestamp_seconds) - time()) > 0 < 7 * 86400
     labels: {severity: info}
     annotations:
+      runbook_url: ${guide}/webhook-service.md#exempt-objects
       summary: The exception {{ $labels.exception }} expires within a week.
       description: The policies will then apply to its objects again, including new pods of its workloads.

@@ -5,6 +5,7 @@
     for: 10m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/autoscaling.md#install-the-hpa-operator-in-a-cluster
       summary: The HPA operator is not scaling workloads.
       description: >-
         Another controller manages this cluster's HPAs, and there are no Autoscalers. Start kube-controller-manager with
@@ -14,6 +15,7 @@
     for: 5m
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/operator-monitoring.md#there-is-no-leader
       summary: The HPA operator has no active replica.
       description: Workloads are not scaled.
   - alert: HpaWithoutMetrics
@@ -23,6 +25,7 @@
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/autoscaling.md#failing-metrics
       summary: "{{ $value | humanizePercentage }} of scaling decisions fail."
       description: See the ScalingActive condition in kubectl describe hpa for the cause.
   - alert: AutoscalersFailing
@@ -30,6 +33,7 @@
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/autoscaling.md#monitor-autoscalers
       summary: Autoscalers fail with {{ $labels.error }}.
       description: See the Ready condition in kubectl get autoscalers --all-namespaces.
   - alert: AutoscalerNotReady
@@ -39,6 +43,7 @@
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/autoscaling.md#monitor-autoscalers
       summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} is not ready.
       description: See the Ready condition in kubectl describe autoscaler for the cause.
   - alert: AutoscalerStuckAtZero
@@ -48,6 +53,7 @@
     for: 5m
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/autoscaling.md#failing-metrics
       summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} fails while its workload has no replicas.
       description: Work may be waiting. Scale the workload manually, or set spec.fallback.
   - alert: AutoscalerTriggerFailing
@@ -57,6 +63,7 @@
     for: 5m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/autoscaling.md#failing-metrics
       summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} cannot read the trigger {{ $labels.trigger }}.
       description: Each failure delays scaling down. See status.triggers for the cause.
   - alert: AutoscalerInFallback
@@ -66,6 +73,7 @@
     for: 5m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/autoscaling.md#failing-metrics
       summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} uses its fallback.
       description: The replica count does not follow the load.
   - alert: AutoscalerMaxedOut
@@ -75,6 +83,7 @@
     for: 30m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/autoscaling.md#monitor-autoscalers
       summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} is at its maximum.
       description: The workload may need a higher spec.maxReplicas.
   - alert: HpaSlow
@@ -84,5 +93,6 @@
     for: 15m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/autoscaling.md#monitor-autoscalers
       summary: Scaling decisions take {{ $value | humanizeDuration }}.
       description: The API server or a metrics source is responding slowly.

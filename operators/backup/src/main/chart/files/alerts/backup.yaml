@@ -5,12 +5,14 @@
     for: 10m
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: A verified backup of {{ $labels.namespace }}/{{ $labels.backup }} is overdue by {{ $value | humanizeDuration }}.
       description: kubectl get backupruns -n {{ $labels.namespace }} shows the status of recent runs.
   - alert: BackupDataLost
     expr: max by (namespace, backup) (davit_backup_unacknowledged_loss) > 0
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#acknowledge-a-loss
       summary: Runs of the backup {{ $labels.namespace }}/{{ $labels.backup }} have disappeared or are damaged.
       description: kubectl describe backups.davit.io -n {{ $labels.namespace }} {{ $labels.backup }} shows how to acknowledge this.
   - alert: BackupBlocked
@@ -18,6 +20,7 @@
     for: 10m
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: The backup {{ $labels.namespace }}/{{ $labels.backup }} has an invalid schedule or an unusable location.
       description: kubectl describe backups.davit.io -n {{ $labels.namespace }} {{ $labels.backup }} shows the cause.
   - alert: BackupVolumeTooOld
@@ -25,12 +28,14 @@
     for: 10m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: An intact backup of PVC {{ $labels.volume }} is overdue by {{ $value | humanizeDuration }}.
       description: kubectl describe backups.davit.io -n {{ $labels.namespace }} {{ $labels.backup }} shows the last one.
   - alert: BackupVolumeChanged
     expr: max by (namespace, backup, volume) (davit_backup_volume_changed) > 0
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: PVC {{ $labels.volume }} was replaced or has collapsed in size.
       description: kubectl describe backups.davit.io -n {{ $labels.namespace }} {{ $labels.backup }} names the run with its earlier data, which may expire in a week.
   - alert: BackupDrillOverdue
@@ -38,18 +43,21 @@
     for: 10m
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: A successful drill of {{ $labels.namespace }}/{{ $labels.backup }} is overdue by {{ $value | humanizeDuration }}.
       description: kubectl describe backups.davit.io -n {{ $labels.namespace }} {{ $labels.backup }} shows the result of the last one.
   - alert: BackupFailed
     expr: increase(davit_backup_runs_total{result=~"failed|different"}[1h]) > 0
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: A run of the backup {{ $labels.namespace }}/{{ $labels.backup }} failed or did not pass verification.
       description: See kubectl describe backupruns -n {{ $labels.namespace }} for the cause.
   - alert: BackupPartial
     expr: increase(davit_backup_runs_total{result="partial"}[1h]) > 0
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: A run of the backup {{ $labels.namespace }}/{{ $labels.backup }} is missing resources that were unavailable.
       description: They are listed in the BackupRun's status.missing. Check their APIService or conversion webhook.
   - alert: BackupMissedRuns
@@ -58,6 +66,7 @@
       > min by (namespace, backup) (min_over_time(davit_backup_missed_runs[1d]))
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: Runs of the backup {{ $labels.namespace }}/{{ $labels.backup }} missed their scheduled start.
       description: The operator was not running, or an earlier run took too long.
   - alert: BackupShrinks
@@ -67,6 +76,7 @@
     for: 1h
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: The backups of {{ $labels.namespace }}/{{ $labels.backup }} are less than half their usual size.
       description: Something may have been deleted, or is no longer selected.
   - alert: BackupOperatorDown
@@ -74,5 +84,6 @@
     for: 15m
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: The backup operator has no active replica.
       description: No backups are being taken.

@@ -5,12 +5,14 @@
     for: 10m
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: A verified snapshot of {{ $labels.namespace }}/{{ $labels.schedule }} is overdue by {{ $value | humanizeDuration }}.
       description: kubectl get etcdsnapshots -n {{ $labels.namespace }} shows the status of recent snapshots.
   - alert: EtcdSnapshotDataLost
     expr: max by (namespace, schedule) (davit_etcd_unacknowledged_loss) > 0
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#acknowledge-a-loss
       summary: Snapshots of {{ $labels.namespace }}/{{ $labels.schedule }} have disappeared or are damaged.
       description: kubectl describe etcdsnapshotschedules -n {{ $labels.namespace }} {{ $labels.schedule }} shows how to acknowledge this.
   - alert: EtcdSnapshotBlocked
@@ -18,12 +20,14 @@
     for: 10m
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: The schedule {{ $labels.namespace }}/{{ $labels.schedule }} is invalid or has an unusable location.
       description: kubectl describe etcdsnapshotschedules -n {{ $labels.namespace }} {{ $labels.schedule }} shows the cause.
   - alert: EtcdSnapshotStoreChanged
     expr: max by (namespace, schedule) (davit_etcd_store_changed) > 0
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: The etcd of {{ $labels.namespace }}/{{ $labels.schedule }} was replaced or has collapsed in size.
       description: kubectl describe etcdsnapshotschedules -n {{ $labels.namespace }} {{ $labels.schedule }} names the snapshot with its earlier data, which may expire in a week.
   - alert: EtcdChangesNotKept
@@ -31,12 +35,14 @@
     for: 1m
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: The schedule {{ $labels.namespace }}/{{ $labels.schedule }} has not recorded etcd changes for {{ $value | humanizeDuration }}.
       description: These changes cannot be recovered if etcd is lost. See kubectl describe etcdsnapshotschedules -n {{ $labels.namespace }} for the cause.
   - alert: EtcdSnapshotFailed
     expr: increase(davit_etcd_snapshots_total{result=~"failed|different"}[1h]) > 0
     labels: {severity: warning}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: A snapshot of {{ $labels.namespace }}/{{ $labels.schedule }} failed or did not pass verification.
       description: See kubectl describe etcdsnapshots -n {{ $labels.namespace }} for the cause.
   - alert: EtcdSnapshotOperatorDown
@@ -44,5 +50,6 @@
     for: 15m
     labels: {severity: critical}
     annotations:
+      runbook_url: ${guide}/backup-monitoring.md#alerts
       summary: The etcd snapshot operator has no active replica.
       description: No snapshots are being taken, and no changes are being recorded.

@@ -28,7 +28,10 @@ public final class Chart {
 
     private static final String SYNC_OPTIONS_ANNOTATION = "argocd.argoproj.io/sync-options";
 
-    private static final List<String> TEMPLATE_PATHS = List.of(
+    private static final List<String> COMMON_PATHS = List.of(
+            "files/monitoring/alerts.yaml",
+            "files/monitoring/dashboard.json",
+            "files/monitoring/ignored-kinds.yaml",
             "templates/NOTES.txt",
             "templates/_helpers.tpl",
             "templates/_platform.tpl",
@@ -52,7 +55,7 @@ public final class Chart {
     public static SortedMap<String, String> generate(
             Application application, Collection<CustomResourceDefinition> crds, Collection<Permission> permissions) {
         SortedMap<String, String> files = new TreeMap<>();
-        TEMPLATE_PATHS.forEach(path -> files.put(path, readResource(path)));
+        COMMON_PATHS.forEach(path -> files.put(path, readResource(path)));
         files.put(
                 "Chart.yaml",
                 Yaml.serialize(createChartMetadata(application.withMinKubeVersion(KubeVersion.requiredBy(crds)))));
@@ -60,6 +63,7 @@ public final class Chart {
                 "values.yaml",
                 readResource("values.yaml")
                         .replace("${image}", Yaml.formatString(application.image()))
+                        .replace("${guideUrl}", Yaml.formatString(guideUrl()))
                         .replace("${probes}", String.valueOf(application.servesProbes()))
                         .replace("${metrics}", String.valueOf(application.servesMetrics())));
         files.put("files/rbac/aggregated.yaml", renderAggregatedRoles(crds));
@@ -73,6 +77,12 @@ public final class Chart {
         crds.forEach(crd ->
                 files.put("files/crds/" + crd.getMetadata().getName() + ".yaml", Yaml.serialize(withKeepPolicy(crd))));
         return files;
+    }
+
+    /** Only a release build knows the URL of its sources. */
+    private static String guideUrl() {
+        String url = readResource("guide-url.txt").strip();
+        return url.startsWith("https://") ? url : "";
     }
 
     private static Map<String, String> createChartMetadata(Application application) {

@@ -3,6 +3,7 @@ package io.davit.generator.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.generator.Samples;
 import io.davit.generator.crd.CrdGenerator;
 import io.davit.generator.rbac.RbacGenerator;
@@ -11,6 +12,7 @@ import io.davit.generator.template.ChartRenderer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -109,6 +111,53 @@ class HelmValuesTest {
                 .containsOnly("53", "5353", "6443");
     }
 
+    @Test
+    void standardAlertsTakeThresholdsAndLabelsAndCanBeDisabled() throws Exception {
+        JsonNode rules = renderFirstOfKind("PrometheusRule", """
+                alerts: {enabled: true, notReadySeconds: 1209600, disabled: [OperatorResourceStalled], ruleLabels: {team: web}}
+                """).at("/spec/groups/0/rules");
+
+        assertThat(rules.findValuesAsText("alert"))
+                .startsWith("OperatorResourceNotReady")
+                .noneMatch(name -> name.contains("Webhook"));
+        assertThat(rules.at("/0/expr").asText()).contains("> 1209600");
+        assertThat(rules.findValuesAsText("team")).hasSize(rules.size());
+        assertThat(rules.toString()).doesNotContain("${");
+    }
+
+    /** {@code helm upgrade --reuse-values} omits the values that the installed chart did not have. */
+    @Test
+    void standardAlertsHaveDefaultsWithoutTheirValues() throws Exception {
+        assertThat(renderFirstOfKind("PrometheusRule", """
+                alerts: {enabled: true, stalledSeconds: null, notReadySeconds: null, deletionSeconds: null, disabled: null,
+                  ruleLabels: null, guideUrl: null}
+                """))
+                .isEqualTo(renderFirstOfKind("PrometheusRule", "alerts: {enabled: true}"));
+    }
+
+    @Test
+    void installationsInTwoNamespacesHaveDashboardsOfTheirOwn() throws Exception {
+        Set<String> keys = new HashSet<>();
+        for (String namespace : List.of("east", "west")) {
+            List<JsonNode> manifests =
+                    helm.template(chartDirectory, "dashboards: {enabled: true}", "--namespace", namespace);
+            Map.Entry<String, JsonNode> file = Helm.filterByKind("ConfigMap", manifests)
+                    .getFirst()
+                    .path("data")
+                    .properties()
+                    .iterator()
+                    .next();
+            JsonNode dashboard = new ObjectMapper().readTree(file.getValue().asText());
+            String installation = namespace + "/shop-webpage";
+
+            assertThat(keys.add(file.getKey()) && keys.add(dashboard.path("uid").asText()))
+                    .isTrue();
+            assertThat(dashboard.findValuesAsText("expr")).isNotEmpty().allMatch(query -> query.contains(installation));
+            assertThat(Helm.filterByKind("Deployment", manifests).getFirst().findValuesAsText("value"))
+                    .contains(installation);
+        }
+    }
+
     /** Plain manifests and OLM bundles are rendered without Helm. */
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{webhooks: {certManager: {enabled: true}}, leaderElection: false}", """
@@ -123,6 +172,8 @@ class HelmValuesTest {
             podSecurityContext: {runAsUser: null}
             podDisruptionBudget: {enabled: true}
             serviceMonitor: {enabled: true}
+            alerts: {enabled: true, disabled: [OperatorQueueLagging]}
+            dashboards: {enabled: true}
             strategy: {rollingUpdate: {maxSurge: 0}}
             topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule}]
             extraObjects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: extra}}]

@@ -96,6 +96,7 @@ spec:
         - name: SPRING_APPLICATION_JSON
           value: {{ toJson . | quote }}
         {{- end }}
+        {{- with include "davit.monitoringEnv" . }}{{ nindent 8 . }}{{ end }}
         {{- with include "davit.egressEnv" . }}{{ nindent 8 . }}{{ end }}
         {{- with .Values.env }}
         {{- toYaml . | nindent 8 }}
