@@ -40,6 +40,23 @@ import java.util.function.Predicate;
 /**
  * A backup repository in one blob store. Any number of processes may write, read and delete runs concurrently.
  *
+ * <p>No file is modified after it is created, except that a repair replaces inventories. Names are hashes, numbers or
+ * keyed pseudonyms. The folders are:
+ *
+ * <ul>
+ *   <li>{@code keys/}: the random repository key, encrypted with the location's key and stored twice. All other keys
+ *       are derived from it with HKDF-SHA256.
+ *   <li>{@code runs/}: one manifest for each run. A run exists if and only if its manifest does.
+ *   <li>{@code packs/}: the entries of runs and their index, as deduplicated, compressed and encrypted chunks.
+ *   <li>{@code verifications/}: the latest verification result of each run, stored twice.
+ *   <li>{@code damaged/} and {@code repairs/}: markers for corrupt packs, and replacements for their lost chunks.
+ *   <li>{@code deletions/}: the number of runs that were deleted deliberately.
+ *   <li>{@code writers/} and {@code condemned/}: the runs in progress, and the files that garbage collection has
+ *       marked.
+ *   <li>{@code restic/}: a repository in version 2 of restic's format for each volume. Its folder {@code davit/} has
+ *       the inventory of the files that each run needs, and markers for verification, scrubbing and damage.
+ * </ul>
+ *
  * <p>Failures are thrown as {@link RepositoryException}.
  */
 public final class Repository implements AutoCloseable {
