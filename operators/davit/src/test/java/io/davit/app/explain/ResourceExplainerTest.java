@@ -6,6 +6,7 @@ import io.davit.app.Davit;
 import io.davit.test.DavitExtension;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -81,7 +82,7 @@ class ResourceExplainerTest {
         assertThat(run.firstLine())
                 .isEqualTo("Database default/%s is not ready: Pod default/%s-0: %s", name, name, cause);
         assertThat(run.output())
-                .containsPattern("Ready=False Progressing\n +0 of 1 instances")
+                .containsPattern("Ready=False: Progressing\n +0 of 1 instances")
                 .containsPattern("`- StatefulSet default/%s +0 of 1 replicas are ready\n     `- Pod".formatted(name));
         assertThat(run.exitCode()).isZero();
     }
@@ -114,7 +115,7 @@ class ResourceExplainerTest {
         assertThat(run.firstLine()).isEqualTo("Database default/waiting is ready");
         assertThat(run.output())
                 .contains(
-                        "UpdatePending=True Paced",
+                        "UpdatePending=True: Paced",
                         "3 of 20 are  [2Jupdated",
                         "BackedUp=Unknown",
                         "Pod default/evicted")
@@ -137,6 +138,27 @@ class ResourceExplainerTest {
         assertThat(explain("admin", "db/leaving").firstLine())
                 .isEqualTo(
                         "Database default/leaving is being deleted: ConfigMap default/held: its deletion waits for the finalizer example.com/hold");
+    }
+
+    @Test
+    void namesTheObjectThatHoldsUpTheDeletionOfANamespace() throws IOException {
+        HasMetadata namespace = DAVIT.client()
+                .resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName("old")
+                        .endMetadata()
+                        .build())
+                .create();
+        DAVIT.client().resource(DAVIT.client().resource("""
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: held, namespace: old, finalizers: [example.com/hold]}
+                """).create()).delete();
+        DAVIT.client().resource(namespace).delete();
+
+        assertThat(explain("admin", "ns/old").firstLine())
+                .isEqualTo(
+                        "Namespace old is being deleted: ConfigMap old/held: its deletion waits for the finalizer example.com/hold");
     }
 
     @Test

@@ -16,8 +16,10 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Explains the state of a resource of any kind: the root cause in the first line, and then one section for each topic. */
@@ -97,13 +99,18 @@ public final class ResourceDiagnosis {
     }
 
     private List<String> conditions() {
+        record Text(String reason, String message) {}
         List<String> lines = new ArrayList<>();
-        for (StatusCondition condition : StatusCondition.of(root.object())) {
-            if (condition.isAbnormal() || condition.type().equals(UPDATE_PENDING_TYPE)) {
-                lines.add((condition.type() + "=" + condition.status() + " " + condition.reason()).strip());
-                condition.message().lines().forEach(line -> lines.add(INDENT + line));
-            }
-        }
+        StatusCondition.of(root.object()).stream()
+                .filter(each -> each.isAbnormal() || each.type().equals(UPDATE_PENDING_TYPE))
+                .collect(Collectors.groupingBy(
+                        each -> new Text(each.reason(), each.message()),
+                        LinkedHashMap::new,
+                        Collectors.mapping(each -> each.type() + "=" + each.status(), Collectors.joining(", "))))
+                .forEach((text, states) -> {
+                    lines.add(states + (text.reason().isEmpty() ? "" : ": " + text.reason()));
+                    text.message().lines().forEach(line -> lines.add(INDENT + line));
+                });
         return lines;
     }
 
@@ -144,6 +151,8 @@ public final class ResourceDiagnosis {
         }
         if (operators.reports().isEmpty() && root.object().isCustomResource()) {
             lines.add("unknown, like the related objects: no pod of a Davit operator has reported on this resource");
+        }
+        if (!lines.isEmpty()) {
             lines.addAll(operators.failures());
         }
         return lines;

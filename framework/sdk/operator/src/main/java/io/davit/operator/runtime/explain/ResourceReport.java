@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.explain;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public record ResourceReport(String operator, List<Reconcile> reconciles, List<Reference> related, String keySecret) {
 
     public ResourceReport {
+        Objects.requireNonNull(operator);
+        Objects.requireNonNull(keySecret);
         reconciles = List.copyOf(reconciles);
         related = List.copyOf(related);
     }
@@ -28,6 +31,8 @@ public record ResourceReport(String operator, List<Reconcile> reconciles, List<R
     public record Reconcile(String at, int count, String trigger, List<String> actions, List<String> problems) {
 
         public Reconcile {
+            Objects.requireNonNull(at);
+            Objects.requireNonNull(trigger);
             actions = List.copyOf(actions);
             problems = List.copyOf(problems);
         }
@@ -46,5 +51,11 @@ public record ResourceReport(String operator, List<Reconcile> reconciles, List<R
             @Nullable String namespace,
             @Nullable String name,
             String labelSelector,
-            boolean required) {}
+            boolean required) {
+
+        public Reference {
+            Objects.requireNonNull(apiVersion);
+            Objects.requireNonNull(labelSelector);
+        }
+    }
 }

@@ -34,7 +34,7 @@ final class Placeholders {
 
     private final Set<String> publicWords = new HashSet<>(ADDRESS_WORDS);
 
-    /** @param identifiers names, labels and images, which must stay as they are */
+    /** @param identifiers names, UIDs, labels, images and the keys of data, which must stay as they are */
     Placeholders(Stream<String> identifiers) {
         identifiers.flatMap(WORD_SEPARATOR::splitAsStream).forEach(publicWords::add);
     }

@@ -154,6 +154,7 @@ final class Redaction {
         return Stream.of(
                         Stream.of(
                                 object.name(),
+                                object.uid(),
                                 object.text("/metadata/namespace"),
                                 object.type().apiVersion(),
                                 object.type().kind().toLowerCase(Locale.ROOT),
@@ -163,6 +164,7 @@ final class Redaction {
                                 .propertyStream()
                                 .flatMap(label -> Stream.of(
                                         label.getKey(), label.getValue().asText())),
+                        object.json().path("data").propertyStream().map(Map.Entry::getKey),
                         object.json().path("spec").findValuesAsText("image").stream())
                 .flatMap(each -> each);
     }

@@ -59,7 +59,7 @@ public record SavedResource(String json, int objectCount, List<String> notes) {
         notes.add(
                 "Review before sharing: specs, ConfigMaps, environment variables, annotations, status messages, Events, node names,"
                         + " addresses, checksums that other tools computed, and the numbers, constants and map keys in state."
-                        + " A copy of a Secret's value stays if it has fewer than %d characters or consists of object names."
+                        + " A copy of a Secret's value stays if it has fewer than %d characters or consists of names in the file."
                                 .formatted(Placeholders.MIN_SEARCHED_LENGTH));
         cluster.gaps().forEach(gap -> notes.add("Incomplete: could not read " + gap + "."));
         if (tree.operators().reports().isEmpty()) {

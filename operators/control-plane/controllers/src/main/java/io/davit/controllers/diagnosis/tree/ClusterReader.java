@@ -16,6 +16,7 @@ import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +33,13 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterReader {
 
     private static final int MAX_CONCURRENT_REQUESTS = 8;
-    private static final int MAX_NAMED_KINDS = 8;
+    private static final int MAX_NAMED_KINDS = 6;
     private static final String JSON = "application/json";
     private static final String METADATA = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1," + JSON;
+
+    /** Puts the kinds that everyone knows, such as pods, first. */
+    private static final Comparator<String> SHORTEST_FIRST =
+            Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder());
 
     /** Reads that have failed in the same place, for the same reason. */
     private record Gap(String scope, String cause) {}
@@ -174,7 +179,7 @@ public final class ClusterReader {
     }
 
     private synchronized void addGap(String what, @Nullable String scope, String cause) {
-        gaps.computeIfAbsent(new Gap(Objects.requireNonNullElse(scope, ""), cause), _ -> new TreeSet<>())
+        gaps.computeIfAbsent(new Gap(Objects.requireNonNullElse(scope, ""), cause), _ -> new TreeSet<>(SHORTEST_FIRST))
                 .add(what);
     }
 

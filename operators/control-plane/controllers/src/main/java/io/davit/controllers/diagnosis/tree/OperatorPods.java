@@ -2,6 +2,7 @@ package io.davit.controllers.diagnosis.tree;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.explain.ExplainServer;
@@ -10,12 +11,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the pods of Davit operators about resources. It asks all, because leaders and shards change. */
@@ -31,8 +33,8 @@ public final class OperatorPods {
 
     private final PodConnection connection;
     private final Map<Key, Integer> portsByPod = new LinkedHashMap<>();
-    private final List<String> failures = new CopyOnWriteArrayList<>();
-    private final Set<Key> failedPods = ConcurrentHashMap.newKeySet();
+    private final List<String> searchFailures = new ArrayList<>();
+    private final Map<Key, String> failuresByPod = new ConcurrentHashMap<>();
 
     /** @param namespace that of the operator; null to search all, or else the resource's */
     public OperatorPods(
@@ -57,7 +59,7 @@ public final class OperatorPods {
             }
             return true;
         } catch (KubernetesClientException e) {
-            failures.add(
+            searchFailures.add(
                     namespace == null
                             ? "cannot search all namespaces for the operator (%s); name its namespace with --operator-namespace"
                                     .formatted(ClusterReader.describe(e))
@@ -69,12 +71,23 @@ public final class OperatorPods {
 
     Responses ask(LiveObject resource) {
         List<Key> pods = portsByPod.keySet().stream()
-                .filter(pod -> !failedPods.contains(pod))
+                .filter(pod -> !failuresByPod.containsKey(pod))
                 .toList();
         List<PodReport> reports = ClusterReader.inParallel(pods, pod -> ask(pod, resource)).stream()
                 .flatMap(List::stream)
                 .toList();
-        return new Responses(reports, failures.stream().sorted().toList());
+        // Once the operator is known, only its other replicas may have had more to say.
+        Stream<String> podFailures = failuresByPod.entrySet().stream()
+                .filter(failed -> reports.isEmpty()
+                        || reports.stream()
+                                .anyMatch(each -> Objects.equals(
+                                        each.pod().namespace(), failed.getKey().namespace())))
+                .map(failed -> "cannot ask Pod %s: %s".formatted(failed.getKey(), failed.getValue()))
+                .sorted();
+        return new Responses(
+                reports,
+                Stream.concat(reports.isEmpty() ? searchFailures.stream() : Stream.empty(), podFailures)
+                        .toList());
     }
 
     private List<PodReport> ask(Key pod, LiveObject resource) {
@@ -86,8 +99,7 @@ public final class OperatorPods {
                     .map(report -> new PodReport(pod, report))
                     .toList();
         } catch (IOException | KubernetesClientException e) {
-            failedPods.add(pod);
-            failures.add("cannot ask Pod %s: %s".formatted(pod, e.getMessage()));
+            failuresByPod.put(pod, String.valueOf(e.getMessage()));
             return List.of();
         }
     }
@@ -100,7 +112,13 @@ public final class OperatorPods {
                     response.isEmpty() ? "it does not respond on its explain port" : "it is not an operator");
         }
         try {
-            return List.of(MAPPER.readValue(headAndBody[1], ResourceReport[].class));
+            List<ResourceReport> reports = new ArrayList<>();
+            for (JsonNode each : MAPPER.readTree(headAndBody[1])) {
+                if (each.isObject()) {
+                    reports.add(MAPPER.treeToValue(each, ResourceReport.class));
+                }
+            }
+            return reports;
         } catch (JsonProcessingException e) {
             throw new IOException("its response is not a report", e);
         }

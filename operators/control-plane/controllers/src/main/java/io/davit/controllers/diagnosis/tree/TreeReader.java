@@ -74,6 +74,7 @@ public final class TreeReader {
         List<ObjectTree> children = new ArrayList<>(readAll(Stream.concat(owned(object), tracked(object, reports))));
         // Last, so that a PVC is shown below its pod.
         children.addAll(readAll(claims(object)));
+        children.addAll(readAll(remainingContent(object)));
         children.addAll(readAll(reports.stream()
                 .flatMap(each -> each.report().related().stream())
                 .flatMap(this::resolve)));
@@ -131,9 +132,7 @@ public final class TreeReader {
 
     private Map<String, List<Target>> indexByOwner(@Nullable String namespace) {
         Map<String, List<Target>> targetsByOwner = new HashMap<>();
-        List<ServerResource> types = cluster.ownableTypes().stream()
-                .filter(type -> namespace == null || type.namespaced())
-                .toList();
+        List<ServerResource> types = namespace == null ? cluster.ownableTypes() : namespacedTypes();
         forEachObject(
                 types,
                 namespace,
@@ -168,13 +167,7 @@ public final class TreeReader {
             };
             // The namespace has been listed already, and may be all that the user can read.
             if (resource.namespace() != null) {
-                forEachObject(
-                        cluster.ownableTypes().stream()
-                                .filter(ServerResource::namespaced)
-                                .toList(),
-                        resource.namespace(),
-                        "",
-                        collect);
+                forEachObject(namespacedTypes(), resource.namespace(), "", collect);
             }
             forEachObject(
                     cluster.ownableTypes(),
@@ -246,6 +239,25 @@ public final class TreeReader {
         return Stream.concat(used, retained)
                 .filter(name -> !name.isEmpty())
                 .map(name -> new Target(type, new Key(object.namespace(), name), Relation.DEPENDENT));
+    }
+
+    /** Returns the objects whose finalizers hold up the deletion of a namespace. */
+    private Stream<Target> remainingContent(LiveObject namespace) {
+        List<Target> targets = new ArrayList<>();
+        if (namespace.is("Namespace") && namespace.isBeingDeleted()) {
+            forEachObject(namespacedTypes(), namespace.name(), "", (type, object) -> {
+                if (object.isMarkedForDeletion()) {
+                    targets.add(new Target(type, Key.of(object), Relation.DEPENDENT));
+                }
+            });
+        }
+        return targets.stream();
+    }
+
+    private List<ServerResource> namespacedTypes() {
+        return cluster.ownableTypes().stream()
+                .filter(ServerResource::namespaced)
+                .toList();
     }
 
     private Stream<Target> resolve(Reference reference) {

@@ -205,7 +205,9 @@ class SavedResourceTest {
     @Test
     void decidesAsBeforeWithoutTheSecrets(TestCluster cluster, KubernetesClient client) {
         Shop shop = cluster.apply(shop("stuck", "fast"));
-        cluster.awaitReason(shop, "Progressing");
+        cluster.awaitIdle();
+        cluster.advance(Duration.ofSeconds(15));
+        cluster.awaitReason(shop, "Unschedulable");
         cluster.awaitIdle();
         Deployment server = cluster.get(Deployment.class, "stuck");
         String account = cluster.get(Shop.class, "stuck").getStatus().account();
@@ -242,7 +244,7 @@ class SavedResourceTest {
         assertThat(loaded.getMetadata().getUid()).isEqualTo(shop.getMetadata().getUid());
         assertThat(loaded.getStatus().account()).isEqualTo(account);
         assertThat(Shops.CREATED_ACCOUNTS).hasValue(accounts);
-        cluster.awaitReason(loaded, "Progressing");
+        cluster.awaitReason(loaded, "Unschedulable");
         assertThat(production.get(Deployment.class, "stuck")).satisfies(same -> {
             assertThat(same.getSpec()).isEqualTo(server.getSpec());
             assertThat(same.getStatus()).isEqualTo(server.getStatus());
