@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads a test's manifests, given inline or as a file name, as {@code kubectl apply} does. */
 final class ManifestReader {
 
-    private static final Pattern FILE_NAME_PATTERN = Pattern.compile("(\\S+|[^:{\\n]+)\\.(ya?ml|json)");
+    private static final Pattern FILE_NAME_PATTERN = Pattern.compile("(\\S+|[^:{\\n]+)\\.(?i:ya?ml|json)");
 
     private ManifestReader() {}
 

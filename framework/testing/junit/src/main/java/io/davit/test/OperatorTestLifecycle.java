@@ -31,16 +31,17 @@ final class OperatorTestLifecycle implements TestExecutionListener {
         }
     }
 
-    /** Runs before the {@code @AfterEach} methods, which may delete what an invariant requires. */
+    /** Runs before the {@code @AfterEach} methods, which may delete what an invariant requires, and need the cluster's controllers. */
     @Override
     public void afterTestExecution(TestContext context) {
-        findRun(context).map(TestRun::invariants).ifPresent(invariants -> {
+        findRun(context).ifPresent(run -> {
             try {
                 if (context.getTestException() == null) {
-                    invariants.check();
+                    run.invariants().check();
                 }
             } finally {
-                invariants.clear();
+                run.invariants().clear();
+                run.operators().loadedObjects().ifPresent(LoadedObjects::unload);
             }
         });
     }

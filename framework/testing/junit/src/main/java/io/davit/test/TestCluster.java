@@ -34,7 +34,7 @@ public interface TestCluster {
      * have reconciled it and are idle. The objects keep their namespaces, UIDs, generations, owners and status. Use
      * {@link #in} to read them.
      *
-     * <p>They are removed after the test method, or by the next call. Until then, the cluster's own controllers and nodes
+     * <p>They are removed when the test method returns, or by the next call. Until then, the cluster's own controllers and nodes
      * are stopped, so the test must not run in parallel with others. Neither timing nor external systems are reproduced.
      *
      * @return the saved resource, in the state in which the operators have left it
