@@ -58,7 +58,7 @@ record ObjectState(Level level, String text) {
             return switch (object.toModel()) {
                 case Pod pod -> ofPod(found, pod, cluster, logs);
                 case PersistentVolumeClaim claim -> ofClaim(found, claim, cluster);
-                case CronJob _ -> new ObjectState(Level.NO_VERDICT, "exists");
+                case CronJob any -> new ObjectState(Level.NO_VERDICT, "exists");
                 case GenericKubernetesResource generic -> ofOtherKind(object, generic);
                 case HasMetadata workload -> ofWorkload(found, workload);
             };
@@ -135,7 +135,7 @@ record ObjectState(Level level, String text) {
         if (Readiness.notReadyReason(claim).isEmpty()) {
             return new ObjectState(Level.READY, "bound");
         }
-        Optional<String> warning = latestWarning(found, _ -> true);
+        Optional<String> warning = latestWarning(found, any -> true);
         String detail = warning.map(event -> "; " + event).orElse("");
         try {
             return new ObjectState(

@@ -160,8 +160,8 @@ public final class ResourceDiagnosis {
 
     /** Reads no logs, because only the first line has room for a container's last message. */
     private ObjectState stateOf(ObjectTree node) {
-        return states.computeIfAbsent(node, _ -> switch (node) {
-            case Found found -> ObjectState.of(found, cluster, _ -> InputStream.nullInputStream());
+        return states.computeIfAbsent(node, any -> switch (node) {
+            case Found found -> ObjectState.of(found, cluster, path -> InputStream.nullInputStream());
             case ObjectTree.Missing missing ->
                 new ObjectState(
                         missing.relation() == Relation.REQUIRED ? Level.FAULT : Level.NOTABLE, "it does not exist");

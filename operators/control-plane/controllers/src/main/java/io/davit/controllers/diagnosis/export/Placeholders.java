@@ -60,7 +60,9 @@ final class Placeholders {
                 ? ""
                 : placeholdersByValue.computeIfAbsent(
                         value,
-                        _ -> (UUID_PATTERN.matcher(value).matches() ? "00000000-0000-0000-0000-%012d" : "redacted%04d")
+                        any -> (UUID_PATTERN.matcher(value).matches()
+                                        ? "00000000-0000-0000-0000-%012d"
+                                        : "redacted%04d")
                                 .formatted(number));
     }
 

@@ -144,7 +144,7 @@ public record SavedResource(String json, int objectCount, List<String> notes) {
                         return new Redaction.State(
                                 object,
                                 annotation,
-                                keySecret.map(_ -> annotation.read(
+                                keySecret.map(any -> annotation.read(
                                         object.key(), object.toModel().getMetadata())));
                     } catch (KubernetesClientException e) {
                         return new Redaction.State(object, annotation, Optional.empty());

@@ -24,9 +24,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
-import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /** Reads objects of any kind, and keeps track of what it could not read. It never writes. */
@@ -179,7 +181,8 @@ public final class ClusterReader {
     }
 
     private synchronized void addGap(String what, @Nullable String scope, String cause) {
-        gaps.computeIfAbsent(new Gap(Objects.requireNonNullElse(scope, ""), cause), _ -> new TreeSet<>(SHORTEST_FIRST))
+        gaps.computeIfAbsent(
+                        new Gap(Objects.requireNonNullElse(scope, ""), cause), any -> new TreeSet<>(SHORTEST_FIRST))
                 .add(what);
     }
 
@@ -194,9 +197,13 @@ public final class ClusterReader {
 
     /** Maps the items with a few concurrent requests, and keeps their order. */
     public static <T, R> List<R> inParallel(List<T> items, Function<T, R> request) {
-        return items.stream()
-                .gather(Gatherers.mapConcurrent(MAX_CONCURRENT_REQUESTS, request))
-                .toList();
+        try (ExecutorService executor = Executors.newFixedThreadPool(
+                MAX_CONCURRENT_REQUESTS, Thread.ofVirtual().factory())) {
+            List<CompletableFuture<R>> results = items.stream()
+                    .map(item -> CompletableFuture.supplyAsync(() -> request.apply(item), executor))
+                    .toList();
+            return results.stream().map(CompletableFuture::join).toList();
+        }
     }
 
     private static String nameOf(ServerResource type) {

@@ -125,7 +125,7 @@ public final class TreeReader {
             return Stream.empty(); // not worth listing the whole cluster for a dependent such as a ClusterRole
         }
         return ownedByNamespace
-                .computeIfAbsent(Objects.requireNonNullElse(namespace, ""), _ -> indexByOwner(namespace))
+                .computeIfAbsent(Objects.requireNonNullElse(namespace, ""), any -> indexByOwner(namespace))
                 .getOrDefault(owner.uid(), List.of())
                 .stream();
     }
@@ -140,7 +140,7 @@ public final class TreeReader {
                 (type, object) -> object.getMetadata()
                         .getOwnerReferences()
                         .forEach(owner -> targetsByOwner
-                                .computeIfAbsent(owner.getUid(), _ -> new ArrayList<>())
+                                .computeIfAbsent(owner.getUid(), any -> new ArrayList<>())
                                 .add(new Target(type, Key.of(object), Relation.DEPENDENT))));
         return targetsByOwner;
     }

@@ -35,9 +35,17 @@ class SavedMembersTest extends QuorumTests {
         String memberState = memberState(operator);
 
         ClusterReader reader = new ClusterReader(new ApiClient(client, new KubernetesJson(), Duration.ofMinutes(1)));
-        LiveObject resource = reader.get(reader.findType(quorum.getApiVersion(), quorum.getKind()).orElseThrow(), Key.of(quorum)).orElseThrow();
-        TreeReader.Result tree = TreeReader.read(reader, new OperatorPods(reader, PodConnection.portForward(client), cluster.namespace(), null), resource);
-        assertThat(ResourceDiagnosis.explain(reader, tree).lines().findFirst().orElseThrow()).contains("is not ready: Pod ", BAD_IMAGE);
+        LiveObject resource = reader.get(
+                        reader.findType(quorum.getApiVersion(), quorum.getKind())
+                                .orElseThrow(),
+                        Key.of(quorum))
+                .orElseThrow();
+        TreeReader.Result tree = TreeReader.read(
+                reader,
+                new OperatorPods(reader, PodConnection.portForward(client), cluster.namespace(), null),
+                resource);
+        assertThat(ResourceDiagnosis.explain(reader, tree).lines().findFirst().orElseThrow())
+                .contains("is not ready: Pod ", BAD_IMAGE);
 
         // Another reason, so that the test cannot pass on the saved condition.
         String saved = SavedResource.read(reader, tree, List.of()).json();
@@ -52,6 +60,9 @@ class SavedMembersTest extends QuorumTests {
     }
 
     private String memberState(String operator) {
-        return cluster.get(Quorum.class, "a").getMetadata().getAnnotations().getOrDefault(operator + "/member-state", "");
+        return cluster.get(Quorum.class, "a")
+                .getMetadata()
+                .getAnnotations()
+                .getOrDefault(operator + "/member-state", "");
     }
 }
