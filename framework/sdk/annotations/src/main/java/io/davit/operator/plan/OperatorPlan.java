@@ -3,6 +3,7 @@ package io.davit.operator.plan;
 import io.davit.operator.Operator;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -109,6 +110,11 @@ public record OperatorPlan(
                 && step.inputStepNames()
                         .map(this::step)
                         .anyMatch(source -> source.role() == Role.OBSERVED || actsOnObservation(source));
+    }
+
+    /** Returns whether rollouts can be paced. Only a custom resource tells an edit, and whether it has taken effect. */
+    public boolean canBePaced() {
+        return CustomResource.class.isAssignableFrom(resource) && steps.stream().anyMatch(Step::canDisrupt);
     }
 
     /** Returns whether a method takes an observation, directly or not. */

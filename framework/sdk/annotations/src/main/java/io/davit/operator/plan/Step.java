@@ -66,6 +66,11 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
         return role == Role.DESIRED && kinds().stream().anyMatch(Step::isWorkload);
     }
 
+    /** Returns whether an update of the method's objects can restart pods, or recreate the objects. */
+    public boolean canDisrupt() {
+        return returnsWorkload() || (role == Role.DESIRED && desiredAnnotation().recreate());
+    }
+
     public static boolean isWorkload(Class<?> kind) {
         return WORKLOAD_KINDS.contains(kind);
     }

@@ -3,13 +3,16 @@ package io.davit.operator.runtime.apply;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.ApiClient.Mode;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.apply.ApplyForecast.Effect;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Map;
@@ -140,6 +143,35 @@ public final class Applier {
     public <T extends HasMetadata> boolean changesNothing(ApplyPlan<T> plan) {
         return plan.isUpToDate()
                 || (plan.live != null && dryRunShowsNoChange(Kind.of(plan.live), plan.manifest, plan.live));
+    }
+
+    /** Returns what applying an object would do. This sends a dry run, unless the object is missing or up to date. */
+    public ApplyForecast forecast(DesiredObject<?> desired) {
+        ApplyPlan<?> plan = plan(desired);
+        HasMetadata live = plan.live;
+        if (live == null) {
+            return new ApplyForecast(
+                    Effect.CHANGES,
+                    api.value(plan.manifest.tree(), desired.object().getClass()));
+        }
+        if (desired.isPreviousResult() || plan.isUpToDate() || !plan.isUpdate()) {
+            return new ApplyForecast(Effect.NONE, live);
+        }
+        try {
+            HasMetadata response =
+                    api.apply(Kind.of(live), plan.manifest.tree(), ownershipMetadata.operatorName(), Mode.DRY_RUN);
+            String podSpec = live instanceof Pod ? "/spec" : "/spec/template";
+            if (Step.isWorkload(live.getClass())
+                    && !api.tree(response).at(podSpec).equals(api.tree(live).at(podSpec))) {
+                return new ApplyForecast(Effect.DISRUPTS, response);
+            }
+            return new ApplyForecast(
+                    appliedDigestOf(response) == appliedDigestOf(live) ? Effect.NONE : Effect.CHANGES, response);
+        } catch (KubernetesClientException e) {
+            boolean recreated = desired.settings().recreate() && Recreation.isImmutableFieldError(e);
+            return new ApplyForecast(
+                    recreated ? Effect.DISRUPTS : Effect.REJECTED, api.value(plan.manifest.tree(), live.getClass()));
+        }
     }
 
     /** @throws KubernetesClientException if the API server would reject the object once the live one is gone */

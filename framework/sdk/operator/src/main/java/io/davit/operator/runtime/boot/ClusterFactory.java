@@ -101,7 +101,7 @@ record ClusterFactory(
                 new Settings.Retry(retry.initialInterval(), retry.maxInterval(), retry.multiplier()),
                 leaseSettings(client),
                 ControllerTokens.NONE,
-                properties.maxConcurrentDisruptions(),
+                properties.pacing(),
                 properties.state().keySecret(),
                 properties.namespaceSelector());
     }

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.boot;
 
 import io.davit.operator.client.LabelSelectors;
+import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -22,8 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param namespaceSelector Label selector for the namespaces whose resources are reconciled, such as team=shop. Needs
  *     permission to list and watch namespaces.
  * @param maxConcurrentReconciles Maximum number of concurrent reconciliations.
- * @param maxConcurrentDisruptions Maximum number of an operator's resources whose guarded members are disrupted at once.
- *     With sharding, it applies to each replica.
+ * @param maxConcurrentDisruptions Maximum number of an operator's resources that a paced rollout updates at once. Without
+ *     paced rollouts, it limits those whose guarded members are disrupted, in each replica.
  * @param cacheSyncTimeout Timeout for the initial sync of an informer cache.
  * @param requestTimeout Timeout for requests to the API server.
  * @param shutdownTimeout Time to wait for running reconciliations on shutdown.
@@ -37,6 +38,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param leaderElection Leader election among replicas.
  * @param sharding Distribution of resources among replicas.
  * @param state Stored state of external resources.
+ * @param rollout Pacing of the updates that restart pods and that no edit has asked for.
  */
 @ConfigurationProperties("davit.operator")
 public record OperatorProperties(
@@ -57,7 +59,8 @@ public record OperatorProperties(
         @DefaultValue Retry retry,
         @DefaultValue LeaderElection leaderElection,
         @DefaultValue Sharding sharding,
-        @DefaultValue State state) {
+        @DefaultValue State state,
+        @DefaultValue Rollout rollout) {
 
     public OperatorProperties {
         namespaceSelector = namespaceSelector.strip();
@@ -81,6 +84,33 @@ public record OperatorProperties(
         if (maxConcurrentReconciles < 1) {
             throw new IllegalArgumentException(
                     "davit.operator.max-concurrent-reconciles must be at least 1, not " + maxConcurrentReconciles);
+        }
+    }
+
+    Pacing pacing() {
+        return new Pacing(
+                maxConcurrentDisruptions, rollout.paced(), rollout.minReadyTime(), rollout.progressDeadline());
+    }
+
+    /**
+     * Pacing of the updates that restart pods and that no edit has asked for.
+     *
+     * @param paced Whether such updates reach a few resources at a time, and halt if one does not become ready again.
+     * @param minReadyTime Time for which an updated resource must be ready before the next one starts.
+     * @param progressDeadline Time after which an updated resource that is not ready halts the rollout.
+     */
+    public record Rollout(
+            @DefaultValue("false") boolean paced,
+            @DefaultValue("1m") Duration minReadyTime,
+            @DefaultValue("10m") Duration progressDeadline) {
+        public Rollout {
+            if (minReadyTime.isNegative()) {
+                throw new IllegalArgumentException("davit.operator.rollout.min-ready-time must not be negative");
+            }
+            if (progressDeadline.compareTo(Duration.ofSeconds(1)) < 0) {
+                throw new IllegalArgumentException(
+                        "davit.operator.rollout.progress-deadline must be at least 1s, and needs a unit, as in 10m");
+            }
         }
     }
 

@@ -52,6 +52,10 @@ record UpgradePreview(ClusterFactory clusterFactory) {
             List<String> missing = MissingKinds.find(List.of(plan), client);
             if (missing.isEmpty()) {
                 preview.run(properties.cacheSyncTimeout(), properties.namespaceSelector(), report);
+                if (properties.pacing().appliesTo(plan)) {
+                    report.addRolloutOrder(
+                            plan.name(), properties.maxConcurrentDisruptions(), preview.predictRolloutOrder());
+                }
             } else {
                 report.addSection(
                         heading,

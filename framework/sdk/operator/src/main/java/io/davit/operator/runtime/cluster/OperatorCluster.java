@@ -120,7 +120,7 @@ public final class OperatorCluster implements AutoCloseable {
                         each.getKey(),
                         each.getValue(),
                         beans.externalCallInterceptor(),
-                        settings.maxConcurrentDisruptions(),
+                        settings.pacing(),
                         settings.stateKeySecret()))
                 .toList();
         controllers = beans.controllers().stream()

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.cluster;
 
 import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +16,7 @@ import java.util.Set;
  * @param shutdownTimeout the time to wait for running reconciliations on shutdown
  * @param lease empty if leader election is disabled
  * @param controllerTokens the per-controller credentials
- * @param maxConcurrentDisruptions the maximum number of an operator's resources that are disrupted at once
+ * @param pacing how many of an operator's resources are disrupted at once
  * @param stateKeySecret the Secret with the keys of the external state, or empty for the default
  * @param namespaceSelector a label selector for the namespaces in which resources are reconciled, or empty for all
  */
@@ -28,7 +29,7 @@ public record Settings(
         Retry retry,
         Optional<Lease> lease,
         ControllerTokens controllerTokens,
-        int maxConcurrentDisruptions,
+        Pacing pacing,
         String stateKeySecret,
         String namespaceSelector) {
 
@@ -50,7 +51,7 @@ public record Settings(
                 retry,
                 lease,
                 controllerTokens,
-                1,
+                Pacing.DEFAULT,
                 "",
                 "");
     }

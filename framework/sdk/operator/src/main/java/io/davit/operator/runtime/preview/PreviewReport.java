@@ -41,6 +41,16 @@ public final class PreviewReport {
         }
     }
 
+    public void addRolloutOrder(String operator, int atOnce, List<String> resources) {
+        if (!resources.isEmpty()) {
+            output.accept("");
+            output.accept("Rollout order of %s, %d at a time".formatted(operator, atOnce));
+        }
+        for (int i = 0; i < resources.size(); i++) {
+            output.accept("  %-8d%s".formatted(i + 1, resources.get(i)));
+        }
+    }
+
     /** Prints the totals, and returns the exit code of the most serious finding. */
     public int printSummary() {
         StringJoiner totals = new StringJoiner(", ").setEmptyValue("No changes");

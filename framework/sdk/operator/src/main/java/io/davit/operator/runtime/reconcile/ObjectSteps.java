@@ -5,8 +5,11 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
+import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
 import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
+import io.davit.operator.runtime.reconcile.dependent.UpdateGate;
+import io.davit.operator.runtime.reconcile.disruption.GuardedObjects;
 import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.disruption.Membership;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
@@ -18,9 +21,7 @@ import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Runs the steps that determine Kubernetes objects. A reconciliation and an upgrade preview share them. */
@@ -30,28 +31,32 @@ record ObjectSteps(
         RelatedObjects related,
         DesiredObjects desired,
         PartialObjects partial,
+        GuardedObjects guarded,
         Function<MemberMemory, Membership> memberships,
         Pruner pruner) {
 
-    /**
-     * What these steps share in one reconciliation.
-     *
-     * @param claims the method that has returned each object so far
-     */
-    record Round(Map<String, String> claims, Membership membership) {}
+    /** What these steps share in one reconciliation. */
+    record Round(DesiredRound desired, Membership membership) {}
 
-    Round begin(MemberMemory memory) {
-        return new Round(new HashMap<>(), memberships.apply(memory));
+    Round begin(MemberMemory memory, UpdateGate gate) {
+        return new Round(new DesiredRound(gate), memberships.apply(memory));
     }
 
     Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, Round round) throws Exception {
+        return switch (arguments.step().role()) {
+            case DESIRED -> runDesired(arguments, scope, owner, round);
+            case PARTIAL -> partial.run(arguments, scope);
+            default -> runReadOnly(arguments, scope);
+        };
+    }
+
+    /** Runs a {@code @Related} or a {@code @Derived} method. */
+    Outcome runReadOnly(Arguments arguments, StepScope scope) throws Exception {
         Step step = arguments.step();
         return switch (step.role()) {
             case RELATED ->
                 related.resolve(arguments, invoker.callForValue(arguments, scope), invoker.qualifiedName(step));
             case DERIVED -> invoker.compute(arguments, scope);
-            case DESIRED -> runDesired(arguments, scope, owner, round);
-            case PARTIAL -> partial.run(arguments, scope);
             default -> throw new IllegalArgumentException(step + " has no objects");
         };
     }
@@ -61,8 +66,8 @@ record ObjectSteps(
         Step step = arguments.step();
         try {
             return plan.isGuarded(step)
-                    ? round.membership().run(arguments, scope, owner, round.claims())
-                    : desired.run(arguments, scope, owner, round.claims());
+                    ? round.membership().run(arguments, scope, owner, round.desired())
+                    : desired.run(arguments, scope, owner, round.desired());
         } catch (Exception e) {
             Failure failure = Failure.of(scope.resource(), step.name(), e);
             List<? extends HasMetadata> live = desired.liveObjects(owner, step);

@@ -56,6 +56,10 @@ import io.davit.operator.runtime.reconcile.finalization.Installation;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
 import io.davit.operator.runtime.reconcile.observation.Observer;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
+import io.davit.operator.runtime.reconcile.rollout.Forecaster;
+import io.davit.operator.runtime.reconcile.rollout.Pacing;
+import io.davit.operator.runtime.reconcile.rollout.RolloutCoordinator;
+import io.davit.operator.runtime.reconcile.rollout.Rollouts;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
@@ -201,7 +205,7 @@ final class OperatorFactory {
                 new MethodTimer(plan.name(), observations));
     }
 
-    RunningOperator newOperator(SharedRuntime shared, int maxConcurrentDisruptions) {
+    RunningOperator newOperator(SharedRuntime shared, Pacing pacing) {
         ObjectSteps objects = newObjectSteps();
         ResourceStates states = new ResourceStates();
         ResultReporter reporter = new ResultReporter(
@@ -215,6 +219,9 @@ final class OperatorFactory {
                         shared.telemetry(),
                         shared.clock(),
                         shared.leaderGuard()::isLeading));
+        DisruptionSlots slots = newSlots(pacing);
+        RolloutCoordinator coordinator = new RolloutCoordinator(
+                plan.name(), pacing, slots, caches.resources(), api, shared.selectedNamespaces(), shared.clock());
         Reconciliation reconciliation = new Reconciliation(
                 plan,
                 new Preparation(plan, checks, finalizer, calls),
@@ -222,7 +229,8 @@ final class OperatorFactory {
                 invoker,
                 objects,
                 newObserver(),
-                newProcedures(maxConcurrentDisruptions),
+                newProcedures(slots),
+                newRollouts(shared, pacing, objects, slots, coordinator),
                 readiness,
                 new Diagnosis(plan, new PodCauses(plan, dependents, api, events), statusWriter),
                 calls,
@@ -240,8 +248,11 @@ final class OperatorFactory {
                 calls,
                 statusWriter,
                 reporter);
-        ResourceQueue queue =
-                new ResourceQueue(plan.name(), caches, states, reconciler, reporter, newUnwatchedResources(), shared);
+        ResourceQueue queue = new ResourceQueue(
+                plan.name(), caches, states, reconciler, reporter, newUnwatchedResources(), coordinator, shared);
+        if (pacing.appliesTo(plan)) {
+            coordinator.registerMeters(shared.telemetry(), shared.leaderGuard()::isLeading);
+        }
         subscribe(queue, shared.eventRecorder());
         return new RunningOperator(
                 plan,
@@ -262,6 +273,7 @@ final class OperatorFactory {
                 informers,
                 caches,
                 newUnwatchedResources(),
+                statusWriter::isReady,
                 new PreviewReconciliation(
                         plan,
                         checks,
@@ -325,6 +337,7 @@ final class OperatorFactory {
                 related,
                 new DesiredObjects(plan, metadata, dependents, planner, executor),
                 new PartialObjects(plan, invoker, api, new PartialApplier(api, plan.name())),
+                guarded,
                 memory -> new Membership(plan, guarded, resolver, rosters, pruner.planner(), memory),
                 pruner);
     }
@@ -333,11 +346,46 @@ final class OperatorFactory {
         return new Observer(plan, resolver, invoker, boundedCalls);
     }
 
-    private Procedures newProcedures(int limit) {
-        DisruptionSlots slots = new DisruptionSlots(limit, caches.resources(), rosters);
+    private DisruptionSlots newSlots(Pacing pacing) {
+        DisruptionSlots slots = new DisruptionSlots(
+                pacing.maxConcurrentDisruptions(), pacing.appliesTo(plan), caches.resources(), rosters);
         if (plan.has(Role.GUARD)) {
             slots.addIndex();
         }
+        return slots;
+    }
+
+    private Rollouts newRollouts(
+            SharedRuntime shared,
+            Pacing pacing,
+            ObjectSteps objects,
+            DisruptionSlots slots,
+            RolloutCoordinator coordinator) {
+        Forecaster forecaster = new Forecaster(
+                plan,
+                resolver,
+                objects::runReadOnly,
+                newObserver(),
+                objects.desired().planner(),
+                objects.guarded(),
+                objects.pruner());
+        return new Rollouts(
+                plan,
+                pacing,
+                new Rollouts.Parts(
+                        api,
+                        caches.resources(),
+                        dependents,
+                        related,
+                        shared.shards(),
+                        statusWriter,
+                        events,
+                        slots,
+                        forecaster,
+                        coordinator));
+    }
+
+    private Procedures newProcedures(DisruptionSlots slots) {
         return new Procedures(
                 plan, rosters, slots, new Guards(resolver, invoker, boundedCalls, api), memberClient, events, calls);
     }

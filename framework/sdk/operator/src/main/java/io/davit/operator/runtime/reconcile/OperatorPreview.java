@@ -15,6 +15,7 @@ import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.preview.PackagedCrdDefaulter;
 import io.davit.operator.runtime.preview.PreviewReport;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
+import io.davit.operator.runtime.reconcile.rollout.RolloutProgress;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Reports what an operator would do to each of its resources, without changing anything. */
@@ -34,7 +36,9 @@ public final class OperatorPreview implements AutoCloseable {
     private final InformerFactory informerFactory;
     private final OperatorCaches caches;
     private final UnwatchedResources unwatched;
+    private final Predicate<HasMetadata> isReady;
     private final PreviewReconciliation reconciliation;
+    private final List<Key> disrupted = new ArrayList<>();
 
     OperatorPreview(
             ApiClient api,
@@ -42,7 +46,9 @@ public final class OperatorPreview implements AutoCloseable {
             InformerFactory informerFactory,
             OperatorCaches caches,
             UnwatchedResources unwatched,
+            Predicate<HasMetadata> isReady,
             PreviewReconciliation reconciliation) {
+        this.isReady = isReady;
         this.api = api;
         this.dryRunWrites = dryRunWrites;
         this.informerFactory = informerFactory;
@@ -101,6 +107,15 @@ public final class OperatorPreview implements AutoCloseable {
                 .forEach(key -> addToReport(key, () -> previewUnwatched(key), report));
     }
 
+    /** Returns a line for each resource in which {@link #run} has found a disruption, in the order of a paced rollout. */
+    public List<String> predictRolloutOrder() {
+        return RolloutProgress.predictOrder(
+                disrupted.stream()
+                        .flatMap(key -> caches.resources().get(key).stream())
+                        .toList(),
+                isReady);
+    }
+
     private List<Finding> previewUnwatched(Key key) {
         return api.find(caches.resources().scope().kind(), key.namespace(), key.name())
                 .map(reconciliation::previewUnselected)
@@ -115,6 +130,10 @@ public final class OperatorPreview implements AutoCloseable {
             findings.add(Finding.error(CredentialRedactor.redact(Causes.describe(e))));
         }
         findings.addAll(0, dryRunWrites.drainFindings());
+        if (findings.stream()
+                .anyMatch(each -> each.type() == Finding.Type.RESTART || each.type() == Finding.Type.REPLACE)) {
+            disrupted.add(key);
+        }
         report.addResource(caches.resources().scope().kind().describe(key.namespace(), key.name()), findings);
     }
 

@@ -12,6 +12,7 @@ import io.davit.operator.runtime.reconcile.finalization.FinalizationStage;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
 import io.davit.operator.runtime.reconcile.observation.Observations;
 import io.davit.operator.runtime.reconcile.observation.Observer;
+import io.davit.operator.runtime.reconcile.rollout.RolloutPass;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Outcome;
@@ -46,7 +47,7 @@ record PreviewReconciliation(
         if (resource.isMarkedForDeletion()) {
             return List.of(Finding.unknown("the resource is being deleted"));
         }
-        if (Annotations.isTrue(resource, Reconciliation.PAUSED_ANNOTATION)) {
+        if (Annotations.isPaused(resource)) {
             return List.of(Finding.unknown("reconciliation is paused"));
         }
         Report adoptions = objects.adoptExisting(resource);
@@ -58,7 +59,7 @@ record PreviewReconciliation(
 
     private List<Finding> previewSteps(HasMetadata resource, Report adoptions) {
         StepScope scope = new StepScope(resource, clock.instant(), step -> objects.previousResult(resource, step));
-        ObjectSteps.Round round = objects.begin(new MemberMemory());
+        ObjectSteps.Round round = objects.begin(new MemberMemory(), RolloutPass.NONE);
         Observations observations = observer.begin(scope);
         List<Finding> findings = new ArrayList<>();
         Report report = adoptions;

@@ -10,6 +10,8 @@ import io.davit.operator.runtime.reconcile.disruption.Deadlocks;
 import io.davit.operator.runtime.reconcile.disruption.Procedures;
 import io.davit.operator.runtime.reconcile.observation.Observations;
 import io.davit.operator.runtime.reconcile.observation.Observer;
+import io.davit.operator.runtime.reconcile.rollout.RolloutPass;
+import io.davit.operator.runtime.reconcile.rollout.Rollouts;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
@@ -52,11 +54,11 @@ record Reconciliation(
         ObjectSteps objects,
         Observer observer,
         Procedures procedures,
+        Rollouts rollouts,
         ReadinessRules readiness,
         Diagnosis diagnosis,
         BackgroundWork backgroundWork,
         StatusWriter<HasMetadata> statusWriter) {
-    static final String PAUSED_ANNOTATION = "davit.io/paused";
 
     /** @param updated the response to the status write, if there was one */
     record Result(Optional<HasMetadata> updated, Map<String, String> observedArguments, Report report) {}
@@ -76,6 +78,7 @@ record Reconciliation(
         private final Tasks tasks;
         private final Map<String, String> observedArguments = new LinkedHashMap<>();
         private final ObjectSteps.Round round;
+        private RolloutPass rollout = RolloutPass.NONE;
         private Report report = Report.EMPTY;
 
         Run(CurrentResource resource, MethodStates states, Instant now, boolean reportConflicts) {
@@ -83,7 +86,7 @@ record Reconciliation(
             this.states = states;
             this.now = now;
             this.reportConflicts = reportConflicts;
-            this.round = objects.begin(states.members());
+            this.round = objects.begin(states.members(), (step, result) -> rollout.admit(step, result));
             this.tasks =
                     new Tasks(states.tasks(), resource.get(), states.external().guard()::requireNewWorkPermitted);
         }
@@ -91,22 +94,22 @@ record Reconciliation(
         Result run() {
             Key key = Key.of(resource.get());
             add(tasks.advance(now).and(backgroundWork.enforceTimeouts(key, now)));
-            if (Annotations.isTrue(resource.get(), PAUSED_ANNOTATION)) {
+            if (Annotations.isPaused(resource.get())) {
                 backgroundWork.interruptLongRunningCalls(key);
                 add(Report.of(new Problem(
                         null,
                         Severity.WAITING,
                         "Paused",
-                        "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION)));
-                return writeStatus(newScope(resource.get(), true), UnaryOperator.identity());
+                        "reconciliation is paused; remove the annotation " + Annotations.PAUSED)));
+                return writeStatus(begin(resource.get(), false), UnaryOperator.identity());
             }
             Preparation.Result prepared = preparation.run(resource, states, now);
             add(prepared.rejection());
             attempt("adoption", () -> objects.adoptExisting(resource.get()));
             if (!(prepared.resource() instanceof HasMetadata accepted)) {
-                return explainAndWriteStatus(newScope(resource.get(), true));
+                return explainAndWriteStatus(begin(resource.get(), false));
             }
-            StepScope scope = newScope(accepted, !prepared.rejection().hasProblems());
+            StepScope scope = begin(accepted, !prepared.rejection().hasProblems());
             Observations observations = observer.begin(scope);
             runMethods(scope, observations);
             attempt("state", () -> {
@@ -117,7 +120,7 @@ record Reconciliation(
             if (plan.has(Role.GUARD)) {
                 attempt("members", () -> runProcedure(scope, observations));
             }
-            attempt("deletion", () -> objects.prune(resource.get(), scope, round));
+            attempt("deletion", () -> prune(scope));
             // A failed observation precedes the members that wait for it.
             report = Report.of(List.of(methodProblems, observations.report(), report));
             checkReadiness(scope);
@@ -126,6 +129,13 @@ record Reconciliation(
 
         private Result explainAndWriteStatus(StepScope scope) {
             return writeStatus(scope, found -> diagnosis.explain(found, scope, resource.get(), round.membership()));
+        }
+
+        private Report prune(StepScope scope) {
+            return rollout.permitsPruning(() ->
+                            !objects.pruner().undesired(resource.get(), scope).isEmpty())
+                    ? objects.prune(resource.get(), scope, round)
+                    : Report.EMPTY;
         }
 
         private void runMethods(StepScope scope, Observations observations) {
@@ -157,6 +167,7 @@ record Reconciliation(
 
         private Report runObjectStep(Step step, StepScope scope) {
             Report result = runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), round));
+            scope.put(step, rollout.adjust(step, Objects.requireNonNull(scope.resultOf(step.name()))));
             return plan.isGuarded(step) && scope.resultOf(step.name()) instanceof StepResult.Unknown
                     ? result.and(attempt(step.name(), () -> round.membership().rollBack(step, scope, resource.get())))
                     : result;
@@ -209,17 +220,25 @@ record Reconciliation(
         private Result writeStatus(StepScope scope, UnaryOperator<Report> explanation) {
             ReportedStatus reported = ReportedStatus.of(plan, scope, statusWriter);
             // A resource stays ready during the calls that follow a restart, and keeps a status that depends on them.
-            if (scope.waitsOnlyForFirstCalls(report) && statusWriter.isReady(resource.get())) {
+            boolean presumedReady = scope.waitsOnlyForFirstCalls(report) && statusWriter.isReady(resource.get());
+            if (presumedReady) {
                 report = report.withoutProblems();
-                if (!reported.complete()) {
-                    return new Result(Optional.empty(), observedArguments, report);
-                }
             }
-            add(tasks.validateStatus(reported.status()));
+            if (!presumedReady || reported.complete()) {
+                add(tasks.validateStatus(reported.status()));
+            }
+            attempt("rollout", () -> rollout.finish(presumedReady ? Optional.empty() : Optional.of(report.problems())));
+            if (presumedReady && !reported.complete()) {
+                return new Result(Optional.empty(), observedArguments, report);
+            }
             report = explanation.apply(report);
             List<Condition> conditions = new ArrayList<>();
             if (plan.writesStandardConditions()) {
                 states.external().proofCondition(resource.get()).ifPresent(conditions::add);
+                rollout.condition()
+                        .filter(own -> reported.conditions().stream()
+                                .noneMatch(each -> own.getType().equals(each.getType())))
+                        .ifPresent(conditions::add);
             }
             conditions.addAll(tasks.conditions());
             conditions.addAll(reported.conditions());
@@ -233,6 +252,13 @@ record Reconciliation(
             add(Report.retrying(write.rejections()));
             add(tasks.onStatusWritten(write));
             return new Result(write.updated(), observedArguments, report);
+        }
+
+        /** @param currentSpec whether the methods run, and with the spec that the resource has now */
+        private StepScope begin(HasMetadata defaulted, boolean currentSpec) {
+            StepScope scope = newScope(defaulted, currentSpec);
+            rollout = rollouts.begin(resource, scope);
+            return scope;
         }
 
         private StepScope newScope(HasMetadata defaulted, boolean currentSpec) {

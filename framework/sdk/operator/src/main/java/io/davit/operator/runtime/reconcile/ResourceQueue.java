@@ -7,6 +7,7 @@ import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.metrics.ReconcileOutcome;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
+import io.davit.operator.runtime.reconcile.rollout.RolloutCoordinator;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.workqueue.ControllerLoop;
@@ -29,8 +30,10 @@ import org.slf4j.LoggerFactory;
 public final class ResourceQueue {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceQueue.class);
 
-    /** The key of the scan for unwatched resources. No object has an empty name. */
+    /** The keys of the scan for unwatched resources, and of the rollout. No object has a blank name. */
     private static final Key SCAN_KEY = new Key(null, "");
+
+    private static final Key ROLLOUT_KEY = new Key(null, " ");
 
     private final String name;
     private final OperatorCaches caches;
@@ -39,6 +42,7 @@ public final class ResourceQueue {
     private final ResourceReconciler reconciler;
     private final ResultReporter reporter;
     private final UnwatchedResources unwatched;
+    private final RolloutCoordinator rollout;
     private final SharedRuntime shared;
     private final ControllerLoop loop;
 
@@ -55,7 +59,9 @@ public final class ResourceQueue {
             ResourceReconciler reconciler,
             ResultReporter reporter,
             UnwatchedResources unwatched,
+            RolloutCoordinator rollout,
             SharedRuntime shared) {
+        this.rollout = rollout;
         this.name = name;
         this.caches = caches;
         this.resources = caches.resources();
@@ -107,6 +113,7 @@ public final class ResourceQueue {
 
     /** Registers the queue's listeners, before the informers start. */
     void subscribe() {
+        rollout.connect(time -> loop.requeueAt(ROLLOUT_KEY, time), this::enqueue);
         caches.served().forEach(cache -> cache.onAccessRestored(this::resume));
         shared.selectedNamespaces().onChange(this::enqueueNamespace);
         resources.onEviction(resource -> discard(Key.of(resource)));
@@ -143,6 +150,7 @@ public final class ResourceQueue {
     void close() {
         started = false;
         loop.close();
+        rollout.close();
         reporter.meters().close();
     }
 
@@ -244,6 +252,8 @@ public final class ResourceQueue {
         public void runIfAllowed(Key key, Runnable reconciliation) {
             if (key.equals(SCAN_KEY)) {
                 enqueueUnwatched();
+            } else if (key.equals(ROLLOUT_KEY)) {
+                rollout.poll();
             } else if (!shared.selectedNamespaces().contains(key.namespace())) {
                 release(key);
             } else if (!shared.shards().runIfActive(key, () -> runThrottled(key, reconciliation))) {

@@ -95,6 +95,7 @@ record ResourceReconciler(
     void forget(Key key) {
         objects.forget(key);
         reconciliation.diagnosis().forget(key);
+        reconciliation.rollouts().forget(key);
         states.reset(key);
         reporter.forget(key);
     }

@@ -58,7 +58,7 @@ record ResultReporter(
     }
 
     void count(HasMetadata resource, List<Problem> problems) {
-        meters.record(resource, problems, Annotations.isTrue(resource, Reconciliation.PAUSED_ANNOTATION));
+        meters.record(resource, problems, Annotations.isPaused(resource));
     }
 
     void warn(HasMetadata resource, Problem problem) {

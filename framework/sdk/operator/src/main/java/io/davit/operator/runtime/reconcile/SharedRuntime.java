@@ -10,6 +10,7 @@ import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
 import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -89,12 +90,12 @@ public record SharedRuntime(
             OperatorPlan plan,
             Object bean,
             ExternalCallInterceptor externalCalls,
-            int maxConcurrentDisruptions,
+            Pacing pacing,
             String stateKeySecret) {
         MethodInvoker invoker =
                 OperatorFactory.newInvoker(plan, bean, api, leaderGuard, externalCalls, telemetry.observations());
         return new OperatorFactory(
                         plan, invoker, api, informerFactory.newView(), namespaces, stateKeySecret, eventRecorder, clock)
-                .newOperator(this, maxConcurrentDisruptions);
+                .newOperator(this, pacing);
     }
 }

@@ -31,6 +31,9 @@ public final class StateAnnotation {
     /** The suffix of the annotation with a resource's members, which methods must not see either. */
     public static final String MEMBER_STATE_SUFFIX = "/member-state";
 
+    /** The suffix of the annotation with a resource's place in a paced rollout. */
+    public static final String ROLLOUT_STATE_SUFFIX = "/rollout-state";
+
     static final String ANNOTATION_SUFFIX = "/external-state";
     private static final String UNRECORDED_SUFFIX = "/unrecorded-calls";
     private static final Pattern VALUE_PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
@@ -62,6 +65,7 @@ public final class StateAnnotation {
         return name.endsWith(ANNOTATION_SUFFIX)
                 || name.endsWith(UNRECORDED_SUFFIX)
                 || name.endsWith(MEMBER_STATE_SUFFIX)
+                || name.endsWith(ROLLOUT_STATE_SUFFIX)
                 || name.endsWith(InstallationMark.ANNOTATION_SUFFIX);
     }
 

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /** Writes a resource's status if it has changed. */
 public final class StatusWriter<P extends HasMetadata> {
 
+    public static final String UPDATE_PENDING_TYPE = "UpdatePending";
+
     /** The server may name only one undeclared field in each rejection. */
     private static final int MAX_APPLY_ATTEMPTS = 7;
 
@@ -322,6 +324,11 @@ public final class StatusWriter<P extends HasMetadata> {
             desired.put(UndeclaredFields.OBSERVED_GENERATION_FIELD, generation);
             desired.set(UndeclaredFields.CONDITIONS_FIELD, api.valueTree(readableConditions.filter(conditions)));
             managedTypes.addAll(MANAGED_CONDITION_TYPES);
+            // It can end while nothing else in the status changes.
+            StatusManagers managers = StatusManagers.of(resource);
+            if (!managers.hasOtherThan(fieldManager) || managers.applies(fieldManager, UPDATE_PENDING_TYPE)) {
+                managedTypes.add(UPDATE_PENDING_TYPE);
+            }
         } else {
             StatusManagers managers = StatusManagers.of(resource);
             List<Condition> own = stored.stream()

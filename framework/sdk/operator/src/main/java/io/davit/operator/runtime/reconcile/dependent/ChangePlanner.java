@@ -36,13 +36,9 @@ public record ChangePlanner(
         DependentCaches caches,
         OptionalKinds optionalKinds) {
 
-    /**
-     * Returns the objects that the method wants.
-     *
-     * @param claims the method that has returned each object in this reconciliation, to which these objects are added
-     */
-    public List<DesiredObject<?>> call(
-            Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims) throws Exception {
+    /** Returns the objects that the method wants, as far as the gate admits them. */
+    public List<DesiredObject<?>> call(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round)
+            throws Exception {
         Step step = arguments.step();
         String method = invoker.qualifiedName(step);
         ComponentSettings settings = ComponentSettings.of(plan, step);
@@ -75,9 +71,9 @@ public record ChangePlanner(
                 throw new InvalidResultException(
                         "%s returned two objects named %s; give them names".formatted(method, key));
             }
-            claim(Kind.of(object), key, method, claims);
+            claim(Kind.of(object), key, method, round.claims());
         }
-        return List.copyOf(desired.values());
+        return round.gate().admit(step, List.copyOf(desired.values()));
     }
 
     public Change plan(DesiredObject<?> desired) {

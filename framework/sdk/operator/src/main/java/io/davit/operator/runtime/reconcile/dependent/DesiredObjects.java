@@ -20,7 +20,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Runs {@code @Desired} methods: each call yields a list of changes, which is then carried out. */
 public record DesiredObjects(
@@ -57,19 +56,16 @@ public record DesiredObjects(
      * Calls the method and applies its result. Only a method that takes its previous result is called a second time,
      * if that result has changed: it may keep the password of an adopted Secret, or schedule the renewal of a
      * certificate that it has just created.
-     *
-     * @param claims see {@link ChangePlanner#call}
      */
-    public Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims)
-            throws Exception {
+    public Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round) throws Exception {
         Step step = arguments.step();
-        List<Change> changes = planChanges(arguments, scope, owner, claims);
+        List<Change> changes = planChanges(arguments, scope, owner, round);
         if (!step.hasPreviousResultParameter()) {
             return executor.execute(arguments, changes);
         }
         Report adoptions = adoptOnly(step, changes, owner);
         if (!adoptions.actions().isEmpty()) {
-            return runAgain(planner.withPreviousResult(arguments, liveObjects(owner, step)), scope, owner, claims)
+            return runAgain(planner.withPreviousResult(arguments, liveObjects(owner, step)), scope, owner, round)
                     .after(adoptions)
                     .and(Requeue.IMMEDIATELY);
         }
@@ -80,22 +76,22 @@ public record DesiredObjects(
         }
         return first.result() instanceof StepResult.Objects applied
                         && !first.report().actions().isEmpty()
-                ? runAgain(planner.withPreviousResult(arguments, applied.objects()), scope, owner, claims)
+                ? runAgain(planner.withPreviousResult(arguments, applied.objects()), scope, owner, round)
                         .after(first.report())
                 : first;
     }
 
-    private Outcome runAgain(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims) {
+    private Outcome runAgain(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round) {
         try {
-            return executor.execute(arguments, planChanges(arguments, scope, owner, claims));
+            return executor.execute(arguments, planChanges(arguments, scope, owner, round));
         } catch (Exception e) {
             return Failure.of(owner, arguments.step().name(), e).outcome();
         }
     }
 
-    private List<Change> planChanges(
-            Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims) throws Exception {
-        return planner.call(arguments, scope, owner, claims).stream()
+    private List<Change> planChanges(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round)
+            throws Exception {
+        return planner.call(arguments, scope, owner, round).stream()
                 .map(desired -> planChange(desired, arguments, scope.now()))
                 .toList();
     }

@@ -49,9 +49,10 @@ record DesiredMembers(@Nullable Arguments arguments, Map<Key, Item> items, boole
         return new DesiredMembers(arguments, items, outcome.result() instanceof StepResult.Objects);
     }
 
-    /** Returns a digest of the objects' names, specs and configuration; empty if they are unknown. */
+    /** Returns a digest of the objects' names, specs and configuration; empty if they are unknown, or stay as they are. */
     Optional<String> revision(ApiClient api, String operatorName) {
-        if (!isKnown()) {
+        if (!isKnown()
+                || items.values().stream().anyMatch(item -> item.desired().isPreviousResult())) {
             return Optional.empty();
         }
         ObjectNode content = JsonNodeFactory.instance.objectNode();

@@ -12,22 +12,29 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Limits how many of an operator's resources are disrupted at once. The rosters record who has a slot, so the limit
- * holds across a restart. A slot expires, so that a stuck resource does not hold up the others forever.
+ * Limits how many of an operator's resources are disrupted at once. The resources record who has a slot, so the limit
+ * holds across a restart.
+ *
+ * <p>A resource has a slot while one of its guarded members is disrupted. That slot expires, so that a stuck resource does
+ * not hold up the others forever. In a paced rollout, a resource has a slot for its whole update, and keeps it if that fails.
  */
 public final class DisruptionSlots {
     private static final Duration EXPIRY = Duration.ofMinutes(10);
     private static final String INDEX = "disrupted";
 
     private final int limit;
+    private final boolean pacesRollouts;
     private final InformerCache<HasMetadata> resources;
     private final RosterAnnotation rosters;
 
     /** The resources whose guard is deciding. */
     private final Set<Key> reserved = new HashSet<>();
 
-    public DisruptionSlots(int limit, InformerCache<HasMetadata> resources, RosterAnnotation rosters) {
+    /** @param pacesRollouts whether only rollouts wait for a slot, because every other disruption has been asked for */
+    public DisruptionSlots(
+            int limit, boolean pacesRollouts, InformerCache<HasMetadata> resources, RosterAnnotation rosters) {
         this.limit = limit;
+        this.pacesRollouts = pacesRollouts;
         this.resources = resources;
         this.rosters = rosters;
     }
@@ -37,16 +44,17 @@ public final class DisruptionSlots {
         resources.addIndex(INDEX, resource -> slotSince(resource).isPresent() ? List.of(INDEX) : List.of());
     }
 
+    /** @param updating the resources that have a slot for a rollout */
+    public int countFree(Set<Key> updating, List<? extends HasMetadata> all, Instant now) {
+        return limit - findHolders(updating, all, now).size();
+    }
+
+    /** Reserves a slot for the disruption of a member. */
     synchronized boolean tryReserve(Key resource, Instant now) {
-        Set<Key> holders = new HashSet<>(reserved);
-        for (HasMetadata each : resources.find(INDEX, INDEX)) {
-            // A time in the future would let a tenant hold a slot for good.
-            if (slotSince(each)
-                    .filter(since -> Duration.between(since, now).abs().compareTo(EXPIRY) < 0)
-                    .isPresent()) {
-                holders.add(Key.of(each));
-            }
+        if (pacesRollouts) {
+            return true;
         }
+        Set<Key> holders = findHolders(reserved, resources.find(INDEX, INDEX), now);
         if (!holders.contains(resource) && holders.size() >= limit) {
             return false;
         }
@@ -54,11 +62,25 @@ public final class DisruptionSlots {
         return true;
     }
 
+    private Set<Key> findHolders(Set<Key> known, List<? extends HasMetadata> candidates, Instant now) {
+        Set<Key> holders = new HashSet<>(known);
+        for (HasMetadata each : candidates) {
+            // A time in the future would let a tenant hold a slot for good.
+            if (slotSince(each)
+                    .filter(since -> Duration.between(since, now).abs().compareTo(EXPIRY) < 0)
+                    .isPresent()) {
+                holders.add(Key.of(each));
+            }
+        }
+        return holders;
+    }
+
     synchronized void endReservation(Key resource) {
         reserved.remove(resource);
     }
 
-    private Optional<Instant> slotSince(HasMetadata resource) {
+    /** Returns when a guarded member was last taken out of service, if that disruption has not ended. */
+    public Optional<Instant> slotSince(HasMetadata resource) {
         try {
             return resource.isMarkedForDeletion()
                     ? Optional.empty()

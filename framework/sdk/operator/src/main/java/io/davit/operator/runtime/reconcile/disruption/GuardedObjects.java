@@ -4,9 +4,11 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.apply.ApplyForecast;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
+import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
 import io.davit.operator.runtime.reconcile.disruption.Member.Trait;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Outcome;
@@ -28,9 +30,8 @@ public record GuardedObjects(
         ObjectMembers objects,
         @Nullable StatefulSetMembers statefulSets) {
 
-    DesiredMembers call(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims)
-            throws Exception {
-        List<DesiredObject<?>> desired = planner.call(arguments, scope, owner, claims);
+    DesiredMembers call(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round) throws Exception {
+        List<DesiredObject<?>> desired = planner.call(arguments, scope, owner, round);
         if (desired.size() > Roster.MAX_MEMBERS) {
             throw new InvalidResultException("%s has a guard, which supports at most %d members"
                     .formatted(desired.getFirst().methodName(), Roster.MAX_MEMBERS));
@@ -43,6 +44,10 @@ public record GuardedObjects(
 
     Outcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {
         return formOf(arguments.step()).apply(arguments, desired.items().values(), roster);
+    }
+
+    public ApplyForecast forecast(Step step, DesiredObject<?> desired) {
+        return formOf(step).forecast(step, desired);
     }
 
     MemberGroup read(Step step, StepScope scope, Roster roster, DesiredMembers desired, MemberMemory memory) {

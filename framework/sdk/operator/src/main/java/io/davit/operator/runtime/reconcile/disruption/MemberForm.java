@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.apply.ApplyForecast;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Outcome;
@@ -39,6 +40,9 @@ interface MemberForm {
 
     /** Applies those of the method's changes that disrupt nothing, and creates what the roster permits. */
     Outcome apply(Arguments arguments, Collection<DesiredMembers.Item> items, Roster roster);
+
+    /** Returns what would become of a returned object, once the procedure has taken all of its steps. */
+    ApplyForecast forecast(Step step, DesiredObject<?> desired);
 
     /** Reads the members from the caches, whether or not the method has returned. */
     MemberGroup read(Query query);

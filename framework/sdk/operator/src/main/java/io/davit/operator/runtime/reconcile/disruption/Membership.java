@@ -7,6 +7,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.reconcile.dependent.DeletionPlanner;
+import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
 import io.davit.operator.runtime.reconcile.dependent.ObjectId;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
@@ -63,13 +64,12 @@ public final class Membership {
     }
 
     /** Runs the step of a guarded method. Its disruptions are left to the end of the reconciliation. */
-    public Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, Map<String, String> claims)
-            throws Exception {
+    public Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round) throws Exception {
         Roster roster = rosters.read(owner);
         if (arguments.heldBy() == null) {
             called.add(arguments.step());
         }
-        Outcome outcome = apply(arguments, guarded.call(arguments, scope, owner, claims), roster);
+        Outcome outcome = apply(arguments, guarded.call(arguments, scope, owner, round), roster);
         if (!(outcome.result() instanceof StepResult.Objects result)) {
             return outcome;
         }
@@ -102,7 +102,7 @@ public final class Membership {
     private DesiredMembers callWithoutGates(Step step, StepScope scope, HasMetadata owner) {
         try {
             return resolver.resolve(step, scope, Gates.WAIVED) instanceof Arguments arguments
-                    ? guarded.call(new Arguments(step, arguments.values(), false), scope, owner, new HashMap<>())
+                    ? guarded.call(new Arguments(step, arguments.values(), false), scope, owner, DesiredRound.ungated())
                     : DesiredMembers.UNKNOWN;
         } catch (NotLeadingException e) {
             throw e;

@@ -1,9 +1,11 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.apiserver.request.Query;
 import io.davit.operator.Desired;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.Applier;
+import io.davit.operator.runtime.apply.ApplyForecast;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.reconcile.dependent.Change;
@@ -74,6 +76,24 @@ public record ObjectMembers(
             }
         }
         return executor.execute(arguments, changes).after(report);
+    }
+
+    @Override
+    public ApplyForecast forecast(Step step, DesiredObject<?> desired) {
+        DesiredMembers.Item item = new DesiredMembers.Item(desired, stamp(desired));
+        HasMetadata live = desired.cache()
+                .get(desired.key())
+                .filter(object -> isOwned(object, desired.resource(), step))
+                .orElse(null);
+        if (live != null && isOutdated(item, live)) {
+            return new ApplyForecast(ApplyForecast.Effect.DISRUPTS, live);
+        }
+        if (live instanceof Pod pod) {
+            boolean unchanged = desired.isPreviousResult()
+                    || revisions.metadataPatch(item.stamped(), pod, false).isEmpty();
+            return new ApplyForecast(unchanged ? ApplyForecast.Effect.NONE : ApplyForecast.Effect.CHANGES, pod);
+        }
+        return applier.forecast(desired.isPreviousResult() ? desired : item.basedOn(live));
     }
 
     @Override

@@ -1,9 +1,12 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
+import io.davit.apiserver.request.Query;
 import io.davit.operator.Desired;
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.apply.Applier;
+import io.davit.operator.runtime.apply.ApplyForecast;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.informer.InformerCache;
@@ -76,6 +79,23 @@ public record StatefulSetMembers(
                         .map(each ->
                                 planner.plan(each.isPreviousResult() ? each : withoutDisruption(each, group, roster)))
                         .toList());
+    }
+
+    @Override
+    public ApplyForecast forecast(Step step, DesiredObject<?> desired) {
+        if (desired.isPreviousResult()) {
+            return applier.forecast(desired);
+        }
+        ApplyForecast forecast =
+                applier.forecast(withoutDisruption(desired, RosterAnnotation.groupOf(step), Roster.EMPTY));
+        int current = ((StatefulSet) forecast.object()).getSpec().getReplicas();
+        int replicas = ((StatefulSet) desired.object()).getSpec().getReplicas();
+        if (replicas < current) {
+            return new ApplyForecast(ApplyForecast.Effect.DISRUPTS, forecast.object());
+        }
+        return replicas > current && forecast.effect() == ApplyForecast.Effect.NONE
+                ? new ApplyForecast(ApplyForecast.Effect.CHANGES, forecast.object())
+                : forecast;
     }
 
     @Override

@@ -241,6 +241,11 @@ public final class RelatedObjects {
                 .toList();
     }
 
+    /** Returns whether a method may reference an object for more than one resource. */
+    public boolean isShared(Step step, HasMetadata object) {
+        return sourceFor(step).referenceIndex().isShared(object);
+    }
+
     public void releaseReferences(Key resource) {
         sourcesByMethod.values().forEach(source -> source.releaseReferences(resource));
     }

@@ -5,7 +5,13 @@ import java.util.Optional;
 
 /** Reads the annotations with which users control the reconciliation of a resource. */
 public final class Annotations {
+    public static final String PAUSED = "davit.io/paused";
+
     private Annotations() {}
+
+    public static boolean isPaused(HasMetadata resource) {
+        return isTrue(resource, PAUSED);
+    }
 
     public static Optional<String> get(HasMetadata resource, String name) {
         return Optional.ofNullable(resource.getMetadata().getAnnotations()).map(all -> all.get(name));

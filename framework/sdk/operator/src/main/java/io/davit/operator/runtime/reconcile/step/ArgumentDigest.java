@@ -48,6 +48,13 @@ public final class ArgumentDigest {
         return Digest.compute(parts);
     }
 
+    /** Returns a hash of one method's result. */
+    public static long compute(Object result) {
+        ArrayNode parts = JsonNodeFactory.instance.arrayNode();
+        addArgument(result, parts);
+        return Digest.compute(parts);
+    }
+
     private static void addArgument(@Nullable Object argument, ArrayNode parts) {
         switch (argument) {
             case null -> parts.addNull();

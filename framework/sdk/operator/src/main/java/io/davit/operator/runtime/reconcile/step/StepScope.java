@@ -38,6 +38,14 @@ public final class StepScope {
         this.previousResults = previousResults;
     }
 
+    /** Returns a scope with the results so far, whose further results stay its own. */
+    public StepScope copy() {
+        StepScope copy = new StepScope(resource, currentSpec, now, previousResults);
+        copy.results.putAll(results);
+        copy.taskStates.putAll(taskStates);
+        return copy;
+    }
+
     public HasMetadata resource() {
         return resource;
     }

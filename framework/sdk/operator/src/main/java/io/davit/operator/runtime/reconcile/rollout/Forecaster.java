@@ -1,0 +1,150 @@
+package io.davit.operator.runtime.reconcile.rollout;
+
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.apply.ApplyForecast;
+import io.davit.operator.runtime.apply.DesiredObject;
+import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
+import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
+import io.davit.operator.runtime.reconcile.dependent.Pruner;
+import io.davit.operator.runtime.reconcile.disruption.GuardedObjects;
+import io.davit.operator.runtime.reconcile.observation.Observations;
+import io.davit.operator.runtime.reconcile.observation.Observer;
+import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
+import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Gates;
+import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Finds out whether updating a resource would restart pods or recreate an object. It must know that before the first
+ * write, because a ConfigMap is applied before the method of its workload is called. So it calls the remaining methods
+ * with the results of dry runs. It calls none that has side effects.
+ */
+public record Forecaster(
+        OperatorPlan plan,
+        ArgumentResolver resolver,
+        ValueSteps valueSteps,
+        Observer observer,
+        ChangePlanner planner,
+        GuardedObjects guarded,
+        Pruner pruner) {
+
+    /** Runs {@code @Related} and {@code @Derived} methods. */
+    @FunctionalInterface
+    public interface ValueSteps {
+        Outcome run(Arguments arguments, StepScope scope) throws Exception;
+    }
+
+    /** In increasing order of consequence. */
+    enum Verdict {
+        HARMLESS,
+        /** Something would change, and a method or a dry run has failed. */
+        UNKNOWN,
+        DISRUPTIVE
+    }
+
+    /** @param unchanged the names of the objects that are as desired */
+    record Forecast(Verdict verdict, ObjectDigests digests, Set<String> unchanged) {}
+
+    /** @param returned what the methods have returned so far in this reconciliation */
+    Forecast forecast(HasMetadata owner, StepScope scope, ObjectDigests returned) {
+        return new Run(owner, scope, returned.copy()).run();
+    }
+
+    private final class Run {
+        private final HasMetadata owner;
+        private final StepScope planned;
+        /** Observations are made with the objects that exist. */
+        private final StepScope live;
+
+        private final ObjectDigests digests;
+        private final Set<String> unchanged = new HashSet<>();
+        private final Set<ApplyForecast.Effect> effects = EnumSet.noneOf(ApplyForecast.Effect.class);
+        private final DesiredRound round = DesiredRound.ungated();
+        private boolean workloadUnknown;
+
+        Run(HasMetadata owner, StepScope scope, ObjectDigests digests) {
+            this.owner = owner;
+            this.planned = scope.copy();
+            this.live = scope.copy();
+            this.digests = digests;
+        }
+
+        Forecast run() {
+            Observations observations = observer.begin(live);
+            for (Step step : plan.steps()) {
+                StepResult actual = planned.resultOf(step.name());
+                if (step.role() == Role.DESIRED && !(actual instanceof StepResult.Objects)) {
+                    runDesired(step);
+                } else if (actual == null && (step.role() == Role.RELATED || step.role() == Role.DERIVED)) {
+                    StepResult result = resolver.withArguments(
+                                    step, planned, Gates.WAIVED, arguments -> valueSteps.run(arguments, planned))
+                            .result();
+                    planned.put(step, result);
+                    live.put(step, result);
+                } else if (actual == null && step.role() == Role.OBSERVED && feedsWorkload(step)) {
+                    observations.observe(step);
+                    planned.put(step, Objects.requireNonNull(live.resultOf(step.name())));
+                }
+            }
+            List<HasMetadata> undesired = pruner.undesired(owner, planned);
+            return new Forecast(verdict(undesired), digests, unchanged);
+        }
+
+        private Verdict verdict(List<HasMetadata> undesired) {
+            if (effects.contains(ApplyForecast.Effect.DISRUPTS)
+                    || undesired.stream()
+                            .anyMatch(object -> Step.isWorkload(object.getClass()) && !(object instanceof Job))) {
+                return Verdict.DISRUPTIVE;
+            }
+            boolean changes = effects.contains(ApplyForecast.Effect.CHANGES) || !undesired.isEmpty();
+            return effects.contains(ApplyForecast.Effect.REJECTED) || (changes && workloadUnknown)
+                    ? Verdict.UNKNOWN
+                    : Verdict.HARMLESS;
+        }
+
+        private void runDesired(Step step) {
+            StepResult result = resolver.withArguments(step, planned, Gates.WAIVED, this::dryRun)
+                    .result();
+            planned.put(step, result);
+            workloadUnknown |=
+                    step.canDisrupt() && !(result instanceof StepResult.Objects objects && objects.complete());
+        }
+
+        private Outcome dryRun(Arguments arguments) throws Exception {
+            List<HasMetadata> objects = new ArrayList<>();
+            for (DesiredObject<?> desired : planner.call(arguments, planned, owner, round)) {
+                if (planner.optionalKinds().isMissing(desired.object())) {
+                    continue;
+                }
+                ApplyForecast forecast = plan.isGuarded(arguments.step())
+                        ? guarded.forecast(arguments.step(), desired)
+                        : planner.applier().forecast(desired);
+                digests.add(desired);
+                effects.add(forecast.effect());
+                if (forecast.effect() == ApplyForecast.Effect.NONE) {
+                    unchanged.add(ObjectDigests.nameOf(desired));
+                }
+                objects.add(forecast.object());
+            }
+            return Outcome.of(new StepResult.Objects(objects, arguments.complete()));
+        }
+
+        private boolean feedsWorkload(Step source) {
+            return plan.steps().stream()
+                    .filter(step -> step.inputStepNames().anyMatch(source.name()::equals))
+                    .anyMatch(step -> step.canDisrupt() || feedsWorkload(step));
+        }
+    }
+}

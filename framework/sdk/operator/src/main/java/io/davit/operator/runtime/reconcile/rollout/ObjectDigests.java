@@ -1,0 +1,100 @@
+package io.davit.operator.runtime.reconcile.rollout;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Digest;
+import io.davit.operator.runtime.apply.DesiredObject;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** The digests of what the methods have returned for a resource. They must stay the same across releases of Davit. */
+final class ObjectDigests {
+
+    /** The digest of a live object that a method has returned, which is never applied. */
+    private static final String UNCHANGED = "unchanged";
+
+    private final ApiClient api;
+    private final Map<String, DesiredObject<?>> objectsByName = new HashMap<>();
+
+    /** Computed on demand, because the reconciliations that carry out an edit need none. */
+    private final Map<String, String> digestsByName = new HashMap<>();
+
+    ObjectDigests(ApiClient api) {
+        this.api = api;
+    }
+
+    /** Returns a name such as {@code Deployment.apps/shop/web}. */
+    static String nameOf(Class<?> type, Key key) {
+        String group = HasMetadata.getGroup(type);
+        return HasMetadata.getKind(type) + (group == null || group.isEmpty() ? "" : "." + group) + "/" + key;
+    }
+
+    static String nameOf(DesiredObject<?> desired) {
+        return nameOf(desired.object().getClass(), desired.key());
+    }
+
+    static String nameOf(HasMetadata live) {
+        return nameOf(live.getClass(), Key.of(live));
+    }
+
+    void add(DesiredObject<?> desired) {
+        String name = nameOf(desired);
+        objectsByName.put(name, desired);
+        digestsByName.remove(name);
+    }
+
+    ObjectDigests copy() {
+        ObjectDigests copy = new ObjectDigests(api);
+        copy.objectsByName.putAll(objectsByName);
+        copy.digestsByName.putAll(digestsByName);
+        return copy;
+    }
+
+    String get(String name) {
+        return digestsByName.computeIfAbsent(name, any -> compute(Objects.requireNonNull(objectsByName.get(name))));
+    }
+
+    Map<String, String> asMap() {
+        return objectsByName.keySet().stream().collect(Collectors.toUnmodifiableMap(name -> name, this::get));
+    }
+
+    /** Returns a digest of the objects whose update can restart pods or recreate them. */
+    String revision() {
+        ObjectNode content = JsonNodeFactory.instance.objectNode();
+        objectsByName.forEach((name, desired) -> {
+            if (desired.settings().recreate()
+                    || Step.isWorkload(desired.object().getClass())) {
+                content.put(name, get(name));
+            }
+        });
+        return HexFormat.of().toHexDigits(Digest.compute(content));
+    }
+
+    /** A Secret's UID is the salt, so that those who can read only the resource cannot test guesses of its data. */
+    private String compute(DesiredObject<?> desired) {
+        if (desired.isPreviousResult()) {
+            return UNCHANGED;
+        }
+        ObjectNode content = api.tree(desired.object()).without(List.of("apiVersion", "kind", "status"));
+        ObjectNode metadata = content.withObjectProperty("metadata").retain("labels", "annotations");
+        if (desired.object() instanceof Secret) {
+            metadata.put(
+                    "uid",
+                    desired.cache()
+                            .get(desired.key())
+                            .map(live -> live.getMetadata().getUid())
+                            .orElseGet(() -> UUID.randomUUID().toString()));
+        }
+        return HexFormat.of().toHexDigits(Digest.compute(content));
+    }
+}

@@ -1,0 +1,20 @@
+package io.davit.operator.runtime.reconcile.rollout;
+
+import io.davit.operator.plan.OperatorPlan;
+import java.time.Duration;
+
+/**
+ * How many of an operator's resources are disrupted at once.
+ *
+ * @param rollouts whether the limit applies to rollouts, instead of to the guarded members of any resource
+ * @param minReadyTime how long an updated resource must be ready before it gives up its slot
+ * @param progressDeadline how long it may take to become ready
+ */
+public record Pacing(int maxConcurrentDisruptions, boolean rollouts, Duration minReadyTime, Duration progressDeadline) {
+
+    public static final Pacing DEFAULT = new Pacing(1, false, Duration.ofMinutes(1), Duration.ofMinutes(10));
+
+    public boolean appliesTo(OperatorPlan plan) {
+        return rollouts && plan.canBePaced();
+    }
+}
