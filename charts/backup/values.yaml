@@ -45,6 +45,10 @@ podDisruptionBudget:
   # minAvailable: 1
   # maxUnavailable: 1
 
+# Update a few resources at a time when a release restarts their pods, and halt if one does not become ready again.
+# true, false, or auto to leave it to the application's property davit.operator.rollout.paced.
+pacedRollouts: auto
+
 # Namespaces to watch. Empty means all namespaces, which requires cluster-wide permissions.
 watchNamespaces: []
 # A label selector, such as team=shop. Resources are reconciled only in the namespaces that match it.

@@ -1,10 +1,10 @@
 # in the cluster
 # in the watched namespaces
-# Memcacheds
+# Memcacheds; Memcacheds.server, why pods are not ready
 - apiGroups: ['']
   resources: [events]
-  verbs: [create, patch]
-# Memcacheds.pods
+  verbs: [list, create, patch]
+# Memcacheds.pods; Memcacheds.server, why pods are not ready
 - apiGroups: ['']
   resources: [pods]
   verbs: [list, watch]
@@ -12,10 +12,10 @@
 - apiGroups: [apps]
   resources: [deployments]
   verbs: [get, list, watch, create, patch, delete]
-# Memcacheds
+# Memcacheds; Memcacheds, paced rollouts
 - apiGroups: [cache.example.com]
   resources: [memcacheds]
-  verbs: [list, watch]
+  verbs: [list, watch, patch]
 # Memcacheds, owner references
 - apiGroups: [cache.example.com]
   resources: [memcacheds/finalizers]

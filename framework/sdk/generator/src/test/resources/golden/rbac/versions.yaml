@@ -8,10 +8,10 @@
 - apiGroups: [batch]
   resources: [jobs]
   verbs: [get, list, watch, create, patch, delete]
-# CronJobs
+# CronJobs; CronJobs, paced rollouts
 - apiGroups: [batch.example.com]
   resources: [cronjobs]
-  verbs: [list, watch]
+  verbs: [list, watch, patch]
 # CronJobs, owner references
 - apiGroups: [batch.example.com]
   resources: [cronjobs/finalizers]

@@ -4,10 +4,14 @@
 - apiGroups: ['']
   resources: [configmaps]
   verbs: [get, list, watch, create, patch, delete]
-# WebPages
+# WebPages; WebPages.server, why pods are not ready
 - apiGroups: ['']
   resources: [events]
-  verbs: [create, patch]
+  verbs: [list, create, patch]
+# WebPages.server, why pods are not ready
+- apiGroups: ['']
+  resources: [pods]
+  verbs: [list]
 # WebPages.address
 - apiGroups: ['']
   resources: [services]
@@ -16,10 +20,10 @@
 - apiGroups: [apps]
   resources: [deployments]
   verbs: [get, list, watch, create, patch, delete]
-# WebPages
+# WebPages; WebPages, paced rollouts
 - apiGroups: [example.com]
   resources: [webpages]
-  verbs: [list, watch]
+  verbs: [list, watch, patch]
 # WebPages, owner references
 - apiGroups: [example.com]
   resources: [webpages/finalizers]

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -28,6 +29,9 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
 
     private static final String NAMESPACES_PROPERTY = "davit.operator.namespaces";
 
+    /** A test would wait for a turn in a rollout, so only its own properties turn this on. */
+    private static final String PACED_PROPERTY = "davit.operator.rollout.paced";
+
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
         SharedCluster cluster = SharedCluster.get();
@@ -42,6 +46,9 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                 true,
                 "davit.operator.leader-election.enabled",
                 false));
+        if (Stream.of(configuration.getPropertySourceProperties()).noneMatch(each -> each.contains(PACED_PROPERTY))) {
+            properties.put(PACED_PROPERTY, false);
+        }
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("davit-test", properties));
         context.getEnvironment()
                 .getPropertySources()

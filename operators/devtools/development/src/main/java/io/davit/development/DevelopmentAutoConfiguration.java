@@ -3,8 +3,10 @@ package io.davit.development;
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -15,6 +17,8 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 
 /**
  * Starts an embedded cluster for an application in development, unless a cluster is configured.
@@ -39,6 +43,14 @@ public final class DevelopmentAutoConfiguration {
                 () -> BuildDirectory.locate(applicationClass(beans)).resolve("davit"));
         return DevelopmentServer.getOrStart(
                 directory.toAbsolutePath().normalize(), properties, isLiveReloadEnabled(beans));
+    }
+
+    /** A change to the code takes effect at once. */
+    @Bean
+    static BeanFactoryPostProcessor unpacedRollouts(ConfigurableEnvironment environment) {
+        return beans -> environment
+                .getPropertySources()
+                .addFirst(new MapPropertySource("davit-development", Map.of("davit.operator.rollout.paced", false)));
     }
 
     @Bean

@@ -52,6 +52,9 @@ final class OperatorPermissions {
         } else if (new ExternalPlan(plan).marksResources()) {
             add(Permission.forKind(resource, "", operatorName() + ", selector", "patch"));
         }
+        if (plan.canBePaced()) {
+            add(Permission.forKind(resource, "", operatorName() + ", paced rollouts", "patch"));
+        }
         if (!plan.formerFieldManagers().isEmpty() || !plan.formerFinalizers().isEmpty()) {
             add(Permission.forKind(resource, "", operatorName() + ", migration", "patch"));
         }

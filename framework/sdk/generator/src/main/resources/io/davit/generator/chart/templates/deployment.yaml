@@ -65,6 +65,10 @@ spec:
         - name: DAVIT_OPERATOR_EXPLAINPORT
           value: {{ int . | quote }}
         {{- end }}
+        {{- if kindIs "bool" .Values.pacedRollouts }}
+        - name: DAVIT_OPERATOR_ROLLOUT_PACED
+          value: {{ .Values.pacedRollouts | quote }}
+        {{- end }}
         - name: MANAGEMENT_SERVER_PORT
           value: {{ .Values.managementPort | quote }}
         - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ENABLED
