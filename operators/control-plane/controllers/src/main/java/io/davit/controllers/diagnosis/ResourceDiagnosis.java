@@ -12,6 +12,9 @@ import io.davit.model.internal.TextTable;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ObjectSource;
 import io.davit.operator.runtime.explain.ResourceReport.Reconcile;
+import io.davit.operator.runtime.reconcile.rollout.RolloutProgress;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,12 +39,15 @@ public final class ResourceDiagnosis {
 
     private final Found root;
     private final OperatorPods.Responses operators;
+    private final List<String> rollout;
     private final List<String> gaps;
     private final ObjectSource cluster;
     private final ObjectSource.Server server;
     private final IdentityHashMap<ObjectTree, ObjectState> states = new IdentityHashMap<>();
 
-    private ResourceDiagnosis(TreeReader.Result tree, List<String> gaps, ObjectSource.Server server) {
+    private ResourceDiagnosis(
+            TreeReader.Result tree, List<String> rollout, List<String> gaps, ObjectSource.Server server) {
+        this.rollout = rollout;
         this.root = tree.root();
         this.operators = tree.operators();
         this.gaps = gaps;
@@ -50,13 +56,33 @@ public final class ResourceDiagnosis {
     }
 
     public static String explain(ClusterReader cluster, TreeReader.Result tree) {
-        return new ResourceDiagnosis(tree, cluster.gaps(), path -> cluster.api().open(path, "*/*")).format();
+        return new ResourceDiagnosis(
+                        tree,
+                        describeRollout(cluster, tree.root().object()),
+                        cluster.gaps(),
+                        path -> cluster.api().open(path, "*/*"))
+                .format();
+    }
+
+    private static List<String> describeRollout(ClusterReader cluster, LiveObject resource) {
+        HasMetadata model = resource.toModel();
+        if (!RolloutProgress.isPaced(model)) {
+            return List.of();
+        }
+        try {
+            return RolloutProgress.describe(
+                    resource.resourceName(), model, cluster.listMetadata(resource.type(), null, "labelSelector", ""));
+        } catch (KubernetesClientException e) {
+            return List.of("unknown, because the resources of other namespaces could not be listed: "
+                    + ClusterReader.describe(e));
+        }
     }
 
     private String format() {
         StringBuilder text = new StringBuilder(printable(headline())).append('\n');
         List<Section> sections = List.of(
                 new Section("Conditions", conditions()),
+                new Section("Rollout", rollout),
                 new Section("Objects", objects()),
                 new Section("Could not be read, so objects may be missing above", gaps),
                 new Section("Recent reconciles that wrote or failed", reconciles()));
