@@ -73,6 +73,9 @@ sealed interface Action {
 
     record RestartOperator() implements Action {}
 
+    /** An administrator upgrades the operator or rolls it back, to one of the scenario's releases. */
+    record InstallRelease(int index) implements Action {}
+
     /** Everything that lasts ends, except for a mistake. */
     record Recover() implements Action {}
 

@@ -70,6 +70,9 @@ final class Installation implements AutoCloseable {
         this.journal = journal;
         this.state = new NamespaceState(scenario.plan());
         this.manifest = scenario.specs().getFirst();
+        scenario.releases().stream()
+                .findFirst()
+                .ifPresent(release -> release.install().run());
         this.sandbox = testbed.open(interceptor);
         this.writes = sandbox.store().watch("/registry/", sandbox.store().revision(), this::onChange);
     }

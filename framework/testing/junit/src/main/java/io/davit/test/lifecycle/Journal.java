@@ -46,6 +46,8 @@ final class Journal {
 
     record OperatorRuns(boolean runs) implements Fact {}
 
+    record ReleaseInstalled() implements Fact {}
+
     /** A crash or a lost response keeps the operator from knowing how far it has come. */
     record OutcomeUnknown() implements Fact {}
 

@@ -114,6 +114,10 @@ final class LifecycleGenerator {
                 .addAny(3, scenario.taskAnnotations(), Action.RequestTask::new)
                 .add(4, () -> new Action.DamagePod(dice.oneOf(List.of(Action.Damage.values())), dice.below(CHOICES)))
                 .add(2, Action.RestartOperator::new)
+                .add(
+                        5 * scenario.releases().size(),
+                        () -> new Action.InstallRelease(
+                                dice.below(scenario.releases().size())))
                 .roll();
     }
 

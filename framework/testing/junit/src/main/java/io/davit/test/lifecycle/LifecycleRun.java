@@ -70,9 +70,10 @@ final class LifecycleRun implements AutoCloseable {
     }
 
     private Optional<String> perform(Action action) {
-        Optional<RejectedEditCheck> check = action instanceof Action.Mistake && installation.isAtRest()
-                ? Optional.of(new RejectedEditCheck(scenario.plan(), installation, journal))
-                : rejectedEditCheck.filter(any -> RejectedEditCheck.tolerates(action));
+        Optional<RejectedEditCheck> check =
+                action instanceof Action.Mistake && installation.isAtRest() && !surroundings.hasBadRelease()
+                        ? Optional.of(new RejectedEditCheck(scenario.plan(), installation, journal))
+                        : rejectedEditCheck.filter(any -> RejectedEditCheck.tolerates(action));
         Optional<String> description = surroundings.perform(action);
         if (description.isPresent()) {
             rejectedEditCheck = check;
@@ -117,6 +118,7 @@ final class LifecycleRun implements AutoCloseable {
         surroundings.perform(new Action.Recover()).ifPresent(trace::add);
         if (!surroundings.isDeleted()) {
             checkRejectedEdit();
+            surroundings.installRelease(0).ifPresent(trace::add);
             owner.correctMistake().ifPresent(trace::add);
             surroundings.withdrawObsoleteRequests().ifPresent(trace::add);
         }

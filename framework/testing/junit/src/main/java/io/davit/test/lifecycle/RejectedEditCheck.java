@@ -39,6 +39,7 @@ final class RejectedEditCheck {
             case Action.Mistake ignored -> false;
             case Action.Revert ignored -> false;
             case Action.Restore ignored -> false;
+            case Action.InstallRelease ignored -> false;
             case Action.Replace ignored -> false;
             case Action.DeleteDependent ignored -> false;
             case Action.RequestDisruption ignored -> false;

@@ -25,6 +25,7 @@ final class SafetyChecker {
     private final Scenario scenario;
     private final IntFunction<FreshInstallation> fresh;
     private final NamespaceState state;
+    private final PendingUpdateCheck pendingUpdate;
 
     /** The current spec, and the earlier ones on which the operator may still be acting. */
     private final Set<Integer> specsInEffect = new HashSet<>();
@@ -53,6 +54,7 @@ final class SafetyChecker {
         this.scenario = scenario;
         this.fresh = fresh;
         this.state = new NamespaceState(scenario.plan());
+        this.pendingUpdate = new PendingUpdateCheck(scenario.plan(), state);
     }
 
     /** @throws Violation for the first promise that is broken */
@@ -68,7 +70,11 @@ final class SafetyChecker {
                 specsInEffect.add(edit.spec());
             }
             case Journal.CaughtUp ignored -> specsInEffect.retainAll(Set.of(lastEdit.spec()));
-            case Journal.Idle ignored -> knownToBeDown.addAll(down);
+            case Journal.Idle ignored -> {
+                knownToBeDown.addAll(down);
+                pendingUpdate.run();
+            }
+            case Journal.ReleaseInstalled ignored -> pendingUpdate.begin();
             case Journal.OperatorRuns(boolean runs) -> operatorRuns = runs;
             case Journal.OutcomeUnknown ignored -> {
                 groupsByMember.keySet().stream().filter(this::mayBeRemoved).forEach(removalsBegun::add);
@@ -78,7 +84,10 @@ final class SafetyChecker {
                 down.removeIf(member -> state.find(member).isEmpty());
                 knownToBeDown.retainAll(down);
             }
-            case Journal.Deleting(String uid) -> deletedByTest.add(uid);
+            case Journal.Deleting(String uid) -> {
+                deletedByTest.add(uid);
+                pendingUpdate.exempt(uid);
+            }
             case Journal.VolumeLost(String member) -> mustJoin.add(member);
             case Journal.ReplacementRequested(String member) -> toBeReplaced.add(member);
             case Journal.Call call -> onCall(call.method());
@@ -107,6 +116,7 @@ final class SafetyChecker {
         state.apply(write);
         if (object.is(scenario.plan().resource())) {
             onResourceWrite(write.before(), write.after());
+            pendingUpdate.onResourceWrite(write);
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param specs valid manifests of one resource
  * @param mistakes merge patches, each of which keeps any of those manifests from becoming ready
  * @param ignored the kinds, the fields of fakes and the paths that may differ from a fresh installation
+ * @param releases those that an administrator may install, starting with the one that every lifecycle begins and ends with
  */
 public record Scenario(
         OperatorPlan plan,
@@ -21,10 +22,31 @@ public record Scenario(
         List<ObjectNode> specs,
         List<ObjectNode> mistakes,
         List<Disturbance> disturbances,
-        List<String> ignored) {
+        List<String> ignored,
+        List<Release> releases) {
 
     /** Trouble in a system outside the cluster, which lasts until it is ended. */
     public record Disturbance(String description, Runnable begin, Runnable end) {}
+
+    /**
+     * A release of the operator. It must put its name into the annotation {@link #RELEASE_ANNOTATION} of its objects.
+     *
+     * @param bad whether it keeps the resource from becoming ready
+     * @param install makes the next process of the operator behave as this release
+     */
+    public record Release(String name, boolean bad, Runnable install) {}
+
+    public static final String RELEASE_ANNOTATION = "example.com/release";
+
+    public Scenario(
+            OperatorPlan plan,
+            List<ObjectNode> given,
+            List<ObjectNode> specs,
+            List<ObjectNode> mistakes,
+            List<Disturbance> disturbances,
+            List<String> ignored) {
+        this(plan, given, specs, mistakes, disturbances, ignored, List.of());
+    }
 
     boolean hasReadyCondition() {
         return plan.writesStandardConditions();

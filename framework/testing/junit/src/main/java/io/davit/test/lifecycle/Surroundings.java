@@ -53,6 +53,7 @@ final class Surroundings {
     private final AtomicInteger requestCount = new AtomicInteger();
     private String lastDamagedPod = "";
     private boolean operatorRuns = true;
+    private int release;
 
     Surroundings(
             Scenario scenario, Installation installation, Journal journal, Owner owner, Interruptions interruptions) {
@@ -120,6 +121,7 @@ final class Surroundings {
                 setOperatorRuns(true);
                 yield Optional.of("the operator restarts");
             }
+            case Action.InstallRelease(int index) -> installRelease(index);
             case Action.Recover() -> recover();
             case Action.Wait(Duration time) -> {
                 installation.advanceClock(time);
@@ -305,6 +307,33 @@ final class Surroundings {
         }
         disturbance.begin().run();
         return Optional.of(disturbance.description());
+    }
+
+    boolean hasBadRelease() {
+        return remedies.containsKey(Scenario.Release.class);
+    }
+
+    Optional<String> installRelease(int index) {
+        if (index == release || index >= scenario.releases().size()) {
+            return Optional.empty();
+        }
+        int former = release;
+        Scenario.Release next = scenario.releases().get(index);
+        switchTo(index);
+        remedies.remove(Scenario.Release.class);
+        if (next.bad()) {
+            remedies.put(Scenario.Release.class, () -> switchTo(former));
+        }
+        return Optional.of("an administrator installs the release " + next.name());
+    }
+
+    private void switchTo(int index) {
+        boolean ran = operatorRuns;
+        setOperatorRuns(false);
+        release = index;
+        scenario.releases().get(index).install().run();
+        journal.add(new Journal.ReleaseInstalled());
+        setOperatorRuns(ran);
     }
 
     private Optional<String> recover() {

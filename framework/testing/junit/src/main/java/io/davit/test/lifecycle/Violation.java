@@ -14,6 +14,7 @@ final class Violation extends RuntimeException {
         SPARES_TASKS("No ready member is disrupted while a task is under way"),
         TRUTHFUL_READY("Ready is never true falsely"),
         JOINS_AGAIN("A member that returns on a new volume joins again"),
+        PACES("A resource that waits for its turn in a rollout keeps its workloads and their configuration"),
         INVARIANTS("The invariants hold, and no request is denied"),
         REPAIRS("A rejected edit stops no repair and no failover"),
         CONVERGES("When the faults stop, the resource reaches the state of a fresh installation"),

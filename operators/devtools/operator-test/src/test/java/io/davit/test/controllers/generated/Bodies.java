@@ -8,6 +8,7 @@ import io.davit.operator.Selection;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.status.Readiness;
+import io.davit.test.lifecycle.Scenario;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -56,19 +57,36 @@ public final class Bodies {
 
     static final String GIVEN_SECRET = "given";
 
+    /**
+     * A release changes every object, and renames some ConfigMaps.
+     *
+     * @param badImage the method whose image cannot be pulled, or empty
+     */
+    record Release(String name, String badImage) {
+        static final Release FIRST = new Release("1", "");
+    }
+
+    private static volatile Release release = Release.FIRST;
+
     /** The method that has created each account, by its idempotency key. */
     private final Map<String, String> accounts = new ConcurrentHashMap<>();
 
     private final AtomicBoolean degraded = new AtomicBoolean();
+
+    static void install(Release next) {
+        release = next;
+    }
 
     void setDegraded(boolean value) {
         degraded.set(value);
     }
 
     public ConfigMap configMap(Call call) {
+        String suffix = release.equals(Release.FIRST) || varies(call, 2) ? "" : "-" + release.name();
         return new ConfigMapBuilder()
-                .withMetadata(metadata(call, ""))
+                .withMetadata(metadata(call, suffix))
                 .addToData(hasTypo(call) ? "not a key" : "value", call.value())
+                .addToData("release", release.name())
                 .build();
     }
 
@@ -276,6 +294,7 @@ public final class Bodies {
         return new ObjectMetaBuilder()
                 .withName(call.name() + suffix)
                 .addToAnnotations(Call.VALUE_ANNOTATION, call.value())
+                .addToAnnotations(Scenario.RELEASE_ANNOTATION, release.name())
                 .build();
     }
 
@@ -335,7 +354,9 @@ public final class Bodies {
     }
 
     private static PodTemplateSpec template(Call call, String suffix) {
-        String registry = call.method().equals(call.spec().badImage()) ? "registry.invalid/" : "";
+        boolean bad =
+                call.method().equals(call.spec().badImage()) || call.method().equals(release.badImage());
+        String registry = bad ? "registry.invalid/" : "";
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .addToLabels(labels(call.name() + suffix))
@@ -347,7 +368,7 @@ public final class Bodies {
                 .addNewContainer()
                 .withName("main")
                 .withImage(hasTypo(call) ? "" : registry + "app:" + call.spec().version())
-                .addToEnv(new EnvVar("VALUE", call.value(), null))
+                .addToEnv(new EnvVar("VALUE", call.value(), null), new EnvVar("RELEASE", release.name(), null))
                 .withNewReadinessProbe()
                 .withTcpSocket(new TCPSocketAction(null, new IntOrString(80)))
                 .withPeriodSeconds(1)

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +37,8 @@ import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 
 /**
  * Runs generated operators through generated lifecycles, with the production runtime, API server and controllers. A
@@ -59,6 +62,8 @@ class GeneratedOperatorsTest {
     /** The class that each new process runs in place of the {@link Placeholder}. */
     private static volatile Class<?> operatorClass = Placeholder.class;
 
+    private static volatile boolean pacedRollouts;
+
     /** Makes the test install the CRD, and grant what any generated operator may need. */
     @Operator
     @RbacRule(apiGroups = "*", resources = "*", verbs = "*")
@@ -74,8 +79,12 @@ class GeneratedOperatorsTest {
     static class Application {
 
         @Bean
-        static BeanFactoryPostProcessor generatedOperator() {
+        static BeanFactoryPostProcessor generatedOperator(ConfigurableEnvironment environment) {
             return beans -> {
+                environment
+                        .getPropertySources()
+                        .addFirst(new MapPropertySource(
+                                "generated", Map.of("davit.operator.rollout.paced", pacedRollouts)));
                 var definitions = (BeanDefinitionRegistry) beans;
                 if (definitions.containsBeanDefinition(Placeholder.class.getName())) {
                     definitions.removeBeanDefinition(Placeholder.class.getName());
@@ -119,6 +128,8 @@ class GeneratedOperatorsTest {
     void close() throws IOException {
         logging.setLogLevel(RUNTIME_LOGGER, null);
         operatorClass = Placeholder.class;
+        pacedRollouts = false;
+        Bodies.install(Bodies.Release.FIRST);
         compiler.close();
     }
 
@@ -129,6 +140,7 @@ class GeneratedOperatorsTest {
             Subject subject =
                     current != null && current.blueprint().equals(blueprint) ? current : load(testbed, blueprint);
             current = subject;
+            pacedRollouts = seed % SEEDS_PER_OPERATOR != 0;
             return subject.activate()
                     .run(seed)
                     .map(failure -> shrink(testbed, new Failure(subject, failure), shrinking.get()))
@@ -170,8 +182,20 @@ class GeneratedOperatorsTest {
                 blueprint.mistakes(),
                 List.of(new Scenario.Disturbance(
                         "the system is degraded", () -> bodies.setDegraded(true), () -> bodies.setDegraded(false))),
-                List.of());
+                List.of(),
+                releases(blueprint));
         return new Subject(blueprint, type, new Explorer(testbed, scenario));
+    }
+
+    private static List<Scenario.Release> releases(Blueprint blueprint) {
+        Stream<Bodies.Release> bad = blueprint.mistakes().stream()
+                .flatMap(mistake -> mistake.findValuesAsText("badImage").stream())
+                .limit(2)
+                .map(method -> new Bodies.Release("bad-" + method, method));
+        return Stream.concat(Stream.of(Bodies.Release.FIRST, new Bodies.Release("2", "")), bad)
+                .map(release -> new Scenario.Release(
+                        release.name(), !release.badImage().isEmpty(), () -> Bodies.install(release)))
+                .toList();
     }
 
     private static ObjectNode spec(int replicas, String version, boolean extra) {

@@ -22,6 +22,8 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.time.Clock;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Consumer;
+import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -54,16 +56,26 @@ final class ReleasedCluster implements AutoCloseable {
     }
 
     ConfigurableApplicationContext startOperators(QuorumOperators.Database database) {
-        return new SpringApplicationBuilder(Application.class)
-                .web(WebApplicationType.NONE)
-                .properties("davit.operator.max-concurrent-disruptions=100")
-                .initializers(context -> {
-                    GenericApplicationContext beans = (GenericApplicationContext) context;
-                    beans.registerBean(Config.class, this::config);
+        return start(
+                beans -> {
                     beans.registerBean(QuorumOperators.Database.class, () -> database);
                     beans.registerBean(QuorumOperators.OfStatefulSet.class);
                     beans.registerBean(QuorumOperators.OfPods.class);
                     beans.registerBean(QuorumOperators.OfWorkloads.class);
+                },
+                "davit.operator.max-concurrent-disruptions=100");
+    }
+
+    /** Starts a process of an application with these operators. */
+    ConfigurableApplicationContext start(Consumer<GenericApplicationContext> operators, String... properties) {
+        return new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .bannerMode(Banner.Mode.OFF)
+                .properties(properties)
+                .initializers(context -> {
+                    GenericApplicationContext beans = (GenericApplicationContext) context;
+                    beans.registerBean(Config.class, this::config);
+                    operators.accept(beans);
                 })
                 .run();
     }

@@ -1,0 +1,75 @@
+package io.davit.test.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.state.StateAnnotation;
+import io.davit.test.lifecycle.Violation.Promise;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Checks that a resource whose update is pending has the workloads and ConfigMaps that it had before the release. */
+final class PendingUpdateCheck {
+
+    private final OperatorPlan plan;
+    private final NamespaceState state;
+    private final Map<String, StoredObject> earlierByUid = new HashMap<>();
+    private boolean pending;
+
+    PendingUpdateCheck(OperatorPlan plan, NamespaceState state) {
+        this.plan = plan;
+        this.state = state;
+    }
+
+    /** Notes the objects when a release is installed. The operator may restart or replace a pod at any time, as a repair. */
+    void begin() {
+        earlierByUid.clear();
+        pending = false;
+        state.all()
+                .filter(object ->
+                        object.is(ConfigMap.class) || object.is(Deployment.class) || object.is(StatefulSet.class))
+                .filter(object -> state.methodOf(object)
+                        .filter(step -> !plan.dependsOnObservation(step))
+                        .isPresent())
+                .forEach(object -> earlierByUid.put(object.uid(), object));
+    }
+
+    void exempt(String uid) {
+        earlierByUid.remove(uid);
+    }
+
+    /** The check ends when the resource is edited, or its update begins. */
+    void onResourceWrite(Journal.Stored write) {
+        StoredObject resource = write.object();
+        boolean edited = write.before() == null || write.before().generation() != resource.generation();
+        boolean wasPending = pending;
+        pending = resource.annotations()
+                .path(plan.name() + StateAnnotation.ROLLOUT_STATE_SUFFIX)
+                .asText()
+                .matches(".*\"phase\":\"(PENDING|STARTING)\".*");
+        if (edited || resource.isTerminating() || write.after() == null || (wasPending && !pending)) {
+            earlierByUid.clear();
+        }
+    }
+
+    void run() {
+        if (!pending) {
+            return;
+        }
+        for (StoredObject earlier : earlierByUid.values()) {
+            JsonNode release =
+                    state.find(earlier.id()).map(PendingUpdateCheck::releaseOf).orElse(null);
+            if (!releaseOf(earlier).equals(release)) {
+                throw new Violation(
+                        Promise.PACES,
+                        earlier.id() + (release == null ? " was pruned" : " was updated to the release " + release));
+            }
+        }
+    }
+
+    private static JsonNode releaseOf(StoredObject object) {
+        return object.annotations().path(Scenario.RELEASE_ANNOTATION);
+    }
+}

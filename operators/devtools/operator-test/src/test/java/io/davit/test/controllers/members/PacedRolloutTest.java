@@ -1,0 +1,413 @@
+package io.davit.test.controllers.members;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.await.Await;
+import io.davit.generator.crd.CrdGenerator;
+import io.davit.operator.Resources;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.preview.PreviewReport;
+import io.davit.operator.runtime.reconcile.OperatorPreview;
+import io.davit.operator.runtime.reconcile.rollout.RolloutProgress;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.storage.Change;
+import io.davit.storage.Store;
+import io.davit.storage.Subscription;
+import io.davit.storage.memory.MemoryStore;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
+import io.fabric8.kubernetes.client.ResourceNotFoundException;
+import io.fabric8.kubernetes.client.dsl.MixedOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Upgrades an operator with several resources. Each release is a new process, and each test has its own namespace. */
+@Tag("slow")
+class PacedRolloutTest {
+
+    private static final Store STORE = MemoryStore.create();
+    private static final Tenants.Release FIRST = Tenants.Release.of("1", "app:1");
+    private static final Tenants.Release GOOD = Tenants.Release.of("2", "app:2");
+    private static final Tenants.Release BAD = Tenants.Release.of("bad", QuorumTests.BAD_IMAGE);
+    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static ReleasedCluster cluster;
+
+    private final String namespace = "test-" + UUID.randomUUID();
+    private final NamespacedKubernetesClient client =
+            cluster.client.adapt(NamespacedKubernetesClient.class).inNamespace(namespace);
+    private final List<ConfigurableApplicationContext> replicas = new ArrayList<>();
+    private final List<String> properties = new ArrayList<>(List.of(
+            "davit.operator.namespaces=" + namespace,
+            "davit.operator.rollout.paced=true",
+            "davit.operator.rollout.min-ready-time=1s"));
+
+    /** Each change of a pod template, such as {@code a app:2}. */
+    private final List<String> updates = new CopyOnWriteArrayList<>();
+
+    private final Subscription writes =
+            STORE.watch("/registry/deployments/" + namespace + "/", STORE.revision(), this::onWrite);
+
+    @BeforeAll
+    static void start() {
+        cluster = new ReleasedCluster(STORE);
+        CrdGenerator.of(List.of(Tenants.class))
+                .forEach(crd -> cluster.client.resource(crd).create());
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+        STORE.close();
+    }
+
+    @BeforeEach
+    void createNamespace() {
+        client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withName(namespace)
+                        .endMetadata()
+                        .build())
+                .create();
+        setSecret("shared", "1");
+    }
+
+    @AfterEach
+    void deleteNamespace() {
+        writes.close();
+        replicas.forEach(ConfigurableApplicationContext::close);
+        client.namespaces().withName(namespace).delete();
+    }
+
+    @Test
+    void goodReleaseFollowsTheLabelsAndItsRollbackDoesNotWait() {
+        install("a", "b", "c");
+        label("a", "last");
+        label("c", "first");
+
+        upgrade(GOOD);
+        awaitUpdates("c app:2", "b app:2", "a app:2");
+        awaitSettled("a", "b", "c");
+
+        properties.add("davit.operator.rollout.min-ready-time=1h");
+        upgrade(FIRST);
+        eventually(() -> assertThat(updates).containsExactlyInAnyOrder("a app:1", "b app:1", "c app:1"));
+    }
+
+    @Test
+    void badReleaseHaltsAfterOneResourceAndItsRollbackTouchesNoOther() {
+        properties.add("davit.operator.rollout.paced=false");
+        install("a", "b", "c");
+        properties.addAll(List.of("davit.operator.rollout.paced=true", "davit.operator.rollout.progress-deadline=2s"));
+
+        upgrade(BAD.withExtras());
+        awaitHalt("c", "a");
+        assertThat(updates).containsExactly("a " + BAD.image());
+        assertThat(condition("b", "Ready")).startsWith("True");
+        assertThat(client.configMaps().withName("b").require().getData()).containsEntry("release", "1");
+        assertThat(client.configMaps().withName("b-banner").get()).isNotNull();
+        assertThat(client.batch().v1().jobs().list().getItems())
+                .map(Resources::name)
+                .containsExactly("a-migration");
+        assertThat(gauge("davit.operator.rollout.halted")).isEqualTo(1);
+        assertThat(RolloutProgress.describe(
+                        "quorums", quorum("c").get(), quorums().list().getItems()))
+                .contains(
+                        "0 of 3 resources are up to date: 0 updating, 1 failed, 2 waiting",
+                        namespace + "/c is number 2 in line");
+
+        upgrade(BAD.withExtras());
+        eventually(() -> assertThat(gauge("davit.operator.rollout.halted")).isEqualTo(1));
+        assertThat(updates).isEmpty();
+
+        upgrade(FIRST);
+        awaitSettled("a", "b", "c");
+        assertThat(updates).containsExactly("a app:1");
+        eventually(() -> assertThat(gauge("davit.operator.rollout.halted")).isZero());
+    }
+
+    @Test
+    void editsRepairsFailoversAndRequestsDoNotWait() {
+        install("edited", "repaired", "rotated", "requested", "waiting");
+        properties.add("davit.operator.rollout.min-ready-time=1h");
+        Tenants.Release release = Tenants.Release.of("2", "app:2");
+        upgrade(release);
+        Stream.of("edited", "repaired", "rotated", "requested", "waiting").forEach(this::awaitPending);
+
+        quorum("edited").patch(MERGE, "{\"spec\": {\"storage\": \"3Gi\"}}");
+        client.configMaps().withName("repaired").delete();
+        setSecret("rotated", "2");
+        annotate("requested", "davit.io/rollout", "now");
+        annotate("waiting", "example.com/stamp", "1");
+        client.services().withName("waiting").delete();
+        client.configMaps().withName("waiting-banner").delete();
+        release.primary().set("1");
+        create("new");
+
+        awaitSettled("edited", "repaired", "rotated", "requested", "new");
+        assertThat(updates)
+                .containsExactlyInAnyOrder("edited app:2", "repaired app:2", "rotated app:2", "requested app:2");
+        assertThat(client.configMaps().withName("edited").require().getData()).containsEntry("release", "2");
+        assertThat(quorum("requested").get().getMetadata().getAnnotations()).doesNotContainKey("davit.io/rollout");
+        eventually(() -> assertThat(client.services()
+                        .withName("waiting")
+                        .require()
+                        .getSpec()
+                        .getSelector())
+                .containsEntry("member", "1"));
+        eventually(() ->
+                assertThat(client.configMaps().withName("waiting-banner").get()).isNotNull());
+        assertThat(client.configMaps().withName("waiting").require().getData()).containsEntry("release", "1");
+        awaitPending("waiting");
+    }
+
+    @Test
+    void sharedSecretIsPacedButAnOwnSecretAndAConfigMapAloneAreNot() {
+        install("a", "b");
+        properties.add("davit.operator.rollout.min-ready-time=1h");
+        upgrade(Tenants.Release.of("2", FIRST.image()));
+        Stream.of("a", "b")
+                .forEach(name -> eventually(() -> assertThat(
+                                client.configMaps().withName(name).require().getData())
+                        .containsEntry("release", "2")));
+        awaitSettled("a", "b");
+
+        setSecret("a", "2");
+        awaitUpdates("a app:1");
+        awaitSettled("a");
+
+        setSecret("shared", "2");
+        Stream.of("a", "b").forEach(this::awaitPending);
+        setSecret("shared", "1");
+        awaitSettled("a", "b");
+        assertThat(updates).containsExactly("a app:1");
+    }
+
+    @Test
+    void rolloutGoesOnWithoutASkippedResourceOrOneThatWasNotReady() {
+        install("a", "b", "c", "broken");
+        annotate("broken", Tenants.UNHEALTHY, "true");
+        eventually(() -> assertThat(condition("broken", "Ready")).startsWith("False"));
+        label("broken", "first");
+        properties.add("davit.operator.rollout.progress-deadline=2s");
+
+        upgrade(BAD);
+        awaitHalt("b", "a");
+        annotate("a", "davit.io/rollout", "skip");
+        awaitHalt("c", "b");
+        assertThat(updates).containsExactly("a " + BAD.image(), "b " + BAD.image());
+
+        properties.add("davit.operator.rollout.progress-deadline=10m");
+        upgrade(GOOD);
+        awaitSettled("a", "b", "c");
+        eventually(() -> assertThat(updates)
+                .containsSubsequence("b app:2", "c app:2", "broken app:2")
+                .contains("a app:2"));
+        eventually(() -> assertThat(gauge("davit.operator.rollout.resources")).isZero());
+    }
+
+    @Test
+    void limitHoldsAcrossShards() {
+        install("a", "b", "c", "d", "e", "f");
+        properties.addAll(List.of(
+                "davit.operator.max-concurrent-disruptions=2",
+                "davit.operator.rollout.progress-deadline=8s",
+                "davit.operator.sharding.enabled=true",
+                "davit.operator.leader-election.lease-namespace=" + namespace,
+                "davit.operator.leader-election.retry-period=500ms",
+                "davit.operator.rollout.min-ready-time=4s"));
+
+        upgrade(BAD);
+        replicas.add(startReplica(BAD));
+        eventually(() -> assertThat(replicas).allMatch(replica -> gauge(replica, "davit.sharding.resources") > 0));
+        Stream.of("c", "d", "e", "f").forEach(name -> awaitHalt(name, "a"));
+
+        assertThat(updates).containsExactlyInAnyOrder("a " + BAD.image(), "b " + BAD.image());
+    }
+
+    @Test
+    void previewShowsTheOrder() {
+        install("a", "b", "c");
+        label("a", "last");
+        ApiClient api = new ApiClient(cluster.client, new KubernetesJson(), Duration.ofSeconds(30));
+
+        try (OperatorPreview preview = OperatorPreview.of(
+                OperatorPlan.of(Tenants.class),
+                new Tenants(GOOD),
+                api,
+                Set.of(namespace),
+                "",
+                new OperatorClock(Clock.systemUTC()))) {
+            preview.run(Duration.ofSeconds(30), "", new PreviewReport(line -> {}));
+
+            assertThat(preview.predictRolloutOrder())
+                    .containsExactly(namespace + "/b", namespace + "/c", namespace + "/a (last)");
+        }
+    }
+
+    private void install(String... names) {
+        upgrade(FIRST);
+        Stream.of(names).forEach(this::create);
+        awaitSettled(names);
+    }
+
+    private void create(String name) {
+        setSecret(name, "1");
+        client.resource(Quorum.of("tenants", name, 1, "")).create();
+    }
+
+    private void upgrade(Tenants.Release release) {
+        replicas.forEach(ConfigurableApplicationContext::close);
+        replicas.clear();
+        updates.clear();
+        replicas.add(startReplica(release));
+    }
+
+    private ConfigurableApplicationContext startReplica(Tenants.Release release) {
+        return cluster.start(
+                beans -> {
+                    beans.registerBean(Tenants.class, () -> new Tenants(release));
+                    beans.registerBean(MeterRegistry.class, SimpleMeterRegistry::new);
+                },
+                properties.toArray(String[]::new));
+    }
+
+    private void onWrite(Change change) {
+        if (change.entry() != null && change.previous() != null) {
+            Deployment after = parse(change.entry().value());
+            PodTemplateSpec template = after.getSpec().getTemplate();
+            if (!template.equals(parse(change.previous().value()).getSpec().getTemplate())) {
+                updates.add(Resources.name(after) + " "
+                        + template.getSpec().getContainers().getFirst().getImage());
+            }
+        }
+    }
+
+    private Deployment parse(byte[] json) {
+        return client.getKubernetesSerialization().unmarshal(new String(json, UTF_8), Deployment.class);
+    }
+
+    private void awaitUpdates(String... expected) {
+        eventually(() -> assertThat(updates).hasSizeGreaterThanOrEqualTo(expected.length));
+        assertThat(updates).containsExactly(expected);
+    }
+
+    private void awaitSettled(String... names) {
+        for (String name : names) {
+            eventually(() -> {
+                assertThat(condition(name, "Ready")).startsWith("True");
+                assertThat(condition(name, "UpdatePending")).isEmpty();
+                assertThat(quorum(name)
+                                .get()
+                                .getMetadata()
+                                .getAnnotations()
+                                .getOrDefault("tenants/rollout-state", "SETTLED"))
+                        .contains("SETTLED");
+            });
+        }
+    }
+
+    private void awaitPending(String name) {
+        eventually(() -> assertThat(condition(name, "UpdatePending")).startsWith("True WaitingForTurn"));
+        eventually(() -> assertThat(condition(name, "Ready")).startsWith("True"));
+    }
+
+    private void awaitHalt(String waiting, String failed) {
+        eventually(() -> assertThat(condition(waiting, "UpdatePending"))
+                .startsWith("True RolloutHalted")
+                .endsWith("kubectl annotate -n %s quorums.members.example.com %s davit.io/rollout=skip"
+                        .formatted(namespace, failed)));
+    }
+
+    /** Returns the status, reason and message, or an empty string if the current generation has no such condition. */
+    private String condition(String name, String type) {
+        JsonNode resource =
+                client.getKubernetesSerialization().convertValue(quorum(name).get(), JsonNode.class);
+        return resource.at("/status/conditions")
+                .valueStream()
+                .filter(each -> each.path("type").asText().equals(type)
+                        && each.path("observedGeneration").asLong()
+                                == resource.at("/metadata/generation").asLong())
+                .map(each -> String.join(
+                        " ",
+                        each.path("status").asText(),
+                        each.path("reason").asText(),
+                        each.path("message").asText()))
+                .findFirst()
+                .orElse("");
+    }
+
+    private double gauge(String name) {
+        return gauge(replicas.getFirst(), name);
+    }
+
+    private static double gauge(ConfigurableApplicationContext replica, String name) {
+        return replica.getBean(MeterRegistry.class).find(name).gauges().stream()
+                .mapToDouble(Gauge::value)
+                .sum();
+    }
+
+    private void setSecret(String name, String value) {
+        client.resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .endMetadata()
+                        .addToStringData("key", value)
+                        .build())
+                .serverSideApply();
+    }
+
+    private void label(String name, String order) {
+        quorum(name)
+                .patch(MERGE, "{\"metadata\": {\"labels\": {\"davit.io/rollout-order\": \"%s\"}}}".formatted(order));
+    }
+
+    private void annotate(String name, String annotation, String value) {
+        quorum(name).patch(MERGE, "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}}".formatted(annotation, value));
+    }
+
+    private Resource<GenericKubernetesResource> quorum(String name) {
+        return quorums().withName(name);
+    }
+
+    private MixedOperation<
+                    GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
+            quorums() {
+        return client.genericKubernetesResources(ResourceDefinitionContext.fromResourceType(Quorum.class));
+    }
+
+    private static void eventually(ThrowingRunnable assertion) {
+        Await.atMost(Duration.ofSeconds(60))
+                .ignoreException(ResourceNotFoundException.class)
+                .untilAsserted(assertion);
+    }
+}

@@ -1,0 +1,200 @@
+package io.davit.e2e.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.davit.e2e.Checkout;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Upgrades the operator of {@code davit new} with Helm while it keeps being killed. Its pod template comes from two
+ * properties, so that one image serves as several releases.
+ */
+@Tag("e2e")
+class PacedRolloutIT {
+
+    private static final int PAGES = 20;
+    private static final int LIMIT = 3;
+    private static final String GOOD_IMAGE = "nginx:1.29";
+    private static final String BAD_IMAGE = "registry.invalid/nginx:2";
+    private static final String OPERATOR_PODS = "--namespace operators --selector app.kubernetes.io/instance=web-pages";
+
+    private final Random random = new Random(Long.getLong("davit.rollout.seed", 1));
+    private Node node;
+    private WebPagesProject project;
+    private Instant nextKill = Instant.MIN;
+    private int kills;
+
+    @BeforeEach
+    void install(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path cluster, @TempDir Path temp) throws Exception {
+        node = new Node(cluster);
+        project = WebPagesProject.create(temp);
+        Path source = project.directory().resolve("src/main/java/com/example/webpages/WebPages.java");
+        Files.writeString(
+                source,
+                Files.readString(source)
+                        .replace("class WebPages {", """
+                        class WebPages {
+                            @org.springframework.beans.factory.annotation.Value("${site.image}") String image;
+                            @org.springframework.beans.factory.annotation.Value("${site.release}") String release;
+                        """)
+                        .replace(
+                                "\"" + GOOD_IMAGE + "\")",
+                                "image).addNewEnv().withName(\"RELEASE\").withValue(release).endEnv()")
+                        .replace(
+                                ".withNewSpec()\n                        .addNewContainer()",
+                                ".withNewSpec().withTerminationGracePeriodSeconds(1L).addNewContainer()"));
+        Files.writeString(
+                project.directory().resolve("src/main/resources/application.properties"),
+                "\nsite.image=none\nsite.release=none\n",
+                StandardOpenOption.APPEND);
+        node.start(System.getProperty("kubernetes.newest"));
+        project.buildFor(node);
+        upgrade("1", GOOD_IMAGE);
+        node.run("kubectl create namespace shop");
+        node.apply(IntStream.rangeClosed(1, PAGES)
+                .mapToObj(
+                        "{apiVersion: example.com/v1, kind: WebPage, metadata: {name: page-%02d, namespace: shop}, spec: {html: Ahoy}}"
+                                ::formatted)
+                .collect(Collectors.joining("\n---\n")));
+        node.run("kubectl wait webpages --all --namespace shop --for condition=Ready --timeout 10m");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        node.stop();
+    }
+
+    @Test
+    void badReleaseBreaksFewResourcesAndGoodOneReachesAll() throws Exception {
+        node.run("kubectl label webpage page-20 page-19 page-18 --namespace shop davit.io/rollout-order=first");
+        Map<String, String> pods = podsByPage();
+
+        upgrade("2", BAD_IMAGE);
+        killOperatorUntil(
+                () -> assertThat(reasons("UpdatePending")).hasSize(PAGES).containsOnly("RolloutHalted"));
+        int killsAtHalt = kills;
+        killOperatorUntil(() -> assertThat(kills).isGreaterThan(killsAtHalt + 1));
+        assertThat(changedDeployments()).containsExactly("page-18", "page-19", "page-20");
+        assertThat(reasons("Ready")).filteredOn("Reconciled"::equals).hasSize(PAGES - LIMIT);
+        assertThat(node.run(Checkout.DAVIT_COMMAND + " explain webpage/page-01 --namespace shop"))
+                .contains("0 of 20 resources are up to date", "17 waiting", "davit.io/rollout=skip");
+
+        node.run("helm rollback web-pages --namespace operators");
+        killOperatorUntil(this::assertSettled);
+        assertThat(changedDeployments()).containsExactly("page-18", "page-19", "page-20");
+        assertThat(podsByPage()).isEqualTo(pods);
+
+        upgrade("3", GOOD_IMAGE);
+        killOperatorUntil(() -> {
+            assertThat(node.get("deployments --namespace shop").path("items"))
+                    .allMatch(each -> each.at("/spec/template/spec/containers/0/env/0/value")
+                            .asString()
+                            .equals("3"));
+            assertSettled();
+        });
+        assertThat(podsByPage())
+                .hasSize(PAGES)
+                .allSatisfy((page, pod) -> assertThat(pod).isNotEqualTo(pods.get(page)));
+        assertThat(new IncidentCollector(node).forbiddenRequests()).isEmpty();
+        System.out.println("The operator was killed " + kills + " times.");
+    }
+
+    /** Pacing is left at the project's default. */
+    private void upgrade(String release, String image) throws Exception {
+        project.install(node, """
+                javaOptions: -XX:MaxRAMPercentage=50 -XX:TieredStopAtLevel=1
+                configuration:
+                  site: {release: "%s", image: "%s"}
+                  davit.operator:
+                    max-concurrent-disruptions: %d
+                    rollout: {min-ready-time: 3s, progress-deadline: 60s}
+                    leader-election: {lease-duration: 8s, renew-deadline: 6s, retry-period: 1s}
+                """.formatted(release, image, LIMIT));
+        nextKill = Instant.now().plusMillis(random.nextInt(8000));
+    }
+
+    /** The pod is deleted too, so that the kubelet's backoff does not slow the test down. */
+    private void killOperatorUntil(ThrowingRunnable goal) {
+        await().atMost(Duration.ofMinutes(15))
+                .pollInterval(Duration.ofSeconds(2))
+                .pollInSameThread()
+                .untilAsserted(() -> {
+                    if (Instant.now().isAfter(nextKill)) {
+                        node.run(node.killContainersCommand(OPERATOR_PODS) + "kubectl delete pods --force "
+                                + OPERATOR_PODS);
+                        node.run("kubectl rollout status deployment/web-pages --namespace operators --timeout 5m");
+                        kills++;
+                        nextKill = Instant.now().plusMillis(10_000 + random.nextInt(30_000));
+                    }
+                    List<String> phases = phases();
+                    if (Collections.frequency(phases, "UPDATING") + Collections.frequency(phases, "FAILED") > LIMIT) {
+                        throw new IllegalStateException("too many resources are being updated: " + phases);
+                    }
+                    goal.run();
+                });
+    }
+
+    private void assertSettled() throws Exception {
+        assertThat(phases()).hasSize(PAGES).containsOnly("SETTLED");
+        assertThat(reasons("Ready")).hasSize(PAGES).containsOnly("Reconciled");
+        assertThat(reasons("UpdatePending")).isEmpty();
+    }
+
+    private List<String> phases() throws Exception {
+        return items("webpages")
+                .map(page -> page.at("/metadata/annotations")
+                        .path("webpages.example.com/rollout-state")
+                        .asString("{}"))
+                .map(state -> JsonMapper.shared().readTree(state).path("phase").asString(""))
+                .toList();
+    }
+
+    private List<String> reasons(String type) throws Exception {
+        return items("webpages")
+                .flatMap(page -> page.at("/status/conditions").valueStream())
+                .filter(condition -> condition.path("type").asString().equals(type))
+                .map(condition -> condition.path("reason").asString())
+                .toList();
+    }
+
+    /** A Deployment's revision counts every template that it has had. */
+    private List<String> changedDeployments() throws Exception {
+        return items("deployments")
+                .filter(each -> !each.at("/metadata/annotations/deployment.kubernetes.io~1revision")
+                        .asString()
+                        .equals("1"))
+                .map(each -> each.at("/metadata/name").asString())
+                .toList();
+    }
+
+    private Map<String, String> podsByPage() throws Exception {
+        return items("pods")
+                .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
+                .map(pod -> pod.at("/metadata/name").asString())
+                .collect(Collectors.toMap(name -> name.substring(0, "page-01".length()), name -> name));
+    }
+
+    private Stream<JsonNode> items(String type) throws Exception {
+        return node.get(type + " --namespace shop").path("items").valueStream();
+    }
+}
