@@ -1,7 +1,6 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.apiserver.request.Query;
 import io.davit.operator.Desired;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.Applier;

@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
-import io.davit.apiserver.request.Query;
 import io.davit.operator.Desired;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Step;
