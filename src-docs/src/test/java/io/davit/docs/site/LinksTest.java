@@ -36,6 +36,29 @@ class LinksTest {
     }
 
     @Test
+    void everyAlertLinksToASectionOfTheGuide() throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(REPOSITORY_ROOT.resolve("charts"))) {
+            for (Path file : files.filter(
+                            each -> each.toString().matches(".*/files/(alerts/.*|monitoring/alerts)\\.yaml"))
+                    .toList()) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        }
+        String prefix = "runbook_url: ${guide}/";
+
+        assertThat(lines.stream()
+                        .map(String::strip)
+                        .filter(line -> line.startsWith(prefix))
+                        .map(line -> line.substring(prefix.length())))
+                .isNotEmpty()
+                .hasSameSizeAs(lines.stream()
+                        .filter(line -> line.contains("- alert: "))
+                        .toList())
+                .allMatch(link -> link.contains("#") && isResolvable(GUIDE_DIRECTORY.resolve("index.md"), link));
+    }
+
+    @Test
     void detectsBrokenLinks(@TempDir Path temp) throws IOException {
         Path page = Files.writeString(temp.resolve("a.md"), """
                 # The `a` page, again
