@@ -3,11 +3,11 @@ package io.davit.operator.runtime.explain;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.davit.model.internal.Loopback;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.PathSegment;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public final class ExplainServer implements AutoCloseable {
     /** Starts to listen, and returns the address. A port that is in use does not keep the operators from running. */
     public synchronized Optional<InetSocketAddress> listen(int port) {
         try {
-            HttpServer started = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+            HttpServer started = HttpServer.create(Loopback.ipv4(port), 0);
             started.createContext(PATH_PREFIX, this::respond);
             started.setExecutor(Thread::startVirtualThread);
             started.start();
