@@ -4,6 +4,7 @@ import io.davit.operator.runtime.monitoring.ResourceHealth.NotReady;
 import io.davit.operator.runtime.monitoring.ResourceHealth.State;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,16 +12,36 @@ import org.jspecify.annotations.Nullable;
  *
  * @param noticedAt when this process first saw it
  * @param earliestStart the resource's creation, or the end of a pause
+ * @param formerStart the start of the outage that this one continues after a brief recovery
  */
-record Outage(State state, String reason, NotReady notReady, Instant noticedAt, Instant earliestStart) {
+record Outage(
+        State state,
+        String reason,
+        NotReady notReady,
+        Instant noticedAt,
+        Instant earliestStart,
+        @Nullable Instant formerStart) {
 
     /** Begins an outage, or continues the previous one. */
     static Outage of(State state, String reason, NotReady notReady, @Nullable Outage previous, Instant now) {
         if (previous == null || !previous.notReady.createdAt().equals(notReady.createdAt())) {
-            return new Outage(state, reason, notReady, now, notReady.createdAt());
+            return new Outage(state, reason, notReady, now, notReady.createdAt(), null);
         }
         boolean resumed = previous.notReady.paused() && !notReady.paused();
-        return new Outage(state, reason, notReady, previous.noticedAt, resumed ? now : previous.earliestStart);
+        return new Outage(
+                state,
+                reason,
+                notReady,
+                previous.noticedAt,
+                resumed ? now : previous.earliestStart,
+                previous.formerStart);
+    }
+
+    /** Returns what a relapse continues; empty if the resource only waited for an ordinary change to take effect. */
+    Optional<Outage> interrupted() {
+        return isDeletion() || reason.equals("Progressing")
+                ? Optional.empty()
+                : Optional.of(new Outage(state, reason, notReady, noticedAt, earliestStart, start()));
     }
 
     boolean isDeletion() {
@@ -32,7 +53,7 @@ record Outage(State state, String reason, NotReady notReady, Instant noticedAt, 
         if (notReady.deletedAt() instanceof Instant deletedAt) {
             return deletedAt;
         }
-        Instant since = Objects.requireNonNullElse(notReady.since(), noticedAt);
+        Instant since = formerStart != null ? formerStart : Objects.requireNonNullElse(notReady.since(), noticedAt);
         return since.isBefore(earliestStart) ? earliestStart : since;
     }
 }

@@ -9,9 +9,12 @@ import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +28,12 @@ public final class ResourceMeters implements AutoCloseable {
     /** Reasons come from the author's code, which could make them up from user input. */
     private static final int MAX_SERIES = 50;
 
+    /** A crashing container without a probe is ready for a moment after each restart, which must not reset the age. */
+    private static final Duration MIN_RECOVERY = Duration.ofSeconds(30);
+
     private record Series(State state, String reason) {}
+
+    private record Recovery(Outage outage, Instant confirmedAt) {}
 
     private final String controller;
     private final OperatorClock clock;
@@ -36,6 +44,7 @@ public final class ResourceMeters implements AutoCloseable {
     private final Map<Series, AtomicInteger> counts = new HashMap<>();
     private final Map<Key, AtomicInteger> countByResource = new HashMap<>();
     private final Map<Key, Outage> outages = new HashMap<>();
+    private final Map<Key, Recovery> recoveries = new HashMap<>();
     private boolean closed;
 
     /** @param active whether this replica reconciles */
@@ -70,17 +79,24 @@ public final class ResourceMeters implements AutoCloseable {
         count.incrementAndGet();
         decrement(countByResource.put(resource, count));
         if (health.notReady() instanceof NotReady notReady) {
-            outages.put(
-                    resource, Outage.of(health.state(), health.reason(), notReady, outages.get(resource), clock.now()));
+            Outage previous = recoveries.remove(resource) instanceof Recovery recovery
+                            && clock.now().isBefore(recovery.confirmedAt())
+                    ? recovery.outage()
+                    : outages.get(resource);
+            outages.put(resource, Outage.of(health.state(), health.reason(), notReady, previous, clock.now()));
             refresh.request();
         } else {
-            outages.remove(resource);
+            Optional.ofNullable(outages.remove(resource))
+                    .flatMap(Outage::interrupted)
+                    .ifPresent(outage -> recoveries.put(
+                            resource, new Recovery(outage, clock.now().plus(MIN_RECOVERY))));
         }
     }
 
     public synchronized void forget(Key resource) {
         decrement(countByResource.remove(resource));
         outages.remove(resource);
+        recoveries.remove(resource);
     }
 
     @Override
@@ -97,7 +113,8 @@ public final class ResourceMeters implements AutoCloseable {
         boolean reconciles = active.getAsBoolean();
         synchronized (this) {
             oldest.publish(reconciles ? outages : Map.of(), clock.now());
-            return !outages.isEmpty();
+            recoveries.values().removeIf(recovery -> !clock.now().isBefore(recovery.confirmedAt()));
+            return !outages.isEmpty() || !recoveries.isEmpty();
         }
     }
 

@@ -152,6 +152,24 @@ class ResourceMetersTest {
     }
 
     @Test
+    void momentOfReadinessInACrashLoopDoesNotResetTheAge() {
+        List<Problem> crashing = List.of(new Problem(null, Severity.WAITING, "CrashLoopBackOff", "exits"));
+        for (String name : List.of("brief", "lasting")) {
+            meters.record(shop(name), crashing, false);
+        }
+        clock.advance(MINUTE);
+        meters.record(shop("lasting"), List.of(), false);
+        clock.advance(MINUTE);
+        meters.record(shop("brief"), List.of(), false);
+        for (String name : List.of("brief", "lasting")) {
+            meters.record(shop(name), WAITING, false);
+        }
+        clock.advance(MINUTE);
+
+        assertThat(series(NOT_READY)).isEqualTo(Map.of("brief", 180.0, "lasting", 60.0));
+    }
+
+    @Test
     void malformedTransitionTimeCountsFromNow() {
         Shop shop = notReadyFor("a", 0);
         shop.getStatus().conditions().getFirst().setLastTransitionTime("yesterday");

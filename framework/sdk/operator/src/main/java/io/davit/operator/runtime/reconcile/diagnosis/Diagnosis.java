@@ -17,6 +17,7 @@ import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.status.Readiness;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +93,7 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
                     faults.stream().mapToInt(PodFault::restarts).max().orElse(0),
                     notReadySince.get(),
                     scope.now());
-            membership.findStuckMembers(scope, stored).stream()
+            findStuckMembers(membership, scope, stored).stream()
                     .flatMap(member -> member.advise(evidence).stream())
                     .forEach(remedies::add);
         }
@@ -104,6 +105,15 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
                         faults.isEmpty() ? "Progressing" : faults.getFirst().reason(),
                         remedy))
                 .toList();
+    }
+
+    /** The procedure has made the same requests, and has reported it if they fail. */
+    private static List<StuckMember> findStuckMembers(Membership membership, StepScope scope, HasMetadata stored) {
+        try {
+            return membership.findStuckMembers(scope, stored);
+        } catch (KubernetesClientException e) {
+            return List.of();
+        }
     }
 
     /** Names the methods that keep up with the running system, as for a failover, if they cannot be called. */
