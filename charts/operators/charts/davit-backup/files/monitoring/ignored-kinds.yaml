@@ -1,2 +1,2 @@
-# A run may take hours, and one that has failed is kept as a record. The alerts in files/alerts cover both.
-[BackupRun]
+# A run or a restore may take hours, and one that has failed is kept as a record.
+[BackupRun, Restore]
