@@ -242,7 +242,9 @@ class ServiceTest {
                 .contains(
                         "davit_admission_policy_check_duration_seconds_count{enforcement_action=\"excepted\",policy=\"ingress-hosts\"} 1",
                         "davit_admission_policy_check_duration_seconds_bucket{enforcement_action=\"deny\",policy=\"ingress-hosts\",le=\"0.1\"}",
-                        "davit_admission_exception_end_timestamp_seconds{exception=\"moving\"}");
+                        "davit_admission_exception_end_timestamp_seconds{exception=\"moving\"}",
+                        "davit_operator_info{installation=",
+                        "davit_operator_clusters 0.0");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.davit.e2e.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

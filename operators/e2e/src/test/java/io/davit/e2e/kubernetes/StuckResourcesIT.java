@@ -155,7 +155,9 @@ class StuckResourcesIT {
         Path saved = Files.createDirectories(project.directory().resolve("src/test/resources/saved"))
                 .resolve(fault.page() + ".yaml");
 
-        String explanation = node.run(Checkout.DAVIT_COMMAND + command + " --save " + quote(saved));
+        Path output = temp.resolve(fault.page() + ".txt");
+        node.run("%s%s --save %s >%s".formatted(Checkout.DAVIT_COMMAND, command, quote(saved), quote(output)));
+        String explanation = Files.readString(output);
 
         assertThat(explanation.lines().findFirst().orElseThrow()).contains("WebPage shop/" + fault.page(), fault.cause);
         assertThat(explanation).contains("in Pod operators/web-pages-");
@@ -182,8 +184,8 @@ class StuckResourcesIT {
         assertThat(queries).hasSizeGreaterThan(15);
         for (String query : queries) {
             List<JsonNode> series = prometheus.query(query.replace("$__rate_interval", "5m"));
-            // This operator has no webhooks and no rollout.
-            if (!query.contains("webhook") && !query.contains("rollout")) {
+            // This operator has no webhooks.
+            if (!query.contains("webhook")) {
                 assertThat(series).as(query).isNotEmpty();
             }
         }
