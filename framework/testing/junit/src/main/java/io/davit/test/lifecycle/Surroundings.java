@@ -97,7 +97,7 @@ final class Surroundings {
             case Action.Revert() -> owner.revert();
             // What is dropped while the operator cannot repair it takes an administrator.
             case Action.Replace() -> hasTrouble() ? Optional.empty() : Optional.of(owner.replace());
-            case Action.Delete() -> Optional.of(delete());
+            case Action.Delete() -> hasOrphans() ? Optional.empty() : Optional.of(delete());
             case Action.Recreate() -> recreate();
             case Action.Restore(boolean withStatus) -> Optional.of(restore(withStatus));
             case Action.Stamp() -> annotate("another controller", "example.com/stamp", nextRequest());
@@ -138,6 +138,15 @@ final class Surroundings {
         installation.sandbox().clearInvariants();
         installation.resourceClient().delete();
         return "the owner deletes the resource";
+    }
+
+    /** Nothing proves that an object belongs to a restored resource until the operator has adopted it, so it would stay. */
+    private boolean hasOrphans() {
+        return state.all()
+                .anyMatch(object -> object.controllerId().isEmpty()
+                        && state.methodOf(object)
+                                .filter(scenario.plan()::hasOwnerReference)
+                                .isPresent());
     }
 
     void addInvariants() {

@@ -60,11 +60,11 @@ class PacedRolloutTest {
     private static final Tenants.Release GOOD = Tenants.Release.of("2", "app:2");
     private static final Tenants.Release BAD = Tenants.Release.of("bad", QuorumTests.BAD_IMAGE);
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
-    private static ReleasedCluster cluster;
+    private static final ReleasedCluster CLUSTER = new ReleasedCluster(STORE);
 
     private final String namespace = "test-" + UUID.randomUUID();
     private final NamespacedKubernetesClient client =
-            cluster.client.adapt(NamespacedKubernetesClient.class).inNamespace(namespace);
+            CLUSTER.client.adapt(NamespacedKubernetesClient.class).inNamespace(namespace);
     private final List<ConfigurableApplicationContext> replicas = new ArrayList<>();
     private final List<String> properties = new ArrayList<>(List.of(
             "davit.operator.namespaces=" + namespace,
@@ -78,15 +78,14 @@ class PacedRolloutTest {
             STORE.watch("/registry/deployments/" + namespace + "/", STORE.revision(), this::onWrite);
 
     @BeforeAll
-    static void start() {
-        cluster = new ReleasedCluster(STORE);
+    static void installCrd() {
         CrdGenerator.of(List.of(Tenants.class))
-                .forEach(crd -> cluster.client.resource(crd).create());
+                .forEach(crd -> CLUSTER.client.resource(crd).create());
     }
 
     @AfterAll
     static void stop() {
-        cluster.close();
+        CLUSTER.close();
         STORE.close();
     }
 
@@ -258,7 +257,7 @@ class PacedRolloutTest {
     void previewShowsTheOrder() {
         install("a", "b", "c");
         label("a", "last");
-        ApiClient api = new ApiClient(cluster.client, new KubernetesJson(), Duration.ofSeconds(30));
+        ApiClient api = new ApiClient(CLUSTER.client, new KubernetesJson(), Duration.ofSeconds(30));
 
         try (OperatorPreview preview = OperatorPreview.of(
                 OperatorPlan.of(Tenants.class),
@@ -293,7 +292,7 @@ class PacedRolloutTest {
     }
 
     private ConfigurableApplicationContext startReplica(Tenants.Release release) {
-        return cluster.start(
+        return CLUSTER.start(
                 beans -> {
                     beans.registerBean(Tenants.class, () -> new Tenants(release));
                     beans.registerBean(MeterRegistry.class, SimpleMeterRegistry::new);

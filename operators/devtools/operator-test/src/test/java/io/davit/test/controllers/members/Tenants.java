@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -93,7 +94,7 @@ record Tenants(Release release) {
 
     @Observed(every = "1s")
     String primary(Quorum quorum) {
-        return release.primary().get();
+        return Objects.requireNonNull(release.primary().get());
     }
 
     @Ready
