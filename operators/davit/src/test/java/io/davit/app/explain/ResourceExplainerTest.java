@@ -188,7 +188,7 @@ class ResourceExplainerTest {
                 .contains(
                         "more in namespace default: you lack the permission",
                         "--operator-namespace",
-                        "Incomplete: could not read ConfigMap default/hidden");
+                        "Incomplete: could not read Namespace default, ConfigMap default/hidden");
     }
 
     @Test
