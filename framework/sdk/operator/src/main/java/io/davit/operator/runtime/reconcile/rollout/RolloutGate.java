@@ -125,9 +125,14 @@ final class RolloutGate implements UpdateGate {
                 && !(desired.object() instanceof ConfigMap || desired.object() instanceof Secret)) {
             return true;
         }
+        return isUntouchedByRelease(name) && changesSinceReady().concern(plan, step);
+    }
+
+    /** A new object may be missing from the last pass only because its method could not be called yet. */
+    private boolean isUntouchedByRelease(String name) {
         return last != null
                 && Objects.equals(last.digests().get(name), recorded.get(name))
-                && changesSinceReady().concern(plan, step);
+                && (recorded.containsKey(name) || (last.hasBeenReady() && state.phase() == Phase.SETTLED));
     }
 
     private void decide() {
