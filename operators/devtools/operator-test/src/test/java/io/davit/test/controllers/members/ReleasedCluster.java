@@ -68,13 +68,23 @@ final class ReleasedCluster implements AutoCloseable {
 
     /** Starts a process of an application with these operators. */
     ConfigurableApplicationContext start(Consumer<GenericApplicationContext> operators, String... properties) {
+        return start(config(), operators, properties);
+    }
+
+    /** Starts a process that has only the permissions of a user. */
+    ConfigurableApplicationContext startAs(String user, Consumer<GenericApplicationContext> operators) {
+        return start(new ConfigBuilder(config()).withImpersonateUsername(user).build(), operators);
+    }
+
+    private static ConfigurableApplicationContext start(
+            Config config, Consumer<GenericApplicationContext> operators, String... properties) {
         return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .bannerMode(Banner.Mode.OFF)
                 .properties(properties)
                 .initializers(context -> {
                     GenericApplicationContext beans = (GenericApplicationContext) context;
-                    beans.registerBean(Config.class, this::config);
+                    beans.registerBean(Config.class, () -> config);
                     operators.accept(beans);
                 })
                 .run();
