@@ -94,6 +94,7 @@ record ApplicationOperators(
         return permissions == null
                 ? List.of()
                 : permissions.unusedPermissions().stream()
+                        .filter(permission -> !permission.isOnlyForRuntime())
                         .map(permission -> PermissionReport.describe(permission) + " ("
                                 + String.join("; ", permission.reasons()) + ")")
                         .toList();

@@ -133,7 +133,8 @@ public interface TestCluster {
 
     /**
      * Returns the permissions that the operators have not used so far, such as {@code delete secrets (Schemas.login)}.
-     * If the list is empty after all tests of a class, the chart grants no more than is needed.
+     * If the list is empty after all tests of a class, the chart grants no more than is needed. It omits those with
+     * which Davit itself explains problems and paces rollouts.
      */
     default List<String> unusedPermissions() {
         return unusedRights();

@@ -21,6 +21,10 @@ final class OperatorPermissions {
 
     private static final String[] WATCH_VERBS = {"list", "watch"};
 
+    private static final String FOR_ROLLOUTS = ", paced rollouts";
+    private static final String FOR_POD_CAUSES = ", why pods are not ready";
+    private static final String FOR_EVICTION_CAUSES = ", rejected evictions";
+
     private final OperatorPlan plan;
     private final List<Permission> permissions = new ArrayList<>();
 
@@ -40,6 +44,10 @@ final class OperatorPermissions {
         return permissions.permissions.stream();
     }
 
+    static boolean isRuntimeReason(String reason) {
+        return Stream.of(FOR_ROLLOUTS, FOR_POD_CAUSES, FOR_EVICTION_CAUSES).anyMatch(reason::endsWith);
+    }
+
     private void addPrimaryResourceRules() {
         Class<?> resource = plan.resource();
         add(Permission.forKind(resource, "", operatorName(), WATCH_VERBS));
@@ -53,7 +61,7 @@ final class OperatorPermissions {
             add(Permission.forKind(resource, "", operatorName() + ", selector", "patch"));
         }
         if (plan.canBePaced()) {
-            add(Permission.forKind(resource, "", operatorName() + ", paced rollouts", "patch"));
+            add(Permission.forKind(resource, "", operatorName() + FOR_ROLLOUTS, "patch"));
         }
         if (!plan.formerFieldManagers().isEmpty() || !plan.formerFinalizers().isEmpty()) {
             add(Permission.forKind(resource, "", operatorName() + ", migration", "patch"));
@@ -91,7 +99,7 @@ final class OperatorPermissions {
     private void addDesiredObjectRules(Step step) {
         Desired desired = step.desiredAnnotation();
         if (step.returnsWorkload() && desired.awaited() && !step.kinds().equals(List.of(CronJob.class))) {
-            String reason = qualifiedStepName(step) + ", why pods are not ready";
+            String reason = qualifiedStepName(step) + FOR_POD_CAUSES;
             add(Permission.forKind(Pod.class, "", reason, "list"), desired.anyNamespace());
             add(Permission.forKind(Event.class, "", reason, "list"), desired.anyNamespace());
         }
@@ -118,7 +126,7 @@ final class OperatorPermissions {
             return;
         }
         add(Permission.forKind(Pod.class, "/eviction", reason, "create"));
-        add(Permission.forKind(PodDisruptionBudget.class, "", reason + ", rejected evictions", "list"));
+        add(Permission.forKind(PodDisruptionBudget.class, "", reason + FOR_EVICTION_CAUSES, "list"));
         boolean ofStatefulSet = plan.guardsPodsOf(plan.step(guard.memberSource()));
         if (ofStatefulSet) {
             add(Permission.forKind(Pod.class, "", reason, "list", "watch", "delete"));

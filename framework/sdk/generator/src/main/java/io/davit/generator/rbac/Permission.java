@@ -59,6 +59,11 @@ public record Permission(
         return reasons.stream().allMatch(DeclaredPermissions::isRbacRuleReason);
     }
 
+    /** Returns whether only the runtime needs the rule, to diagnose problems or to pace rollouts, which tests rarely do. */
+    public boolean isOnlyForRuntime() {
+        return reasons.stream().allMatch(OperatorPermissions::isRuntimeReason);
+    }
+
     /** Returns a copy with another scope. */
     public Permission withScope(PermissionScope newScope) {
         return new Permission(newScope, group, resource, names, verbs, reasons);
