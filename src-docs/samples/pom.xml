@@ -106,6 +106,23 @@
   </build>
 
   <profiles>
+    <!-- Bounds each exploration of faults, as CI does for every change. -->
+    <profile>
+      <id>bounded-explorations</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <davit.faults.time>30s</davit.faults.time>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>k3s</id>
       <activation>

@@ -70,6 +70,7 @@ class LifecyclesTest {
     }
 
     @Test
+    @Tag("e2e")
     void shrinksAFailureAndReproducesItFromItsSeed(Lifecycles lifecycles, @Autowired Vault vault) {
         lifecycles
                 .specs(sample("a", "1"), sample("a", "2"))
