@@ -35,7 +35,7 @@ public interface RolloutPass extends UpdateGate {
         return Report.EMPTY;
     }
 
-    /** Returns the condition that tells of a pending update, once the pass has finished. */
+    /** Returns the condition that reports a pending update, once the pass has finished. */
     default Optional<Condition> condition() {
         return Optional.empty();
     }
