@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -152,13 +153,14 @@ func (r reconciler) updateStatus(ctx context.Context, page *WebPage, server *app
 	return r.Status().Patch(ctx, page, client.MergeFrom(before))
 }
 
-func run() error {
-	ctrl.SetLogger(zap.New())
+func init() {
 	version := schema.GroupVersion{Group: "example.com", Version: "v1"}
 	scheme.Scheme.AddKnownTypes(version, &WebPage{}, &WebPageList{})
 	metav1.AddToGroupVersion(scheme.Scheme, version)
+}
 
-	config := ctrl.GetConfigOrDie()
+func run(ctx context.Context, config *rest.Config) error {
+	ctrl.SetLogger(zap.New())
 	config.QPS = -1
 	ours := cache.ByObject{Label: labels.SelectorFromSet(labels.Set{partLabel: ""})}
 	manager, err := ctrl.NewManager(config, ctrl.Options{
@@ -185,11 +187,11 @@ func run() error {
 	if err != nil {
 		return err
 	}
-	return manager.Start(ctrl.SetupSignalHandler())
+	return manager.Start(ctx)
 }
 
 func main() {
-	if err := run(); err != nil {
+	if err := run(ctrl.SetupSignalHandler(), ctrl.GetConfigOrDie()); err != nil {
 		log.Fatal(err)
 	}
 }

@@ -7,7 +7,7 @@ import argparse
 import signal
 import sys
 
-from . import builds, classlist, comparison, soak
+from . import builds, classlist, comparison, cycle, soak
 from .servers import SERVERS
 
 PEERS = ["go", "josdk", "josdk-tuned", "libraries", "baseline"]
@@ -19,6 +19,7 @@ def main() -> None:
     parser.add_argument("--peers", nargs="*", choices=PEERS, default=PEERS, help="the programs to compare with (default: all)")
     parser.add_argument("--server", choices=SERVERS, default="kube-apiserver", help="the API server (default: kube-apiserver)")
     parser.add_argument("--java-options", default="", help="additional JVM flags, such as --java-options=-XX:TieredStopAtLevel=4")
+    parser.add_argument("--edit-test", type=int, metavar="RUNS", help="compare the time from an edit to the end of a test instead")
     parser.add_argument("--soak", type=float, metavar="MINUTES", help="compare nothing, and check for leaks while kube-apiserver restarts")
     parser.add_argument("--update-class-list", action="store_true", help="measure nothing, and regenerate the class list for training runs")
     arguments = parser.parse_args()
@@ -29,6 +30,8 @@ def main() -> None:
         program = builds.build_davit(classlist.JAVA_OPTIONS, aot_cache=False)
         with comparison.new_cluster("davit", arguments.server) as cluster:
             classlist.update(cluster, program)
+    elif arguments.edit_test:
+        cycle.compare(arguments.edit_test)
     elif arguments.soak:
         soak.run(builds.build_davit(arguments.java_options.split(), aot_cache=True, overlay="soak"), arguments.soak)
     else:

@@ -96,7 +96,7 @@ def _build_peers(java: str) -> Path:
     project = WORK / "peers"
     shutil.rmtree(project, ignore_errors=True)
     shutil.copytree(TEST_SOURCES / "projects" / "benchmark-peers", project)
-    run(CHECKOUT / "mvnw", "-q", "-f", project / "pom.xml", "package", cwd=project)
+    run(CHECKOUT / "mvnw", "-q", "-f", project / "pom.xml", "package", "-Dmaven.test.skip", cwd=project)
     run(java, "-Djarmode=tools", "-jar", "target/peer-1.jar", "extract", "--destination", "extracted", cwd=project)
     return project / "extracted/peer-1.jar"
 
