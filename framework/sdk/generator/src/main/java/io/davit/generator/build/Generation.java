@@ -223,6 +223,7 @@ public final class Generation {
             warnings.accept("the chart's probes use the default paths: " + e.getMessage());
         }
         ChartDirectory.overlayProjectFiles(chart, settings.chartFiles());
+        AggregatedRoleWarnings.find(chart).forEach(warnings);
         return Optional.of(chart);
     }
 

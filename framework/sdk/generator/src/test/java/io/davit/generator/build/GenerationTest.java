@@ -101,6 +101,20 @@ class GenerationTest {
     }
 
     @Test
+    void warnsAboutAnAggregatedRoleForARemovedCrd() throws IOException {
+        writeProjectFile(
+                "additions/files/rbac/aggregated.yaml",
+                "view: [webpages.example.com, blogs.example.com]\r\nedit:\r\n- blogs.example.com\r\nadmin:\r\n");
+
+        generate();
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .startsWith("files/rbac/aggregated.yaml grants access to blogs.example.com, which is not a CRD");
+    }
+
+    @Test
     void writesCrdsAndAChart() throws IOException {
         assertThat(generate()).isEmpty();
 
