@@ -30,8 +30,10 @@ final class EmbeddedCluster extends SharedCluster {
     private final PausableClock realTime = new PausableClock();
     private final OperatorClock clock = new OperatorClock(realTime);
     private final Map<String, ServiceAccountRequestLog> requestLogsByUser = new ConcurrentHashMap<>();
+    private final ServiceAccountTokens tokens = new ServiceAccountTokens();
     private final RunningDavit davit;
     private final List<TestControllers> testControllers;
+    private final BackgroundStart<List<TestControllers.Running>> firstControllers;
     private volatile List<TestControllers.Running> controllers = List.of();
 
     EmbeddedCluster(TestSettings settings) {
@@ -43,13 +45,27 @@ final class EmbeddedCluster extends SharedCluster {
                 clock,
                 !testControllers.isEmpty(),
                 options -> options.withAuthorizer(delegate -> new RecordingAuthorizer(delegate, requestLogsByUser))
+                        .withAuthenticators(List.of(tokens))
                         .withAdmissionPlugins(EXTRA_ADMISSION_PLUGINS, List.of()));
-        startControllers();
+        firstControllers = new BackgroundStart<>("test-controllers", () -> {
+            startControllers();
+            return controllers;
+        });
         if (testControllers.isEmpty()) {
             LOG.warn(
                     "No controllers are on the class path, so dependents and the contents of deleted namespaces are not garbage collected."
                             + " Add the dependency io.davit:davit-operator-test to get them.");
         }
+    }
+
+    @Override
+    void awaitControllers() {
+        firstControllers.await();
+    }
+
+    @Override
+    String issueToken(String namespace, String serviceAccount) {
+        return tokens.issue(namespace, serviceAccount);
     }
 
     @Override
@@ -151,6 +167,7 @@ final class EmbeddedCluster extends SharedCluster {
 
     @Override
     public void close() {
+        firstControllers.awaitQuietly();
         stopControllers();
         davit.close();
     }

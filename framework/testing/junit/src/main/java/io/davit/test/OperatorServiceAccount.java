@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
-import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
@@ -40,9 +39,6 @@ final class OperatorServiceAccount implements DisposableBean {
     private static final String UNRESTRICTED_ROLE = "cluster-admin";
 
     private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
-
-    /** The requested token lifetime, which is long because tests advance the clock. Clusters may grant less. */
-    private static final Duration TOKEN_TTL = Duration.ofDays(36_500);
 
     private static final Duration RBAC_PROPAGATION_TIMEOUT = Duration.ofSeconds(30);
     private static final int POLL_INTERVAL_MILLIS = 20;
@@ -79,12 +75,12 @@ final class OperatorServiceAccount implements DisposableBean {
     /**
      * Creates the account and its cluster-wide permissions.
      *
-     * @param adminConfig an administrator's client configuration
      * @return the account's client configuration, or the administrator's if the operators need no permissions and so
      *     have no chart
      */
-    Config createAndGetConfig(Config adminConfig) {
-        Config config = new ConfigBuilder(adminConfig).withNamespace(name).build();
+    Config createAndGetConfig(SharedCluster cluster) {
+        Config config =
+                new ConfigBuilder(cluster.adminConfig()).withNamespace(name).build();
         if (permissions.isEmpty()) {
             return config;
         }
@@ -101,21 +97,7 @@ final class OperatorServiceAccount implements DisposableBean {
             create(clusterRole(role, PermissionScope.CLUSTER));
             create(clusterRoleBinding(role, role));
         }
-        return withTokenOnly(requestToken(), config);
-    }
-
-    private String requestToken() {
-        return adminClient
-                .serviceAccounts()
-                .inNamespace(SERVICE_ACCOUNT_NAMESPACE)
-                .withName(name)
-                .tokenRequest(new TokenRequestBuilder()
-                        .withNewSpec()
-                        .withExpirationSeconds(TOKEN_TTL.toSeconds())
-                        .endSpec()
-                        .build())
-                .getStatus()
-                .getToken();
+        return withTokenOnly(cluster.issueToken(SERVICE_ACCOUNT_NAMESPACE, name), config);
     }
 
     /**

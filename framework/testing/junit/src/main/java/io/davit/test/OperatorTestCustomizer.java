@@ -34,7 +34,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
 
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
-        SharedCluster cluster = SharedCluster.get();
+        // Only beans wait for the cluster, so it starts while Spring reads the application's configuration.
+        SharedCluster.startInBackground();
         PreparedProcess process = PreparedProcess.current();
         String namespace = TestNamespace.nameFor(testClass);
         Map<String, Object> properties = new ConcurrentHashMap<>(Map.of(
@@ -60,11 +61,12 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
         RootBeanDefinition clusterConfig = new RootBeanDefinition(
                 Config.class,
                 () -> process == null
-                        ? context.getBean(OperatorServiceAccount.class).createAndGetConfig(cluster.adminConfig())
+                        ? context.getBean(OperatorServiceAccount.class).createAndGetConfig(SharedCluster.get())
                         : process.awaitEnvironment().orElseThrow().config());
         clusterConfig.setPrimary(true);
         beans.registerBeanDefinition("davitTestConfig", clusterConfig);
-        RootBeanDefinition clock = new RootBeanDefinition(OperatorClock.class, cluster::clock);
+        RootBeanDefinition clock = new RootBeanDefinition(
+                OperatorClock.class, () -> SharedCluster.get().clock());
         clock.setFallback(true);
         beans.registerBeanDefinition("davitTestClock", clock);
         if (process != null) {
@@ -75,15 +77,16 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                     .ifPresent(environment -> properties.put(NAMESPACES_PROPERTY, environment.namespace())));
             return;
         }
-        TestWebhooks webhooks = new TestWebhooks(cluster, namespace, properties);
+        TestWebhooks webhooks = new TestWebhooks(TestSettings.load(), namespace, properties);
         webhooks.configure();
         context.addBeanFactoryPostProcessor(webhooks);
         beans.registerBeanDefinition(
                 "davitTestApplication", new RootBeanDefinition(MergedContextConfiguration.class, () -> configuration));
-        registerPermissions(cluster, namespace, context.getBeanFactory(), beans);
+        registerPermissions(namespace, context.getBeanFactory(), beans);
         beans.registerBeanDefinition(
                 "davitTestRun",
-                new RootBeanDefinition(TestRun.class, () -> createTestRun(cluster, context.getBeanFactory())));
+                new RootBeanDefinition(
+                        TestRun.class, () -> createTestRun(SharedCluster.get(), context.getBeanFactory())));
         beans.registerBeanDefinition(
                 "davitTestNamespace",
                 new RootBeanDefinition(
@@ -95,7 +98,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                                 context.getBean(OperatorServiceAccount.class))));
         RootBeanDefinition client = new RootBeanDefinition(
                 AdministratorClient.class,
-                () -> AdministratorClient.of(cluster.adminConfig(), namespace, context.getBean(KubernetesJson.class)));
+                () -> AdministratorClient.of(
+                        SharedCluster.get().adminConfig(), namespace, context.getBean(KubernetesJson.class)));
         client.setLazyInit(true);
         beans.registerBeanDefinition("davitTestClient", client);
         beans.registerBeanDefinition(
@@ -113,30 +117,27 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
 
     /** Registers the operators' service account and the recorder of its requests. */
     private void registerPermissions(
-            SharedCluster cluster,
-            String namespace,
-            ConfigurableListableBeanFactory application,
-            BeanDefinitionRegistry beans) {
+            String namespace, ConfigurableListableBeanFactory application, BeanDefinitionRegistry beans) {
         beans.registerBeanDefinition(
                 "davitTestRights",
                 new RootBeanDefinition(
                         TestedPermissions.class,
-                        () -> cluster.permissionReport().startTestClass(application, namespace)));
+                        () -> SharedCluster.get().permissionReport().startTestClass(application, namespace)));
         beans.registerBeanDefinition(
                 "davitTestObserver",
                 new RootBeanDefinition(
                         Interceptor.class,
                         () -> createRequestInterceptor(
-                                cluster, namespace, application.getBean(TestedPermissions.class))));
+                                SharedCluster.get(), namespace, application.getBean(TestedPermissions.class))));
         beans.registerBeanDefinition(
                 "davitTestAccount",
                 new RootBeanDefinition(
                         OperatorServiceAccount.class,
                         () -> new OperatorServiceAccount(
-                                cluster.client(),
+                                SharedCluster.get().client(),
                                 namespace,
                                 application.getBean(TestedPermissions.class).serviceAccountPermissions(),
-                                cluster.permissionReport().isRecording())));
+                                SharedCluster.get().permissionReport().isRecording())));
     }
 
     private Interceptor createRequestInterceptor(

@@ -5,6 +5,7 @@ import io.davit.operator.kotlin.KotlinClasses;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -21,7 +22,10 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedCluster.class);
 
-    private static @Nullable SharedCluster instance;
+    /** The requested token lifetime, which is long because tests advance the clock. Clusters may grant less. */
+    private static final Duration TOKEN_TTL = Duration.ofDays(36_500);
+
+    private static @Nullable BackgroundStart<SharedCluster> instance;
 
     private final TestSettings settings;
     private final TestCrds crds = new TestCrds();
@@ -32,13 +36,18 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
         this.settings = settings;
     }
 
-    static synchronized SharedCluster get() {
-        SharedCluster existing = instance;
-        if (existing == null) {
-            existing = start(TestSettings.load());
-            instance = existing;
+    /** Returns the cluster once its API server is running. */
+    static SharedCluster get() {
+        return startInBackground().await();
+    }
+
+    /** Starts the cluster unless that has been done. If the start fails, it fails for all tests. */
+    static synchronized BackgroundStart<SharedCluster> startInBackground() {
+        if (instance == null) {
+            TestSettings settings = TestSettings.load();
+            instance = new BackgroundStart<>("test-cluster", () -> start(settings));
         }
-        return existing;
+        return instance;
     }
 
     private static SharedCluster start(TestSettings settings) {
@@ -73,13 +82,30 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
 
     /** Ends the cluster if one was started. */
     static synchronized void stop() {
-        SharedCluster existing = instance;
+        BackgroundStart<SharedCluster> started = instance;
         instance = null;
-        if (existing != null) {
-            existing.permissionReport.finish();
-            existing.close();
-            existing.client().close();
+        if (started != null && started.awaitQuietly().orElse(null) instanceof SharedCluster cluster) {
+            cluster.permissionReport.finish();
+            cluster.close();
+            cluster.client().close();
         }
+    }
+
+    /** Waits until the cluster's own controllers have started. */
+    void awaitControllers() {}
+
+    /** Returns a bearer token for an existing service account. */
+    String issueToken(String namespace, String serviceAccount) {
+        return client().serviceAccounts()
+                .inNamespace(namespace)
+                .withName(serviceAccount)
+                .tokenRequest(new TokenRequestBuilder()
+                        .withNewSpec()
+                        .withExpirationSeconds(TOKEN_TTL.toSeconds())
+                        .endSpec()
+                        .build())
+                .getStatus()
+                .getToken();
     }
 
     /** Records every request of a user. Returns false if the cluster cannot, so that clients have to observe them. */

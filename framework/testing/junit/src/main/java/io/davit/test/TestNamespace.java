@@ -73,6 +73,7 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
         create(name, client);
         exists = true;
         serviceAccount.grantInNamespace();
+        SharedCluster.get().awaitControllers();
     }
 
     static void create(String name, KubernetesClient client) {

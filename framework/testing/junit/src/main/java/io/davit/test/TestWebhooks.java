@@ -17,7 +17,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * @param configurationName of the webhook configurations
  * @param properties override the application's
  */
-record TestWebhooks(SharedCluster cluster, String configurationName, Map<String, Object> properties)
+record TestWebhooks(TestSettings settings, String configurationName, Map<String, Object> properties)
         implements BeanFactoryPostProcessor {
 
     static final String ENABLED_PROPERTY = "davit.webhook.enabled";
@@ -29,7 +29,7 @@ record TestWebhooks(SharedCluster cluster, String configurationName, Map<String,
 
     /** Call before the application's auto-configurations are evaluated. */
     void configure() {
-        WebhookAddress address = cluster.settings().webhookAddress();
+        WebhookAddress address = settings.webhookAddress();
         properties.put(ENABLED_PROPERTY, address != null);
         if (address == null) {
             return;
@@ -40,13 +40,13 @@ record TestWebhooks(SharedCluster cluster, String configurationName, Map<String,
             properties.put("davit.webhook.port", address.port());
         }
         properties.put(
-                "davit.webhook.start-timeout", Collections.min(List.of(cluster.timeout(), REGISTRATION_TIMEOUT)));
+                "davit.webhook.start-timeout", Collections.min(List.of(settings.timeout(), REGISTRATION_TIMEOUT)));
     }
 
     /** Skips CRDs that the tests did not install, because a conversion webhook applies to the whole cluster. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        if (!(cluster instanceof ExistingCluster) || cluster.settings().webhookAddress() == null) {
+        if (settings.kubeconfig() == null || settings.webhookAddress() == null) {
             return;
         }
         List<String> converted = OperatorKinds.of(beans).convertedKinds().stream()
@@ -54,7 +54,7 @@ record TestWebhooks(SharedCluster cluster, String configurationName, Map<String,
                 .distinct()
                 .toList();
         List<String> preexisting = converted.stream()
-                .filter(crd -> TestCrds.isPreexisting(crd, cluster.client()))
+                .filter(crd -> TestCrds.isPreexisting(crd, SharedCluster.get().client()))
                 .toList();
         if (preexisting.isEmpty()) {
             return;
