@@ -32,7 +32,7 @@
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-hpa</artifactId>
-      <!-- The HPA controller does not need these. Tests would install the CRDs, and Spring Boot would switch to that HTTP client. -->
+      <!-- The HPA controller does not need these. Tests would install the CRDs, Spring Boot would switch to that HTTP client, and Jedis brings a second org.json. -->
       <exclusions>
         <exclusion>
           <groupId>io.davit</groupId>
@@ -45,6 +45,10 @@
         <exclusion>
           <groupId>com.fasterxml.jackson.dataformat</groupId>
           <artifactId>jackson-dataformat-csv</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>redis.clients</groupId>
+          <artifactId>jedis</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

@@ -82,8 +82,8 @@ davit {
 
 tasks.test {
     useJUnitPlatform()
-    // Tests end before the optimizing JIT compiler pays off.
-    jvmArgs("-XX:TieredStopAtLevel=1")
+    // Tests end before the optimizing JIT compiler pays off. The embedded API server loads native libraries.
+    jvmArgs("-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=128m", "--enable-native-access=ALL-UNNAMED")
 }
 
 // The Dockerfile expects a single jar.
