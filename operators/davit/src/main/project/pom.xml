@@ -15,8 +15,10 @@
   <properties>
     <java.version>@maven.compiler.release@</java.version>
     <davit.version>@project.version@</davit.version>
-    <!-- Tests end before the optimizing JIT compiler pays off. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <!-- Tests end before the optimizing JIT compiler pays off. The embedded API server loads native libraries. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m --enable-native-access=ALL-UNNAMED</argLine>
+    <!-- The second test run creates a CDS archive of the dependencies in target, with which later runs start faster. -->
+    <davit.archiveTestDependencies>true</davit.archiveTestDependencies>
   </properties>
 #if bundled
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from . import builds
 from .commands import CHECKOUT, TEST_SOURCES, run
+from .process import TIMEOUT_SECONDS
 
 IMAGE = re.compile(r"nginx:[\d.]+")
 
@@ -36,6 +37,7 @@ def compare(runs: int) -> None:
             print(f"{name}: {elapsed:.1f} s", file=sys.stderr, flush=True)
             if turn >= 0:
                 seconds[name].append(elapsed)
+            _await_archive(project)
     print(f"{'edit and test, s':20} {'min':>7} {'median':>7} {'max':>7} {'davit/this':>11}")
     for name, samples in seconds.items():
         median = statistics.median(samples)
@@ -49,6 +51,15 @@ def _edit_and_test(project: Project) -> float:
     started = time.monotonic()
     run(*project.command, cwd=project.directory, env={**os.environ, **project.environment})
     return time.monotonic() - started
+
+
+def _await_archive(project: Project) -> None:
+    """Davit's second run leaves a process that creates a CDS archive, which must not slow down the next project."""
+    for log in project.directory.glob("target/davit/test-jvm/*/create-archive.log"):
+        while not log.with_name("classes.jsa").exists():
+            if log.with_name("failed").exists() or time.time() > log.stat().st_mtime + TIMEOUT_SECONDS:
+                sys.exit(f"the CDS archive was not created; see {log}")
+            time.sleep(1)
 
 
 def _davit_project() -> Project:

@@ -21,12 +21,15 @@ import org.codehaus.plexus.util.xml.pull.XmlPullParserException;
  */
 public final class BuildDefaults extends AbstractMavenLifecycleParticipant {
 
+    /** Binds {@link ArchiveTestDependenciesMojo} if true. */
+    private static final String ARCHIVE_PROPERTY = "davit.archiveTestDependencies";
+
     @Override
     public void afterProjectsRead(MavenSession session) {
-        session.getProjects().forEach(project -> applyTo(project, session.getGoals()));
+        session.getProjects().forEach(project -> applyTo(project, session));
     }
 
-    private static void applyTo(MavenProject project, List<String> goals) {
+    private static void applyTo(MavenProject project, MavenSession session) {
         Plugin davit = project.getPlugin("io.davit:davit-maven-plugin");
         if (davit == null || !davit.isExtensions()) {
             return;
@@ -37,7 +40,14 @@ public final class BuildDefaults extends AbstractMavenLifecycleParticipant {
             mergeConfiguration(davit, generate);
             davit.addExecution(generate);
         }
-        AotClassPath.excludeDevelopmentServer(project, goals);
+        String archivesByDefault = project.getProperties().getProperty(ARCHIVE_PROPERTY);
+        if (Boolean.parseBoolean(session.getUserProperties().getProperty(ARCHIVE_PROPERTY, archivesByDefault))) {
+            PluginExecution archive = new PluginExecution();
+            archive.setId("default-" + ArchiveTestDependenciesMojo.GOAL);
+            archive.addGoal(ArchiveTestDependenciesMojo.GOAL);
+            davit.addExecution(archive);
+        }
+        AotClassPath.excludeDevelopmentServer(project, session.getGoals());
         if (new File(project.getBasedir(), "src/main/image/jvm.options").isFile()) {
             loadImagePlugins().forEach(defaults -> addPlugin(defaults, project));
         }
