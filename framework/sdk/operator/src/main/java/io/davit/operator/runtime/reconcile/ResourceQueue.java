@@ -99,8 +99,11 @@ public final class ResourceQueue {
             return;
         }
         try {
+            Set<Key> cached = Set.copyOf(resources.keys()); // saves decoding each resource
             unwatched.forEachKey(key -> {
-                if (shared.shards().isActive(key) && resources.get(key).isEmpty()) {
+                if (shared.shards().isActive(key)
+                        && !cached.contains(key)
+                        && resources.get(key).isEmpty()) {
                     loop.addToBacklog(key);
                 }
             });
