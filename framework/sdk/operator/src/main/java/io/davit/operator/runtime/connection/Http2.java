@@ -104,7 +104,7 @@ final class Http2 extends VertxHttpClientFactory {
         }
     }
 
-    /** Gives every connection a heartbeat. */
+    /** Gives every connection a heartbeat and the fastest cipher suite. */
     private static final class HeartbeatSslContext extends DelegatingSslContext {
 
         private final Duration idleTimeout;
@@ -116,11 +116,12 @@ final class Http2 extends VertxHttpClientFactory {
 
         @Override
         protected void initEngine(SSLEngine engine) {
-            // Nothing to configure.
+            CipherSuites.preferFastest(engine);
         }
 
         @Override
         protected void initHandler(SslHandler handler) {
+            initEngine(handler.engine());
             Heartbeat.startAfterHandshake(handler, idleTimeout);
         }
     }
