@@ -2,6 +2,7 @@ package io.davit.operator.runtime.monitoring;
 
 import io.davit.operator.runtime.monitoring.ResourceHealth.NotReady;
 import io.davit.operator.runtime.monitoring.ResourceHealth.State;
+import io.davit.operator.runtime.status.Problem;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,7 +40,7 @@ record Outage(
 
     /** Returns what a relapse continues; empty if the resource only waited for an ordinary change to take effect. */
     Optional<Outage> interrupted() {
-        return isDeletion() || reason.equals("Progressing")
+        return isDeletion() || reason.equals(Problem.PROGRESSING)
                 ? Optional.empty()
                 : Optional.of(new Outage(state, reason, notReady, noticedAt, earliestStart, start()));
     }

@@ -31,10 +31,10 @@ record TaskShutdown(
     private static final Logger LOG = LoggerFactory.getLogger(TaskShutdown.class);
     private static final int MAX_ATTEMPTS = 3;
     private static final Problem STOPPED =
-            new Problem(null, Problem.Severity.WAITING, "Progressing", "waits for the operator to restart");
+            new Problem(null, Problem.Severity.WAITING, Problem.PROGRESSING, "waits for the operator to restart");
 
     private static final Problem UNSERVED = new Problem(
-            null, Problem.Severity.WAITING, "Progressing", "waits until an operator serves its namespace again");
+            null, Problem.Severity.WAITING, Problem.PROGRESSING, "waits until an operator serves its namespace again");
 
     void storeOutcomes() {
         for (Map.Entry<Key, ResourceState> each : states.entries()) {

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Problem(@Nullable String method, Severity severity, String reason, String message) {
 
+    /** The reason while an ordinary change takes effect. */
+    public static final String PROGRESSING = "Progressing";
+
     /** Normalizes the reason and redacts credentials from the message. */
     public Problem {
         reason = ResourceConditions.normalizeReason(reason);

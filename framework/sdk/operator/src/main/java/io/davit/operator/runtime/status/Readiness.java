@@ -71,7 +71,8 @@ public final class Readiness {
             return failureMessage(object)
                     .map(cause -> new Problem(
                             method, Severity.STALLED, Kind.of(object).name() + "Failed", subject + cause))
-                    .orElseGet(() -> new Problem(method, Severity.WAITING, "Progressing", subject + notReadyReason));
+                    .orElseGet(
+                            () -> new Problem(method, Severity.WAITING, Problem.PROGRESSING, subject + notReadyReason));
         });
     }
 

@@ -62,7 +62,7 @@ public final class SharedReadiness {
             return Optional.of(new Problem(
                     operator,
                     Problem.Severity.WAITING,
-                    "Progressing",
+                    Problem.PROGRESSING,
                     "has not observed the latest generation; if it was uninstalled, run 'davit state forget TYPE/NAME --operator %s --all'"
                             .formatted(operator)));
         }

@@ -102,7 +102,9 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
                 .map(remedy -> new Problem(
                         null,
                         Severity.WAITING,
-                        faults.isEmpty() ? "Progressing" : faults.getFirst().reason(),
+                        faults.isEmpty()
+                                ? Problem.PROGRESSING
+                                : faults.getFirst().reason(),
                         remedy))
                 .toList();
     }
@@ -150,7 +152,7 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
                 ? Optional.of(new Problem(
                         null,
                         Severity.WAITING,
-                        "Progressing",
+                        Problem.PROGRESSING,
                         "the operator may not list %s, so it cannot tell why %s is not ready; run davit explain"
                                 .formatted(resource, Kind.describe(cause.object()))))
                 : Optional.empty();

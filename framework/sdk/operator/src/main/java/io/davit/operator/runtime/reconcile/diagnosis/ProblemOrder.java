@@ -18,7 +18,7 @@ final class ProblemOrder {
     static List<Problem> sort(List<Problem> causes, List<Problem> others) {
         boolean failed = others.stream().anyMatch(problem -> problem.severity() != Severity.WAITING);
         List<Problem> sorted = new ArrayList<>(others);
-        sorted.sort(Comparator.comparing(problem -> failed && problem.reason().equals("Progressing")));
+        sorted.sort(Comparator.comparing(problem -> failed && problem.reason().equals(Problem.PROGRESSING)));
         int stalls = (int) sorted.stream()
                 .takeWhile(problem -> problem.severity() == Severity.STALLED)
                 .count();

@@ -125,7 +125,10 @@ public final class Membership {
     public Optional<Problem> findDisruption(Step task, HasMetadata owner) {
         return plan.has(Role.GUARD) && rosters.read(owner).isDisrupted()
                 ? Optional.of(new Problem(
-                        task.name(), Severity.WAITING, "Progressing", "waits for the disruption of a member to end"))
+                        task.name(),
+                        Severity.WAITING,
+                        Problem.PROGRESSING,
+                        "waits for the disruption of a member to end"))
                 : Optional.empty();
     }
 

@@ -65,7 +65,7 @@ public final class Procedure {
             return STALE.and(
                     progress.hasProblems()
                             ? progress
-                            : Report.of(problem("Progressing", "waits for the state of the members")));
+                            : Report.of(problem(Problem.PROGRESSING, "waits for the state of the members")));
         }
         if (!synced.equals(roster)) {
             members.stream()
@@ -116,7 +116,7 @@ public final class Procedure {
         return upToDate == desired && leaving == 0
                 ? Optional.empty()
                 : Optional.of(problem(
-                        "Progressing",
+                        Problem.PROGRESSING,
                         upToDate + " of " + desired + " members are up to date"
                                 + (leaving == 0 ? "" : ", " + leaving + " to remove")));
     }
@@ -256,7 +256,7 @@ public final class Procedure {
     }
 
     private Report blocked(DisruptionPlanner.Blocked blocked) {
-        return Report.of(problem("Progressing", Deferrals.describe(List.of(blocked.step()), blocked.cause())))
+        return Report.of(problem(Problem.PROGRESSING, Deferrals.describe(List.of(blocked.step()), blocked.cause())))
                 .and(Requeue.after(Duration.ofSeconds(5)));
     }
 

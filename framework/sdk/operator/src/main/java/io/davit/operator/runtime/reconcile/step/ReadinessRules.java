@@ -63,7 +63,10 @@ public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOper
         return Boolean.TRUE.equals(invoker.callForValue(arguments, scope))
                 ? Outcome.of(new StepResult.Value(true, true))
                 : Outcome.unavailable(new Problem(
-                        step.name(), Severity.WAITING, "Progressing", invoker.qualifiedName(step) + " returned false"));
+                        step.name(),
+                        Severity.WAITING,
+                        Problem.PROGRESSING,
+                        invoker.qualifiedName(step) + " returned false"));
     }
 
     private Report check(StepScope scope, Step step, HasMetadata object, boolean awaited) {
@@ -113,7 +116,7 @@ public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOper
 
     private static Optional<Problem> progressingProblem(
             String method, String prefix, HasMetadata object, String cause) {
-        return Optional.of(
-                new Problem(method, Severity.WAITING, "Progressing", prefix + Kind.describe(object) + ": " + cause));
+        return Optional.of(new Problem(
+                method, Severity.WAITING, Problem.PROGRESSING, prefix + Kind.describe(object) + ": " + cause));
     }
 }

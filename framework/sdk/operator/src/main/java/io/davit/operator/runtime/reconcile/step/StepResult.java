@@ -66,7 +66,8 @@ public sealed interface StepResult {
      */
     record InProgress(Problem cause, boolean first) implements Unknown {
         public static InProgress of(Step step, boolean first) {
-            return new InProgress(new Problem(step.name(), Severity.WAITING, "Progressing", "in progress"), first);
+            return new InProgress(
+                    new Problem(step.name(), Severity.WAITING, Problem.PROGRESSING, "in progress"), first);
         }
     }
 }
