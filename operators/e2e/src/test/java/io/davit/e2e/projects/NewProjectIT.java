@@ -8,6 +8,7 @@ import io.davit.e2e.Guide;
 import io.davit.e2e.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,20 @@ class NewProjectIT {
 
         assertThat(terminal.directory().resolve("target/classes/META-INF/fabric8"))
                 .isNotEmptyDirectory();
+    }
+
+    @Test
+    void testsWithoutWarningsAndSoonWithAnArchive() throws Exception {
+        Pattern warning = Pattern.compile("\\bWARN|warning:|self-attaching");
+        assertThat(terminal.run("./mvnw test")).doesNotContainPattern(warning);
+        assertThat(terminal.run("./mvnw test")).contains("Creating a CDS archive");
+        terminal.run("until ls target/davit/test-jvm/* | grep -qE '^(classes.jsa|failed)$'; do sleep 1; done");
+
+        assertThat(terminal.run("JDK_JAVA_OPTIONS=-Xlog:class+load:file=target/classes-%p.log ./mvnw test"))
+                .contains("Tests run: 1, Failures: 0")
+                .doesNotContainPattern(warning);
+        assertThat(terminal.run("grep -h 'DavitServer source' target/classes-*.log"))
+                .contains("shared objects file");
     }
 
     @Test
