@@ -18,9 +18,10 @@ Results = dict[str, dict[str, list[float]]]
 REFERENCE = "josdk-tuned"
 # The most that Davit should cost with 1,000 resources, as a multiple of the reference.
 TARGETS = {
-    "start to first dependent, s": 1.0,
-    "converge {count}, CPU s": 0.8,
+    "start to first dependent, s": 0.8,
+    "converge {count}, CPU s": 0.7,
     "change to dependent, CPU ms": 0.95,
+    "restart, CPU s": 0.7,
     "converge {count}, RSS MiB": 0.7,
 }
 
