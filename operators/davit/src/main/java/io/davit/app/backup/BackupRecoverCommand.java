@@ -80,7 +80,8 @@ final class BackupRecoverCommand implements Callable<Integer> {
     @Option(
             names = "--cluster",
             paramLabel = "ID",
-            description = "The lost cluster, by the beginning of its ID (default: the only other one).")
+            description =
+                    "The lost cluster, by the beginning of its ID (default: the only other one, or else this one).")
     private @Nullable String clusterId;
 
     @Option(
@@ -188,6 +189,10 @@ final class BackupRecoverCommand implements Callable<Integer> {
                     runs.stream().map(Run::id).toList());
             Run run = findNamedOrContinuedRun(runs, record, report)
                     .orElseGet(() -> chooseNewestRun(repository, sources.choose(backup, clusterId), report));
+            if (sources.isFromThisCluster(run)) {
+                report.warn(
+                        "this cluster wrote the backup, so the recovery changes its own source. For a rehearsal, use another cluster");
+            }
             try (RunReader reader = repository.openRun(run.id())) {
                 new FilteredRunReader(reader, namespaces, List.of()).requireEveryFilterMatches();
                 return new Session(cluster.kubernetesClient(), api, reader, record, operator, report).recover();
@@ -230,9 +235,10 @@ final class BackupRecoverCommand implements Callable<Integer> {
                             || each.cluster().orElse(clusterId).startsWith(clusterId))
                     .findFirst()
                     .orElseThrow(() -> new CommandException(
-                            "earlier attempts used run %s, which is not among those of this location and cluster: name a run after the Backup"
+                            "earlier attempts used run %s, which is not among those of this location and cluster: pass the Backup and a run as arguments"
                                     .formatted(id)));
-            report.print("Earlier attempts used run %s. To use another, name it after the Backup.".formatted(id));
+            report.print("Earlier attempts used run %s. To use another, add the arguments %s RUN."
+                    .formatted(id, id.series()));
             return run;
         });
     }

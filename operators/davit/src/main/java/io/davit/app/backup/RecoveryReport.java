@@ -62,6 +62,7 @@ final class RecoveryReport implements Recovery.Listener, AutoCloseable {
                                 stopping.contains(workload) ? "Stop" : "To overwrite, stop",
                                 Resources.describe(workload))));
         print("  Create the missing objects, and leave existing ones as they are");
+        plan.request().excluded().forEach(excluded -> print("  Leave out " + excluded));
         printMapping("StorageClass", plan.request().storageClassMapping());
         printMapping("registry", plan.request().registryMapping());
         plan.request().statusOf().forEach(resource -> print("  Restore the status of " + resource));

@@ -45,7 +45,7 @@ final class RecoverySources {
             Optional<Run> newest = runs.stream().filter(Run::isVerified).findFirst();
             rows.add(List.of(
                     source.series(),
-                    source.cluster() + (isLocal(source) ? " (this one)" : ""),
+                    source.cluster() + (isLocal(source.cluster()) ? " (this one)" : ""),
                     Integer.toString(runs.size()),
                     newest.map(run -> run.id().name()).orElse("none"),
                     newest.map(run -> run.started()
@@ -78,7 +78,7 @@ final class RecoverySources {
                         && (cluster == null || source.cluster().startsWith(cluster)))
                 .toList();
         List<Source> others =
-                matching.stream().filter(source -> !isLocal(source)).toList();
+                matching.stream().filter(source -> !isLocal(source.cluster())).toList();
         List<Source> candidates = others.isEmpty() ? matching : others;
         if (candidates.isEmpty()) {
             throw new CommandException("the location has no runs of such a Backup and cluster: see the list above");
@@ -90,7 +90,11 @@ final class RecoverySources {
         return candidates;
     }
 
-    private boolean isLocal(Source source) {
-        return ClusterIdentity.kubeSystemUid(source.cluster()).equals(localCluster);
+    boolean isFromThisCluster(Run run) {
+        return run.cluster().filter(this::isLocal).isPresent();
+    }
+
+    private boolean isLocal(String cluster) {
+        return ClusterIdentity.kubeSystemUid(cluster).equals(localCluster);
     }
 }

@@ -150,7 +150,9 @@ class RecoverCommandTest {
                 .contains("Cannot restore volumes/empty/cache", "Cannot restore volumes/empty/disk");
         assertThat(run("recover empty --yes --reuse-pv " + pv, 1).lastLine()).endsWith("--exclude volumes/empty/cache");
         assertThat(cluster.replicas("empty", "cache")).isZero();
-        run("recover empty --yes --exclude volumes/empty/cache", 0);
+        assertThat(run("recover empty --yes --exclude volumes/empty/cache", 0).text())
+                .contains("Leave out volumes/empty/cache")
+                .doesNotContain("this cluster wrote the backup");
 
         assertThat(cluster.rows("empty", "cache")).isEmpty();
         assertThat(cluster.pvs("empty")).filteredOn(lost.pvs("empty")::contains).containsExactly(pv);

@@ -36,6 +36,14 @@ class RecoverySourcesTest {
     }
 
     @Test
+    void recognizesARunOfTheClusterToRecoverInto() {
+        RecoverySources sources = new RecoverySources(List.of(), "production");
+
+        assertThat(sources.isFromThisCluster(run("ops/nightly", "production"))).isTrue();
+        assertThat(sources.isFromThisCluster(run("ops/nightly", "lost"))).isFalse();
+    }
+
+    @Test
     void neverGuessesAmongSeveral() {
         RecoverySources sources =
                 new RecoverySources(List.of(run("ops/a", "east"), run("ops/a", "west"), run("ops/b", "west")), "new");
