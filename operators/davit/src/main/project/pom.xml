@@ -22,10 +22,11 @@
   </properties>
 #if bundled
 
-  <!-- Davit's libraries, because this version is not published. Behind a mirror of all repositories, .mvn/maven.config provides them. -->
+  <!-- Davit's libraries, because this version is not published. Behind a mirror of all repositories, .mvn/maven.config provides them.
+       Maven caches a repository's metadata by its ID, so each project needs its own. -->
   <repositories>
     <repository>
-      <id>davit</id>
+      <id>davit-web-pages</id>
       <url>${project.baseUri}.davit/repository</url>
       <snapshots>
         <updatePolicy>always</updatePolicy>
@@ -34,7 +35,7 @@
   </repositories>
   <pluginRepositories>
     <pluginRepository>
-      <id>davit</id>
+      <id>davit-web-pages</id>
       <url>${project.baseUri}.davit/repository</url>
       <snapshots>
         <updatePolicy>always</updatePolicy>
