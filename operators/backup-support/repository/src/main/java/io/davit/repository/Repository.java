@@ -107,7 +107,7 @@ public final class Repository implements AutoCloseable {
     public static Repository openExisting(BlobStore blobStore, KeyEncryptionKey key, InstantSource clock) {
         if (!new KeyFiles(blobStore).hasKeyFiles()) {
             throw new RepositoryException(
-                    Reason.Missing, "there is no repository in " + blobStore + "; check the location");
+                    Reason.Missing, "there is no repository in " + blobStore + "; check the location and its prefix");
         }
         return new Repository(blobStore, key, clock);
     }

@@ -47,11 +47,12 @@ public final class BundleExamples {
 
     private static JsonNode validateExample(String path, JsonNode example, JsonNode ownedCrds) {
         if (ownedCrds.valueStream().noneMatch(api -> isInstanceOfCrd(api, example))) {
-            throw new IllegalArgumentException("%s: no CRD of the bundle serves the kind '%s' in '%s'"
-                    .formatted(
-                            path,
-                            RenderedObjects.kind(example),
-                            example.path("apiVersion").asText()));
+            throw new IllegalArgumentException(
+                    "%s: no CRD of the bundle serves the kind '%s' in '%s'; replace or delete this example in src/main/bundle"
+                            .formatted(
+                                    path,
+                                    RenderedObjects.kind(example),
+                                    example.path("apiVersion").asText()));
         }
         if (example.get("metadata") instanceof ObjectNode metadata) {
             metadata.remove("namespace");

@@ -125,7 +125,10 @@ class RuntimeErrorMessagesTest {
 
     static Stream<Arguments> errors() {
         return Stream.of(
-                Arguments.of(new WebPage(), "hello", "WebPages.door returned null; return an Optional"),
+                Arguments.of(
+                        new WebPage(),
+                        "hello",
+                        "WebPages.door returned null; return a value, or an Optional if there may be none"),
                 Arguments.of(
                         new WebPage(),
                         "hello",

@@ -84,7 +84,7 @@ public final class KeyFiles {
         throw damage.orElseGet(() -> new RepositoryException(
                 Reason.WrongKey,
                 "the repository in " + blobStore
-                        + " cannot be opened with this key; use the key that it was created with",
+                        + " cannot be opened with this key; use its current key, as saved from the Secret of its BackupLocation",
                 cause));
     }
 

@@ -10,6 +10,7 @@ public final class InvalidResultException extends RuntimeException {
     }
 
     public static InvalidResultException forNull(String method) {
-        return new InvalidResultException(method + " returned null; return an Optional");
+        return new InvalidResultException(
+                method + " returned null; return a value, or an Optional if there may be none");
     }
 }

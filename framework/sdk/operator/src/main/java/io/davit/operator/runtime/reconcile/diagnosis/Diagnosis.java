@@ -130,7 +130,7 @@ public record Diagnosis(OperatorPlan plan, PodCauses podCauses, StatusWriter<Has
                         null,
                         Severity.WAITING,
                         "Waiting",
-                        "until then, %s cannot run, and the operator does not react to changes in the observed system"
+                        "meanwhile, %s cannot run, and the operator does not react to changes in the observed system"
                                 .formatted(String.join(", ", methods))));
     }
 
