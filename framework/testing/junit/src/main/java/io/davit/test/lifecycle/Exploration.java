@@ -53,6 +53,7 @@ public final class Exploration {
         List<String> failures = new ArrayList<>();
         long count = 0;
         do {
+            budget.reportProgress("%d lifecycles, %d failed".formatted(count, failures.size()));
             long seed = seeds.nextLong();
             count++;
             subject.run(seed, () -> new ExplorationBudget(shrinkTime))
@@ -61,7 +62,6 @@ public final class Exploration {
                         LOG.error("Lifecycle {} has failed. {}", seed, report);
                         failures.add(report);
                     });
-            budget.reportProgress("%d lifecycles, %d failed".formatted(count, failures.size()));
         } while (seeds.hasNext() && failures.size() < maxFailures && !budget.isSpent());
         budget.report("%d lifecycles, %d failed".formatted(count, failures.size()));
         if (!failures.isEmpty()) {
