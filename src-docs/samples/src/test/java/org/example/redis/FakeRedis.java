@@ -46,7 +46,11 @@ class FakeRedis extends Redis {
             servers.put(name(pod), new Topology.Server(address(pod), primary, upstream, addresses.contains(upstream)));
         }
         var all = new Topology(new TreeMap<>(servers));
-        if (servers.keySet().stream().filter(it -> all.isPrimary(it) && !all.replicasOf(it).isEmpty()).count() > 1) {
+        // A primary takes writes only while it has a replica.
+        long writable = servers.keySet().stream()
+                .filter(server -> all.isPrimary(server) && !all.replicasOf(server).isEmpty())
+                .count();
+        if (writable > 1) {
             violations.add("two servers take writes");
         }
         servers.remove(hidden);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *
  * <p>Every run must end in the same state as a run without a fault. The state consists of the objects that the
  * operators or the test wrote,
- * and of the beans that the test provides, which represent external systems. Each run starts in a new namespace. Names
+ * and of the beans that the test provides, which represent external systems. Each run starts in an empty namespace. Names
  * and values that
  * differ between two fault-free runs are treated as random: only their count is compared, and those that were equal
  * must stay equal.
