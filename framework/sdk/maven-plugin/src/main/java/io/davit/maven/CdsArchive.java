@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.springframework.util.FileSystemUtils;
+import java.util.stream.Stream;
 
 /**
  * The CDS archive of some JARs for one JDK. A test run records the classes that it loads, a background process archives
@@ -72,7 +73,7 @@ final class CdsArchive {
                 UUID.nameUUIDFromBytes(inputs.toString().getBytes(UTF_8)).toString());
         CdsArchive archive = new CdsArchive(directory);
         if (!Files.isExecutable(archive.java())) {
-            FileSystemUtils.deleteRecursively(parent);
+            deleteRecursively(parent);
             Files.createDirectories(directory.resolve("bin"));
             Files.write(
                     directory.resolve("jars"), jars.stream().map(Path::toString).toList());
@@ -84,6 +85,16 @@ final class CdsArchive {
             writeScript("test-jvm.sh", archive.java());
         }
         return archive;
+    }
+
+    private static void deleteRecursively(Path root) throws IOException {
+        if (Files.exists(root)) {
+            try (Stream<Path> files = Files.walk(root)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
     }
 
     private static void writeScript(String resource, Path file) throws IOException {
