@@ -105,7 +105,7 @@ class RedisGroupsTest {
         apply("redis:7.2", 3);
 
         eventually(() -> assertThat(cluster.awaitReason(group(), "PrimaryDown").getMessage())
-                .contains("waits to restart: a server is down or is catching up"));
+                .contains("wait to restart: a server is down or is catching up"));
         assertThat(cluster.list(Pod.class)).isEqualTo(before);
 
         before.forEach(it -> servers.recover(it.getMetadata().getName()));
