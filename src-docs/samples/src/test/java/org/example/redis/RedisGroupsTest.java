@@ -158,6 +158,7 @@ class RedisGroupsTest {
     private void awaitFailover() {
         cluster.awaitReason(group(), "PrimaryDown");
         assertThat(primary()).isEqualTo(pod(0));
+        cluster.awaitIdle();
         cluster.advance(RedisGroups.FAILOVER_DELAY);
         cluster.await(Service.class, name, it -> !RedisGroups.selected(it).equals(pod(0)));
         eventually(
