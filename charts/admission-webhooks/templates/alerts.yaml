@@ -22,7 +22,8 @@
 {{- $rules := list }}
 {{- range fromYamlArray $text }}
 {{- if not (has .alert $disabled) }}
-{{- $labels := mergeOverwrite (.labels | default dict) ($alerts.ruleLabels | default dict) (dict "installation" $installation) }}
+{{- /* By default, an AlertmanagerConfig receives only the alerts of its own namespace. */}}
+{{- $labels := mergeOverwrite (dict "namespace" $.Release.Namespace) (.labels | default dict) ($alerts.ruleLabels | default dict) (dict "installation" $installation) }}
 {{- $rules = append $rules (set . "labels" $labels) }}
 {{- end }}
 {{- end }}
@@ -37,6 +38,6 @@ spec:
   - name: davit.io/operator
     rules: {{- toYaml $rules | nindent 4 }}
   {{- range $path, $text := .Files.Glob "files/alerts/*.yaml" }}
-  {{- $.Files.Get $path | replace "${guide}" $guide | trim | nindent 2 }}
+  {{- $.Files.Get $path | replace "${guide}" $guide | replace "${releaseNamespace}" $.Release.Namespace | trim | nindent 2 }}
   {{- end }}
 {{- end }}

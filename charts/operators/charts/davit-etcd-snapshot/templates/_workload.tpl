@@ -80,9 +80,16 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 {{ .Release.Namespace }}/{{ include "davit.name" . }}
 {{- end }}
 
+{{- /* Set even without alerts.enabled, because a plain Prometheus loads the rules from a file. An entry in .Values.env replaces it. */}}
 {{- define "davit.monitoringEnv" -}}
-{{- if or .Values.alerts.enabled .Values.dashboards.enabled -}}
-- name: DAVIT_OPERATOR_MONITORING_INSTALLATION
+{{- $name := "DAVIT_OPERATOR_MONITORING_INSTALLATION" }}
+{{- range .Values.env }}
+{{- if eq .name $name }}
+{{- $name = "" }}
+{{- end }}
+{{- end }}
+{{- if $name -}}
+- name: {{ $name }}
   value: {{ include "davit.installation" . | quote }}
 {{- end }}
 {{- end }}

@@ -41,7 +41,7 @@ tests:
   - alertname: OperatorResourceStalled
     eval_time: 6m
     exp_alerts:
-    - exp_labels: {severity: warning, installation: east/shop, kind: Page, resource_namespace: web, resource_name: home}
+    - exp_labels: {severity: warning, namespace: east, installation: east/shop, kind: Page, resource_namespace: web, resource_name: home}
       exp_annotations:
         summary: The Page web/home is stalled (Invalid).
         description: It needs someone to act. Run davit explain page/home -n web
@@ -60,13 +60,13 @@ tests:
   - expr: count_over_time(ALERTS{alertname="OperatorResourceNotReady", alertstate="firing"}[1h]) == bool 15
     eval_time: 30m
     exp_samples:
-    - {labels: '{alertname="OperatorResourceNotReady", alertstate="firing", installation="east/shop", kind="Zone", resource_name="z", severity="warning"}', value: 1}
+    - {labels: '{alertname="OperatorResourceNotReady", alertstate="firing", namespace="east", installation="east/shop", kind="Zone", resource_name="z", severity="warning"}', value: 1}
   alert_rule_test:
   - {alertname: OperatorResourceNotReady, eval_time: 15m}
   - alertname: OperatorResourceNotReady
     eval_time: 30m
     exp_alerts:
-    - exp_labels: {severity: warning, installation: east/shop, kind: Zone, resource_name: z}
+    - exp_labels: {severity: warning, namespace: east, installation: east/shop, kind: Zone, resource_name: z}
       exp_annotations:
         summary: The Zone z is not ready (ImagePullBackOff).
         description: It has not been ready for 30m 0s. Run davit explain zone/z
@@ -97,7 +97,7 @@ tests:
   - alertname: OperatorResourceDeletionStuck
     eval_time: 16m
     exp_alerts:
-    - exp_labels: {severity: warning, installation: east/shop, kind: Page, resource_namespace: web, resource_name: old}
+    - exp_labels: {severity: warning, namespace: east, installation: east/shop, kind: Page, resource_namespace: web, resource_name: old}
       exp_annotations:
         summary: The Page web/old cannot be deleted.
         description: Its deletion was requested 16m 0s ago. Run davit explain page/old -n web
@@ -106,7 +106,7 @@ tests:
   - alertname: OperatorRolloutHalted
     eval_time: 2m
     exp_alerts:
-    - exp_labels: {severity: warning, installation: east/shop, controller: pages}
+    - exp_labels: {severity: warning, namespace: east, installation: east/shop, controller: pages}
       exp_annotations:
         summary: The rollout of pages has halted.
         description: A resource did not become ready after its update, so the others are not updated.
@@ -115,7 +115,7 @@ tests:
   - alertname: OperatorQueueLagging
     eval_time: 20m
     exp_alerts:
-    - exp_labels: {severity: warning, installation: east/shop, name: pages}
+    - exp_labels: {severity: warning, namespace: east, installation: east/shop, name: pages}
       exp_annotations:
         summary: The controller pages does not keep up.
         description: A change waits 2m 0s on average before it is reconciled.
@@ -124,7 +124,7 @@ tests:
   - alertname: OperatorReconcileHanging
     eval_time: 11m
     exp_alerts:
-    - exp_labels: {severity: warning, installation: east/shop, name: pages}
+    - exp_labels: {severity: warning, namespace: east, installation: east/shop, name: pages}
       exp_annotations:
         summary: A reconcile of the controller pages does not return.
         description: It has occupied a worker for 11m 0s.
@@ -143,7 +143,7 @@ tests:
   - alertname: OperatorHasNoLeader
     eval_time: 16m
     exp_alerts: &no-leader
-    - exp_labels: {severity: critical, installation: east/shop}
+    - exp_labels: {severity: critical, namespace: east, installation: east/shop}
       exp_annotations:
         summary: The operator east/shop has no active replica.
         description: Its resources are not reconciled, or Prometheus does not scrape it. Its other alerts cannot fire.
@@ -174,7 +174,7 @@ tests:
   - alertname: OperatorWebhookFailing
     eval_time: 7m
     exp_alerts: &failing
-    - exp_labels: {severity: warning, installation: east/shop, webhook: pages}
+    - exp_labels: {severity: warning, namespace: east, installation: east/shop, webhook: pages}
       exp_annotations:
         summary: The webhook pages has failed within the last ten minutes.
         description: The log of east/shop has the exception.
@@ -185,7 +185,7 @@ tests:
   - alertname: OperatorWebhookNotRegistered
     eval_time: 26m
     exp_alerts:
-    - exp_labels: {severity: critical, installation: east/shop}
+    - exp_labels: {severity: critical, namespace: east, installation: east/shop}
       exp_annotations:
         summary: The webhooks of east/shop are not registered with the API server.
         description: The API server cannot reach them, or rejects their configuration. The operator's log has the error.

@@ -3,7 +3,7 @@
   - alert: HpaOperatorInactive
     expr: max(davit_hpa_active) == 0 unless on () sum(rate(davit_autoscaler_evaluation_duration_seconds_count[10m])) > 0
     for: 10m
-    labels: {severity: warning}
+    labels: {severity: warning, namespace: "${releaseNamespace}"}
     annotations:
       runbook_url: ${guide}/autoscaling.md#install-the-hpa-operator-in-a-cluster
       summary: The HPA operator is not scaling workloads.
@@ -13,7 +13,7 @@
   - alert: HpaOperatorDown
     expr: absent(leader_election_master_status == 1 and on (job, instance) davit_hpa_active)
     for: 5m
-    labels: {severity: critical}
+    labels: {severity: critical, namespace: "${releaseNamespace}"}
     annotations:
       runbook_url: ${guide}/operator-monitoring.md#there-is-no-leader
       summary: The HPA operator has no active replica.
@@ -23,7 +23,7 @@
       sum(rate(horizontal_pod_autoscaler_controller_reconciliations_total{error="internal"}[10m]))
       / sum(rate(horizontal_pod_autoscaler_controller_reconciliations_total[10m])) > 0.1
     for: 15m
-    labels: {severity: warning}
+    labels: {severity: warning, namespace: "${releaseNamespace}"}
     annotations:
       runbook_url: ${guide}/autoscaling.md#failing-metrics
       summary: "{{ $value | humanizePercentage }} of scaling decisions fail."
@@ -31,7 +31,7 @@
   - alert: AutoscalersFailing
     expr: sum by (error) (rate(davit_autoscaler_evaluation_duration_seconds_count{error!="none"}[10m])) > 0
     for: 15m
-    labels: {severity: warning}
+    labels: {severity: warning, namespace: "${releaseNamespace}"}
     annotations:
       runbook_url: ${guide}/autoscaling.md#monitor-autoscalers
       summary: Autoscalers fail with {{ $labels.error }}.
@@ -91,7 +91,7 @@
       histogram_quantile(0.99,
       sum by (le) (rate(horizontal_pod_autoscaler_controller_reconciliation_duration_seconds_bucket[10m]))) > 5
     for: 15m
-    labels: {severity: warning}
+    labels: {severity: warning, namespace: "${releaseNamespace}"}
     annotations:
       runbook_url: ${guide}/autoscaling.md#monitor-autoscalers
       summary: Scaling decisions take {{ $value | humanizeDuration }}.

@@ -125,6 +125,35 @@ class HelmValuesTest {
         assertThat(rules.toString()).doesNotContain("${");
     }
 
+    @Test
+    void alertsHaveTheNamespaceOfTheReleaseUnlessItIsOverridden() throws Exception {
+        Files.writeString(
+                Files.createDirectories(chartDirectory.resolve("files/alerts")).resolve("own.yaml"),
+                "- {name: own, rules: [{alert: Down, expr: absent(up), labels: {namespace: '${releaseNamespace}'}}]}");
+        JsonNode groups = Helm.filterByKind(
+                        "PrometheusRule",
+                        helm.template(chartDirectory, "alerts: {enabled: true}", "--namespace", "east"))
+                .getFirst()
+                .path("spec");
+
+        assertThat(groups.findValuesAsText("namespace"))
+                .hasSameSizeAs(groups.findValues("alert"))
+                .containsOnly("east");
+        assertThat(renderFirstOfKind("PrometheusRule", "alerts: {enabled: true, ruleLabels: {namespace: ops}}")
+                        .at("/spec/groups/0")
+                        .findValuesAsText("namespace"))
+                .containsOnly("ops");
+    }
+
+    @Test
+    void podNamesItsInstallationOnceEvenWithoutAlerts() throws Exception {
+        String variable = "DAVIT_OPERATOR_MONITORING_INSTALLATION";
+        for (String values : List.of("{}", "env: [{name: %s, value: own}]".formatted(variable))) {
+            assertThat(renderFirstOfKind("Deployment", values).findValuesAsText("name"))
+                    .containsOnlyOnce(variable);
+        }
+    }
+
     /** {@code helm upgrade --reuse-values} omits the values that the installed chart did not have. */
     @Test
     void standardAlertsHaveDefaultsWithoutTheirValues() throws Exception {
