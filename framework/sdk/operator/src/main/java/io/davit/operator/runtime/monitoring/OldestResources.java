@@ -33,13 +33,13 @@ final class OldestResources {
         this.notReady = new Ages(
                 clock,
                 MultiGauge.builder("davit.operator.resource.not.ready.seconds")
-                        .description("For how long a resource has not been ready, for the 20 oldest in each state")
+                        .description("For how long a resource has not been ready, for up to 20 in each state")
                         .tags(tags)
                         .register(telemetry.meters()));
         this.deleting = new Ages(
                 clock,
                 MultiGauge.builder("davit.operator.resource.deleting.seconds")
-                        .description("Time since the deletion of a resource was requested, for the 20 oldest")
+                        .description("Time since the deletion of a resource was requested, for up to 20")
                         .tags(tags)
                         .register(telemetry.meters()));
     }
@@ -59,13 +59,23 @@ final class OldestResources {
         deleting.replace(oldest(outages, now, Outage::isDeletion));
     }
 
+    /** Namespaces take turns: each has its oldest resource named before any has its second. */
     private static Map<Tags, Instant> oldest(Map<Key, Outage> outages, Instant now, Predicate<Outage> filter) {
         Instant noticedBy = now.minus(MIN_DURATION);
-        return outages.entrySet().stream()
+        List<Map.Entry<Key, Outage>> oldestFirst = outages.entrySet().stream()
                 .filter(entry -> !entry.getValue().noticedAt().isAfter(noticedBy) && filter.test(entry.getValue()))
                 .sorted(Comparator.comparing((Map.Entry<Key, Outage> entry) ->
                                 entry.getValue().start())
-                        .thenComparing(entry -> entry.getKey().name()))
+                        .thenComparing(entry -> entry.getKey().toString()))
+                .toList();
+        Map<String, Integer> countByNamespace = new HashMap<>();
+        Map<Key, Integer> turns = new HashMap<>();
+        for (Map.Entry<Key, Outage> entry : oldestFirst) {
+            String namespace = Objects.toString(entry.getKey().namespace(), "");
+            turns.put(entry.getKey(), countByNamespace.merge(namespace, 1, Integer::sum));
+        }
+        return oldestFirst.stream()
+                .sorted(Comparator.comparing(entry -> turns.getOrDefault(entry.getKey(), 0)))
                 .limit(MAX_SERIES)
                 .collect(Collectors.toMap(
                         entry -> tagsOf(entry.getKey(), entry.getValue()),

@@ -93,6 +93,19 @@ class ResourceMetersTest {
     }
 
     @Test
+    void namespacesTakeTurns() {
+        IntStream.range(0, 100).forEach(age -> meters.record(notReadyFor("w" + age, 100 + age), WAITING, false));
+        for (String name : List.of("a", "b")) {
+            Shop recent = shop(name);
+            recent.getMetadata().setNamespace("other");
+            meters.record(recent, WAITING, false);
+        }
+        clock.advance(MINUTE);
+
+        assertThat(series(NOT_READY)).hasSize(20).containsKeys("a", "b", "w99", "w82");
+    }
+
+    @Test
     void limitsTheNumberOfReasons() {
         IntStream.range(0, 80)
                 .forEach(i -> meters.record(
