@@ -106,6 +106,7 @@ public final class Generation {
                 .toList();
         generateChart(generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, warnings)
                 .ifPresent(chart -> {
+                    AggregatedRoleWarnings.find(chart, classes).forEach(warnings);
                     if (generatorSettings.chart() != null) {
                         ChartDirectory.write(generatorSettings.chart(), chart);
                     }
@@ -223,7 +224,6 @@ public final class Generation {
             warnings.accept("the chart's probes use the default paths: " + e.getMessage());
         }
         ChartDirectory.overlayProjectFiles(chart, settings.chartFiles());
-        AggregatedRoleWarnings.find(chart).forEach(warnings);
         return Optional.of(chart);
     }
 

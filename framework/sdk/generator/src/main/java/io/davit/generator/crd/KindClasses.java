@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the custom resource classes among the given classes and those that these beans reconcile or convert. */
-final class KindClasses {
+public final class KindClasses {
 
     private KindClasses() {}
 
@@ -49,7 +49,7 @@ final class KindClasses {
     }
 
     /** Returns the kind that an operator, a low-level controller or a {@code Reconciler} reconciles. */
-    static Optional<Class<?>> primaryKindOf(Class<?> type) {
+    public static Optional<Class<?>> primaryKindOf(Class<?> type) {
         if (type.isAnnotationPresent(ControllerFor.class)) {
             return Optional.of(type.getAnnotation(ControllerFor.class).value());
         }

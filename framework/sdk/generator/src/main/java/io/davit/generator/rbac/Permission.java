@@ -64,6 +64,12 @@ public record Permission(
         return reasons.stream().allMatch(OperatorPermissions::isRuntimeReason);
     }
 
+    /** Returns whether the rule applies cluster-wide, and does more than read a built-in kind such as StorageClass. */
+    public boolean reachesBeyondNamespace() {
+        boolean readsOnly = Set.of("get", "list", "watch").containsAll(verbs);
+        return scope == PermissionScope.CLUSTER && !(readsOnly && DeclaredPermissions.isClusterScoped(resource));
+    }
+
     /** Returns a copy with another scope. */
     public Permission withScope(PermissionScope newScope) {
         return new Permission(newScope, group, resource, names, verbs, reasons);
