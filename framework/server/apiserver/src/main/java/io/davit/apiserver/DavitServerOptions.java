@@ -21,6 +21,7 @@ import io.davit.registry.extension.AdmissionStep;
 import io.davit.registry.extension.Extensions;
 import io.davit.storage.Store;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,7 @@ public final class DavitServerOptions implements Cloneable {
     private final Store store;
     private final Keyring keyring;
     private Clock clock;
+    private RandomGenerator random = new SecureRandom();
     private String address;
     private String advertisedAddress = "";
     private int port;
@@ -105,6 +108,11 @@ public final class DavitServerOptions implements Cloneable {
     /** Sets the clock for all timestamps, expiry and time comparisons, for tests that advance time. */
     public DavitServerOptions withClock(Clock other) {
         return copyWith(copy -> copy.clock = other);
+    }
+
+    /** Sets the thread-safe source of UIDs, generated names, cluster IPs and node ports, for repeatable tests. Keys and tokens never use it. */
+    public DavitServerOptions withRandom(RandomGenerator other) {
+        return copyWith(copy -> copy.random = other);
     }
 
     public String address() {
@@ -409,7 +417,8 @@ public final class DavitServerOptions implements Cloneable {
                 delegate -> authorizerDecorator.apply(authorization.over(delegate)),
                 admissionSteps,
                 imagePolicy,
-                admissionSettings.plugins());
+                admissionSettings.plugins(),
+                random);
     }
 
     private DavitServerOptions copyWith(Consumer<DavitServerOptions> change) {

@@ -88,7 +88,7 @@ final class AdmissionPlugins {
                 new TerminatingCrdAdmission(catalog),
                 new NamespaceLifecycle(catalog),
                 new LimitRanger(admissionLister),
-                new ServiceAccount(admissionLister),
+                new ServiceAccount(admissionLister, extensions.random()),
                 new NodeRestriction(admissionLister),
                 new TaintNodesByCondition(),
                 new ImagePolicyWebhook(extensions.images()),

@@ -79,7 +79,7 @@ public final class Registry implements AutoCloseable {
                 webhooks,
                 new StoredQuotaStatusWriter(catalog, this::writer));
         this.revisionAuthors = new RevisionAuthors(clock);
-        this.writer = new Writer(admissionChain, hooks, catalog, revisionAuthors, clock);
+        this.writer = new Writer(admissionChain, hooks, catalog, revisionAuthors, clock, extensions.random());
         this.deleter = new Deleter(admissionChain, hooks, revisionAuthors, clock);
 
         // subresources with a kind of their own
@@ -95,7 +95,9 @@ public final class Registry implements AutoCloseable {
 
         // write hooks
         hooks.put(CRDS_RESOURCE, crdController.writeHook());
-        hooks.put(new GroupResource("", "services"), new ServiceAllocationHook(catalog, writer, deleter, store));
+        hooks.put(
+                new GroupResource("", "services"),
+                new ServiceAllocationHook(catalog, writer, deleter, store, extensions.random()));
     }
 
     /** Opens a registry that calls no webhooks. */

@@ -7,6 +7,7 @@ import io.davit.model.name.GeneratedName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -40,8 +41,10 @@ public final class ServiceAccount implements AdmissionPlugin {
     private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
     private final AdmissionLister admissionLister;
+    private final RandomGenerator random;
 
-    public ServiceAccount(AdmissionLister admissionLister) {
+    public ServiceAccount(AdmissionLister admissionLister, RandomGenerator random) {
+        this.random = random;
         this.admissionLister = admissionLister;
     }
 
@@ -139,13 +142,13 @@ public final class ServiceAccount implements AdmissionPlugin {
                 : account.path(field).asBoolean(true);
     }
 
-    private static void mountToken(ObjectNode spec) {
+    private void mountToken(ObjectNode spec) {
         Optional<String> existingVolume = spec.path("volumes")
                 .valueStream()
                 .map(volume -> volume.path("name").asString(""))
                 .filter(name -> name.startsWith(VOLUME_NAME_PREFIX))
                 .findFirst();
-        String volume = existingVolume.orElseGet(() -> GeneratedName.from(VOLUME_NAME_PREFIX));
+        String volume = existingVolume.orElseGet(() -> GeneratedName.from(VOLUME_NAME_PREFIX, random));
         List<ObjectNode> unmounted = Stream.of("initContainers", "containers")
                 .flatMap(field -> spec.path(field).valueStream())
                 .filter(ServiceAccount::needsTokenMount)

@@ -10,7 +10,6 @@ import io.davit.registry.write.Deleter;
 import io.davit.registry.write.WriteHook;
 import io.davit.registry.write.Writer;
 import io.davit.storage.Store;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -24,8 +23,7 @@ public final class ServiceAllocationHook implements WriteHook {
     private final ClusterIpAllocator clusterIpAllocator;
     private final NodePortAllocator nodePortAllocator;
 
-    public ServiceAllocationHook(Catalog catalog, Writer writer, Deleter deleter, Store store) {
-        RandomGenerator random = new SecureRandom();
+    public ServiceAllocationHook(Catalog catalog, Writer writer, Deleter deleter, Store store, RandomGenerator random) {
         this.clusterIpAllocator = new ClusterIpAllocator(catalog, writer, deleter, random);
         this.nodePortAllocator = new NodePortAllocator(store, random);
     }

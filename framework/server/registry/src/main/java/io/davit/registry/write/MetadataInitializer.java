@@ -1,11 +1,12 @@
 package io.davit.registry.write;
 
+import io.davit.model.internal.Uuids;
 import io.davit.model.meta.Meta;
 import io.davit.model.name.GeneratedName;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.UUID;
+import java.util.random.RandomGenerator;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Sets the server-generated metadata of a new object: UID, creation timestamp and generated name. */
@@ -15,8 +16,10 @@ final class MetadataInitializer {
             List.of("uid", "creationTimestamp", "deletionTimestamp", "deletionGracePeriodSeconds", "selfLink");
 
     private final Clock clock;
+    private final RandomGenerator random;
 
-    MetadataInitializer(Clock clock) {
+    MetadataInitializer(Clock clock, RandomGenerator random) {
+        this.random = random;
         this.clock = clock;
     }
 
@@ -31,10 +34,10 @@ final class MetadataInitializer {
     void fillSystemFields(ObjectNode object) {
         Meta meta = Meta.of(object);
         ObjectNode node = meta.node();
-        node.put("uid", UUID.randomUUID().toString());
+        node.put("uid", Uuids.random(random));
         node.put("creationTimestamp", currentTimestamp());
         if (meta.name().isEmpty() && !meta.generateName().isEmpty()) {
-            meta.name(GeneratedName.from(meta.generateName()));
+            meta.name(GeneratedName.from(meta.generateName(), random));
         }
     }
 

@@ -19,6 +19,7 @@ import io.davit.registry.watchcache.CachedObject;
 import io.davit.storage.Outcome;
 import java.time.Clock;
 import java.util.Map;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,11 +44,12 @@ public final class Writer {
             Map<GroupResource, WriteHook> hooks,
             Catalog catalog,
             RevisionAuthors authors,
-            Clock clock) {
+            Clock clock,
+            RandomGenerator random) {
         this(new WriteContext(
                 admission,
                 hooks,
-                new MetadataInitializer(clock),
+                new MetadataInitializer(clock, random),
                 new FieldManagement(catalog),
                 new SizeLimits(),
                 authors));
