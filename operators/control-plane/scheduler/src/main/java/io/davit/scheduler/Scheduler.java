@@ -6,6 +6,7 @@ import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
 import io.davit.scheduler.binding.Binder;
 import io.davit.scheduler.binding.PodStatusPatcher;
 import io.davit.scheduler.binding.VictimEvictor;
@@ -17,7 +18,6 @@ import io.davit.scheduler.profile.Profile;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import java.util.Map;
-import java.util.Random;
 import java.util.function.Function;
 
 /**
@@ -59,8 +59,13 @@ public final class Scheduler implements Controller {
         SchedulingQueue queue =
                 new SchedulingQueue(cluster, configuration.initialBackoff(), configuration.maxBackoff());
         Cache<ResourceClaim> claims = cluster.cache(ResourceClaim.class);
-        SchedulingLoop schedulingLoop =
-                new SchedulingLoop(cluster, pods, claims, queue, new SchedulerRandom(new Random().nextLong()));
+        SchedulingLoop schedulingLoop = new SchedulingLoop(
+                cluster,
+                pods,
+                claims,
+                queue,
+                new SchedulerRandom(
+                        ControlPlaneCluster.of(cluster).platform().random().nextLong()));
         PodStatusPatcher status = new PodStatusPatcher(cluster);
         DecisionExecutor decisionExecutor = new DecisionExecutor(
                 schedulingLoop,

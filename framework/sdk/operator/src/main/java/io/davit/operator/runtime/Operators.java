@@ -7,6 +7,7 @@ import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.explain.ResourceReport;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.schedule.Platform;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +55,12 @@ public final class Operators implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
-        clusterFactories.forEach((name, connect) -> connectorThreads.add(
-                Thread.ofPlatform().name("operators-" + name).start(() -> connectWithRetry(name, connect))));
+        clusterFactories.forEach((name, connect) -> {
+            Thread connector = clock.platform()
+                    .newThread(Platform.ThreadType.USER, "operators-" + name, () -> connectWithRetry(name, connect));
+            connectorThreads.add(connector);
+            connector.start();
+        });
     }
 
     @Override
@@ -173,7 +178,7 @@ public final class Operators implements SmartLifecycle {
                 cluster.close();
             }
             try {
-                Thread.sleep(delay);
+                clock.platform().sleep(delay);
             } catch (InterruptedException e) {
                 return;
             }

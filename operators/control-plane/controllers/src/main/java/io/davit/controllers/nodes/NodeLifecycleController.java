@@ -8,6 +8,7 @@ import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Taint;
@@ -55,7 +56,8 @@ public final class NodeLifecycleController implements Controller {
                 Node.class, any -> List.copyOf(notReadyNodes)); // The number of nodes affects the decision for each.
         PodReadinessMarker pods = new PodReadinessMarker(cluster);
         NodeRegistrationEvents events = new NodeRegistrationEvents(cluster);
-        NodeHeartbeatMonitor monitor = new NodeHeartbeatMonitor(System::nanoTime);
+        NodeHeartbeatMonitor monitor =
+                new NodeHeartbeatMonitor(ControlPlaneCluster.of(cluster).platform()::nanoTime);
         ZoneEvictionLimiter limiter = new ZoneEvictionLimiter();
         return ControllerClient.requeueOnConflict(key -> {
             Node node = nodes.get(key).orElse(null);

@@ -6,7 +6,9 @@ import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
 import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.runtime.schedule.Platform;
 import io.davit.quota.Quota;
 import io.davit.quota.ResourceList;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -73,9 +75,10 @@ public final class ResourceQuotaController implements Controller {
             if (remainingDelay.isPositive()) {
                 return Result.requeueAfter(remainingDelay);
             }
-            long start = System.nanoTime();
+            Platform platform = ControlPlaneCluster.of(cluster).platform();
+            long start = platform.nanoTime();
             boolean written = syncUsage(cluster, namespace, existing, started.servedResources());
-            Duration delay = Duration.ofNanos(System.nanoTime() - start).multipliedBy(SYNC_DELAY_FACTOR);
+            Duration delay = Duration.ofNanos(platform.nanoTime() - start).multipliedBy(SYNC_DELAY_FACTOR);
             nextSyncTimes.put(
                     namespace, cluster.now().plus(delay.compareTo(MIN_SYNC_INTERVAL) < 0 ? MIN_SYNC_INTERVAL : delay));
             return Result.requeueAfter(written ? RESYNC_PERIOD : MIN_SYNC_INTERVAL);

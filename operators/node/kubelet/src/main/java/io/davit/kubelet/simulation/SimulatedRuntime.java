@@ -7,6 +7,7 @@ import io.davit.model.name.Simulation;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -78,7 +79,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
                     .plus(ContainerBehavior.of(pod, container).startAfter());
             return start.isAfter(now)
                     ? new StartPending(start)
-                    : new Started(Simulation.SCHEME + UUID.randomUUID(), container.getImage(), now);
+                    : new Started(containerId(pod, container, attempt, now), container.getImage(), now);
         } catch (ContainerBehavior.InvalidAnnotationException e) {
             return new StartFailed("CreateContainerConfigError", String.valueOf(e.getMessage()));
         }
@@ -94,6 +95,11 @@ public final class SimulatedRuntime implements ContainerRuntime {
         } catch (ContainerBehavior.InvalidAnnotationException e) {
             return ContainerBehavior.RUNS_FOREVER;
         }
+    }
+
+    private static String containerId(Pod pod, Container container, int attempt, Instant start) {
+        String instance = pod.getMetadata().getUid() + "/" + container.getName() + "/" + attempt + "/" + start;
+        return Simulation.SCHEME + UUID.nameUUIDFromBytes(instance.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Optional<Instant> podStartTime(Pod pod) {

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -63,10 +64,14 @@ public final class ApiClient {
      * @param timeout the request timeout
      */
     public ApiClient(KubernetesClient client, KubernetesJson kubernetesJson, Duration timeout) {
+        this(client, kubernetesJson, timeout, Platform.SYSTEM);
+    }
+
+    public ApiClient(KubernetesClient client, KubernetesJson kubernetesJson, Duration timeout, Platform platform) {
         this(
                 new RequestSender(client, kubernetesJson.mapper(), timeout),
                 kubernetesJson,
-                new Reachability(),
+                new Reachability(platform),
                 new ConcurrentHashMap<>(),
                 null);
     }
@@ -93,6 +98,11 @@ public final class ApiClient {
                 reachabilityProbe,
                 writeResponseDecoders,
                 cacheFieldManager);
+    }
+
+    /** Returns the platform on which the users of this client run. */
+    public Platform platform() {
+        return reachabilityProbe.platform();
     }
 
     /** Returns the namespace of the pod or of the kubeconfig's context. */
@@ -403,7 +413,7 @@ public final class ApiClient {
         return path + (path.contains("?") ? "&" : "?") + query;
     }
 
-    /** Blocks until the API server has responded to any request since the given {@link System#nanoTime()}. */
+    /** Blocks until the API server has responded to any request since the given {@link Platform#nanoTime()}. */
     public void awaitReachable(long sinceNanos) throws InterruptedException {
         reachabilityProbe.awaitResponse(sinceNanos, () -> readBytes("/version", JSON_MEDIA_TYPE));
     }

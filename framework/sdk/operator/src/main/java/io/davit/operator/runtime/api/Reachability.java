@@ -1,7 +1,8 @@
 package io.davit.operator.runtime.api;
 
+import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.concurrent.ThreadLocalRandom;
+import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,22 +19,33 @@ final class Reachability {
     private static final int PROBE_INTERVAL_MILLIS = 1_000;
 
     private final ReentrantLock probeLock = new ReentrantLock();
-    private long lastResponseNanos = System.nanoTime();
+    private final Platform platform;
+    private long lastResponseNanos;
+
+    Reachability(Platform platform) {
+        this.platform = platform;
+        this.lastResponseNanos = platform.nanoTime();
+    }
+
+    Platform platform() {
+        return platform;
+    }
 
     /**
      * Blocks until the API server has responded.
      *
-     * @param sinceNanos responses before this {@link System#nanoTime()} are ignored
+     * @param sinceNanos responses before this {@link Platform#nanoTime()} are ignored
      * @param probe a cheap probe request
      */
     void awaitResponse(long sinceNanos, Runnable probe) throws InterruptedException {
         probeLock.lockInterruptibly();
         try {
-            while (lastResponseNanos - sinceNanos <= 0) {
+            while (lastResponseNanos - sinceNanos < 0) {
                 if (probeSucceeds(probe)) {
-                    lastResponseNanos = System.nanoTime();
+                    lastResponseNanos = platform.nanoTime();
                 } else {
-                    Thread.sleep(ThreadLocalRandom.current().nextInt(PROBE_INTERVAL_MILLIS / 2, PROBE_INTERVAL_MILLIS));
+                    platform.sleep(Duration.ofMillis(
+                            platform.random().nextInt(PROBE_INTERVAL_MILLIS / 2, PROBE_INTERVAL_MILLIS)));
                 }
             }
         } finally {

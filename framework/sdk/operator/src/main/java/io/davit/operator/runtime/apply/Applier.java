@@ -102,7 +102,9 @@ public final class Applier {
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         List<String> fields = FieldDiff.findChangedPaths(manifest.tree(), api.tree(live));
-        if (previousHistory != null && previousHistory.exceedsWriteLimit(MAX_WRITES_PER_MINUTE, System.nanoTime())) {
+        if (previousHistory != null
+                && previousHistory.exceedsWriteLimit(
+                        MAX_WRITES_PER_MINUTE, api.platform().nanoTime())) {
             throw new WriteLoopException(
                     describeWriteLoop(kind, manifest, previousHistory, fields, desired.methodName()));
         }
@@ -319,7 +321,7 @@ public final class Applier {
     }
 
     private void recordApply(String cacheKey, long desired, long applied, boolean written) {
-        long now = System.nanoTime();
+        long now = api.platform().nanoTime();
         historyByObject.compute(
                 cacheKey,
                 (any, previousHistory) -> previousHistory == null

@@ -6,7 +6,7 @@ package io.davit.operator.runtime.apply;
  * @param desiredDigest the digest of the desired state
  * @param appliedDigest the digest of the fields that the API server recorded for it
  * @param writeCount the number of writes since {@code windowStartNanos}
- * @param windowStartNanos the start of the counting window, in {@link System#nanoTime}
+ * @param windowStartNanos the start of the counting window, on the monotonic clock
  */
 record ApplyHistory(long desiredDigest, long appliedDigest, int writeCount, long windowStartNanos) {
 

@@ -9,6 +9,7 @@ import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 
@@ -63,7 +63,9 @@ record ClusterFactory(
     }
 
     private OperatorCluster connect(String name, Config config, Telemetry clusterTelemetry) {
-        Thread.ofPlatform().daemon().name("json-prefetch").start(this::warmUpSerializers);
+        clock.platform()
+                .newThread(Platform.ThreadType.DAEMON, "json-prefetch", this::warmUpSerializers)
+                .start();
         KubernetesClient client = clientFactory.createClient(config);
         try {
             List<String> missing = MissingKinds.find(operatorBeans.operators().keySet(), client);
@@ -118,7 +120,7 @@ record ClusterFactory(
                 Objects.requireNonNullElse(
                         election.leaseNamespace(), Objects.requireNonNullElse(client.getNamespace(), "default")),
                 Objects.requireNonNullElse(election.leaseName(), applicationName),
-                host + "_" + UUID.randomUUID(),
+                host + "_" + clock.platform().randomUuid(),
                 new LeaseTimes(election.leaseDuration(), election.renewDeadline(), election.retryPeriod()),
                 sharded));
     }

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.cluster;
 
 import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.reconcile.RunningOperator;
+import io.davit.operator.runtime.schedule.Platform;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionService;
@@ -12,7 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /** Syncs the caches of several operators concurrently, so that none of them waits for the caches of another. */
-record CacheSync(InformerFactory informerFactory, Duration timeout) {
+record CacheSync(InformerFactory informerFactory, Duration timeout, Platform platform) {
 
     /**
      * Passes each operator to the action, on the calling thread, as soon as its own caches have synced.
@@ -20,7 +21,8 @@ record CacheSync(InformerFactory informerFactory, Duration timeout) {
      * @throws IllegalStateException if a cache does not sync, or the thread is interrupted
      */
     void forEachWhenSynced(List<RunningOperator> operators, Consumer<RunningOperator> action) {
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        ExecutorService threads = Executors.newThreadPerTaskExecutor(
+                task -> platform.newThread(Platform.ThreadType.VIRTUAL, "cache-sync", task));
         try {
             CompletionService<RunningOperator> synced = new ExecutorCompletionService<>(threads);
             for (RunningOperator operator : operators) {

@@ -18,6 +18,7 @@ import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.reconcile.RunningOperator;
 import io.davit.operator.runtime.reconcile.SharedRuntime;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.sharding.LocalShards;
 import io.davit.operator.runtime.sharding.Sharding;
 import io.davit.operator.runtime.workqueue.Backoff;
@@ -41,6 +42,8 @@ public final class OperatorCluster implements AutoCloseable {
     private final String name;
     private final KubernetesClient client;
     private final Settings settings;
+    private final OperatorClock clock;
+    private final Platform platform;
     private final Leadership leadership;
     private final @Nullable Sharding sharding;
     private final LeaderCallGuard leaderGuard;
@@ -70,7 +73,9 @@ public final class OperatorCluster implements AutoCloseable {
         this.name = name;
         this.client = client;
         this.settings = settings;
-        this.workerPool = new WorkerPool(settings.maxConcurrentReconciles());
+        this.clock = clock;
+        this.platform = clock.platform();
+        this.workerPool = new WorkerPool(settings.maxConcurrentReconciles(), platform);
         this.sharding = settings.lease()
                 .filter(Settings.Lease::sharded)
                 .map(this::newSharding)
@@ -85,7 +90,7 @@ public final class OperatorCluster implements AutoCloseable {
         this.leaderGuard = new LeaderCallGuard(leadership::isLeading);
         KubernetesClient leaderOnlyClient =
                 ClientVariant.derive(client, "leader", new LeaderWriteInterceptor(leadership));
-        ApiClient api = new ApiClient(leaderOnlyClient, json, settings.requestTimeout());
+        ApiClient api = new ApiClient(leaderOnlyClient, json, settings.requestTimeout(), platform);
         this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
         this.selectedNamespaces = new SelectedNamespaces(informerFactory, settings.namespaceSelector());
         Settings.Retry retry = settings.retry();
@@ -114,7 +119,7 @@ public final class OperatorCluster implements AutoCloseable {
         this.operatorRuntime = sharding == null
                 ? shared
                 : shared.withLeadershipCheck(
-                        sharding::hasLease, client, new WorkerPool(settings.maxConcurrentReconciles()));
+                        sharding::hasLease, client, new WorkerPool(settings.maxConcurrentReconciles(), platform));
         operators = beans.operators().entrySet().stream()
                 .map(each -> operatorRuntime.newOperator(
                         each.getKey(),
@@ -146,14 +151,14 @@ public final class OperatorCluster implements AutoCloseable {
     private LeaderElection newLeaderElection(
             Settings.Lease lease, LeaseHolder holder, Runnable onStart, Runnable onStop) {
         return new LeaderElection(
-                client, lease.namespace(), lease.name(), holder, lease.times(), System::nanoTime, onStart, onStop);
+                client, lease.namespace(), lease.name(), holder, lease.times(), clock, onStart, onStop);
     }
 
     private Sharding newSharding(Settings.Lease lease) {
         return new Sharding(
                 lease.identity(),
                 lease.times(),
-                System::nanoTime,
+                platform,
                 (holder, onStop) -> newLeaderElection(lease, holder, () -> {}, onStop),
                 new ShardedOperators(this::operators, this::operatorRuntime),
                 this::startLeadingControllers,
@@ -184,7 +189,7 @@ public final class OperatorCluster implements AutoCloseable {
     public void start() {
 
         selectedNamespaces.start(settings.cacheSyncTimeout());
-        new CacheSync(informerFactory, settings.cacheSyncTimeout()).forEachWhenSynced(operators, operator -> {
+        new CacheSync(informerFactory, settings.cacheSyncTimeout(), platform).forEachWhenSynced(operators, operator -> {
             operator.start();
             if (sharding == null) {
                 startLeadership();
@@ -286,8 +291,8 @@ public final class OperatorCluster implements AutoCloseable {
     public void close() {
         started = false;
         workerPools().forEach(pool -> pool.stop(Duration.ZERO));
-        long deadline = System.nanoTime() + settings.shutdownTimeout().toNanos();
-        workerPools().forEach(pool -> pool.stop(Duration.ofNanos(deadline - System.nanoTime())));
+        long deadline = platform.nanoTime() + settings.shutdownTimeout().toNanos();
+        workerPools().forEach(pool -> pool.stop(Duration.ofNanos(deadline - platform.nanoTime())));
         operators.forEach(operator -> operator.calls().drain(deadline));
         operators.forEach(RunningOperator::close);
         controllers.forEach(RunningController::close);
@@ -303,9 +308,8 @@ public final class OperatorCluster implements AutoCloseable {
     private void startLeading() {
         operators.forEach(operator -> operator.calls().acceptCalls());
         startLeadingControllers();
-        Thread.ofVirtual()
-                .name("strays")
-                .start(() -> operators.forEach(operator -> operator.queue().enqueueUnwatched()));
+        platform.start(
+                "strays", () -> operators.forEach(operator -> operator.queue().enqueueUnwatched()));
     }
 
     private void startLeadingControllers() {

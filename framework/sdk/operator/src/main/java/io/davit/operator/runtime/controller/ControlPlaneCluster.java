@@ -2,6 +2,7 @@ package io.davit.operator.runtime.controller;
 
 import io.davit.operator.Events;
 import io.davit.operator.controller.Cluster;
+import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -15,6 +16,8 @@ public interface ControlPlaneCluster extends Cluster {
 
     /** Returns the client with the credentials that all controllers share, for shared watches. */
     KubernetesClient commonClient();
+
+    Platform platform();
 
     /** Returns a recorder that shares the queue of {@link #events}, but has other credentials. */
     Events eventsWithClient(KubernetesClient client);

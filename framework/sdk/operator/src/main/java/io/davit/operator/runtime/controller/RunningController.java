@@ -15,6 +15,7 @@ import io.davit.operator.runtime.metrics.ReconcileOutcome;
 import io.davit.operator.runtime.monitoring.ConditionPoller;
 import io.davit.operator.runtime.reconcile.SharedRuntime;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.workqueue.ControllerLoop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -130,6 +131,11 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     @Override
     public KubernetesClient commonClient() {
         return sharedClient;
+    }
+
+    @Override
+    public Platform platform() {
+        return sharedRuntime.clock().platform();
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /** Deduplicates and rate-limits Events per resource, like client-go's {@code EventCorrelator}. */
 final class EventCorrelator {
@@ -18,13 +17,14 @@ final class EventCorrelator {
     private static final Duration NAMESPACE_SUPPRESSION_DURATION = Duration.ofSeconds(1);
 
     private final InstantSource clock;
-    private final String reportingInstance = UUID.randomUUID().toString();
+    private final String reportingInstance;
     private final Map<String, Series> seriesByKey = newLruCache();
     private final Map<String, TokenBucket> tokenBuckets = newLruCache();
     private final Map<String, Instant> suppressedUntilByNamespace = newLruCache();
     private Instant lastTimestamp = Instant.EPOCH;
 
-    EventCorrelator(InstantSource clock) {
+    EventCorrelator(InstantSource clock, String reportingInstance) {
+        this.reportingInstance = reportingInstance;
         this.clock = clock;
     }
 

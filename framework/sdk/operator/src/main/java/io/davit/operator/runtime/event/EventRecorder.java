@@ -33,7 +33,7 @@ public final class EventRecorder {
     private final EventSender sender;
 
     public EventRecorder(ApiClient api, InstantSource clock) {
-        this(api, new EventCorrelator(clock), new EventSender());
+        this(api, new EventCorrelator(clock, api.platform().randomUuid()), new EventSender(api.platform()));
     }
 
     private EventRecorder(ApiClient api, EventCorrelator correlator, EventSender sender) {

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.event;
 
+import io.davit.operator.runtime.schedule.Platform;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,12 @@ final class EventSender {
     private static final int MAX_QUEUED_EVENTS = 1000;
 
     private final Queue<Runnable> queue = new ArrayDeque<>();
+    private final Platform platform;
     private boolean sending;
+
+    EventSender(Platform platform) {
+        this.platform = platform;
+    }
 
     /** @return false if it is dropped */
     synchronized boolean offer(Runnable event) {
@@ -23,7 +29,7 @@ final class EventSender {
         queue.add(event);
         if (!sending) {
             sending = true;
-            Thread.ofVirtual().name("event-recorder").start(this::sendQueued);
+            platform.start("event-recorder", this::sendQueued);
         }
         return true;
     }

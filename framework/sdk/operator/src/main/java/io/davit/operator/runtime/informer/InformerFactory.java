@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -169,7 +168,10 @@ public final class InformerFactory implements AutoCloseable {
         informerCaches.forEach(watched -> starting.put(watched, watched.start()));
         starting.forEach((informerCache, start) -> {
             try {
-                start.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+                if (!api.platform().await(start, timeout)) {
+                    throw new TimeoutException();
+                }
+                start.get();
                 if (informerCache.isForbiddenInAllNamespaces()) {
                     throw new IllegalStateException("the watch of %s is forbidden in every namespace: %s"
                             .formatted(

@@ -8,6 +8,7 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.api.WatchStream;
+import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -62,6 +62,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
             ExponentialBackoff.doubling(Duration.ofMillis(50), Duration.ofSeconds(30));
 
     private final ApiClient api;
+    private final Platform platform;
     private final String path;
     private final Class<T> type;
     private final Predicate<T> filter;
@@ -105,6 +106,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         this.storage = storage;
         this.filter = filter;
         this.api = api;
+        this.platform = api.platform();
         this.path = path;
         this.type = type;
         this.transform = transform;
@@ -151,9 +153,12 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private void restartWatchThread(CompletableFuture<Void> synced) {
         Thread previous = watchThread;
         // The response stream blocks inside a monitor, which would pin a virtual thread before Java 24 (JEP 491).
-        Thread.Builder builder =
-                Runtime.version().feature() < 24 ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
-        Thread next = builder.name("watch " + path).unstarted(() -> runAfterPreviousThread(previous, synced));
+        Platform.ThreadType threadType =
+                Runtime.version().feature() < 24 ? Platform.ThreadType.DAEMON : Platform.ThreadType.VIRTUAL;
+        Thread next = platform.newThread(
+                threadType,
+                "watch " + path + " as " + type.getSimpleName(),
+                () -> runAfterPreviousThread(previous, synced));
         watchThread = next;
         next.start();
     }
@@ -177,14 +182,17 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     /** Waits briefly for the watch to be cancelled, so that the client has no open watches when it is closed. */
     @Override
-    public synchronized void close() {
-        closed = true;
+    public void close() {
+        Thread running;
+        synchronized (this) {
+            closed = true;
+            running = watchThread;
+        }
         initialSync.completeExceptionally(new IllegalStateException("closed"));
-        Thread running = watchThread;
         if (running != null) {
             running.interrupt();
             try {
-                running.join(CLOSE_TIMEOUT);
+                platform.join(running, CLOSE_TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -272,7 +280,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     }
 
     private void listAndWatch(CompletableFuture<Void> synced) {
-        long connectionLostNanos = System.nanoTime();
+        long connectionLostNanos = platform.nanoTime();
         if (forbidden) {
             consecutiveFailureCount = 0; // a relist must not wait for the backoff
         }
@@ -296,7 +304,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                 }
                 int code = e instanceof KubernetesClientException rejection ? rejection.getCode() : 0;
                 if (code == 0) {
-                    connectionLostNanos = System.nanoTime();
+                    connectionLostNanos = platform.nanoTime();
                 }
                 if (code == HTTP_NOT_FOUND && synced != initialSync) {
                     synced.complete(null); // a kind whose CRD was removed has no objects to wait for
@@ -349,10 +357,10 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     }
 
     /** Backs off exponentially, with jitter so that watches do not reconnect at the same time. */
-    private static void sleepBeforeRetry(int failures) throws InterruptedException {
+    private void sleepBeforeRetry(int failures) throws InterruptedException {
         if (failures > 0) {
             long max = BACKOFF.delayAfter(failures).toMillis();
-            Thread.sleep(ThreadLocalRandom.current().nextLong(max / 2, max));
+            platform.sleep(Duration.ofMillis(platform.random().nextLong(max / 2, max)));
         }
     }
 
@@ -378,12 +386,12 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
      * reset however it ends.
      */
     private boolean watch(CompletableFuture<Void> synced) throws IOException {
-        Duration time = Duration.ofSeconds(
-                WATCH_TIMEOUT_SECONDS + ThreadLocalRandom.current().nextInt(WATCH_TIMEOUT_SECONDS));
+        Duration time =
+                Duration.ofSeconds(WATCH_TIMEOUT_SECONDS + platform.random().nextInt(WATCH_TIMEOUT_SECONDS));
         String startResourceVersion = lastSyncResourceVersion;
         boolean worked;
         try (WatchStream<T> events = api.watch(path, type, startResourceVersion, time)) {
-            long connected = System.nanoTime();
+            long connected = platform.nanoTime();
             staleReason = null;
             if (forbidden) {
                 forbidden = false;
@@ -396,7 +404,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
                 handleEvents(events);
             } finally {
                 worked = !lastSyncResourceVersion.equals(startResourceVersion)
-                        || System.nanoTime() - connected > MIN_WATCH_DURATION.toNanos();
+                        || platform.nanoTime() - connected > MIN_WATCH_DURATION.toNanos();
                 if (worked) {
                     consecutiveFailureCount = 0;
                 }

@@ -1,6 +1,8 @@
 package io.davit.operator.runtime.leaderelection;
 
 import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
@@ -13,9 +15,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +40,8 @@ public final class LeaderElection implements Leadership {
     private final String name;
     private final LeaseHolder holder;
     private final LeaseTimes leaseTimes;
-    private final LongSupplier nanoTime;
+    private final OperatorClock clock;
+    private final Platform platform;
     private final Runnable onStartedLeading;
     private final Runnable onStoppedLeading;
     private final Thread electionThread;
@@ -64,10 +65,10 @@ public final class LeaderElection implements Leadership {
             String name,
             String identity,
             LeaseTimes leaseTimes,
-            LongSupplier nanoTime,
+            OperatorClock clock,
             Runnable onStartedLeading,
             Runnable onStoppedLeading) {
-        this(client, namespace, name, () -> identity, leaseTimes, nanoTime, onStartedLeading, onStoppedLeading);
+        this(client, namespace, name, () -> identity, leaseTimes, clock, onStartedLeading, onStoppedLeading);
     }
 
     /** Creates an election in which this replica acts for the given holder. */
@@ -77,7 +78,7 @@ public final class LeaderElection implements Leadership {
             String name,
             LeaseHolder holder,
             LeaseTimes leaseTimes,
-            LongSupplier nanoTime,
+            OperatorClock clock,
             Runnable onStartedLeading,
             Runnable onStoppedLeading) {
         this.client = withShortTimeout(client, leaseTimes);
@@ -85,13 +86,13 @@ public final class LeaderElection implements Leadership {
         this.name = name;
         this.holder = holder;
         this.leaseTimes = leaseTimes;
-        this.nanoTime = nanoTime;
+        this.clock = clock;
+        this.platform = clock.platform();
         this.onStartedLeading = onStartedLeading;
         this.onStoppedLeading = onStoppedLeading;
-        this.electionThread =
-                Thread.ofPlatform().daemon().name("leader-election").unstarted(this::runElectionLoop);
+        this.electionThread = platform.newThread(Platform.ThreadType.DAEMON, "leader-election", this::runElectionLoop);
         this.watchdogThread =
-                Thread.ofPlatform().daemon().name("leader-deadline").unstarted(this::enforceRenewDeadline);
+                platform.newThread(Platform.ThreadType.DAEMON, "leader-deadline", this::enforceRenewDeadline);
     }
 
     /** Shortens the request timeout, so that a hung renewal leaves time for another attempt. */
@@ -116,7 +117,7 @@ public final class LeaderElection implements Leadership {
     @Override
     public boolean isLeading() {
         return leading
-                && nanoTime.getAsLong() - renewedAtNanos
+                && platform.nanoTime() - renewedAtNanos
                         < leaseTimes.renewDeadline().toNanos();
     }
 
@@ -127,7 +128,7 @@ public final class LeaderElection implements Leadership {
         watchdogThread.interrupt();
         electionThread.interrupt();
         try {
-            electionThread.join(leaseTimes.renewDeadline());
+            platform.join(electionThread, leaseTimes.renewDeadline());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -149,7 +150,7 @@ public final class LeaderElection implements Leadership {
     private void enforceRenewDeadline() {
         while (!closed) {
             stopIfExpired();
-            Duration left = leaseTimes.renewDeadline().minusNanos(nanoTime.getAsLong() - renewedAtNanos);
+            Duration left = leaseTimes.renewDeadline().minusNanos(platform.nanoTime() - renewedAtNanos);
             sleep(leading ? left : leaseTimes.retryPeriod());
         }
     }
@@ -173,7 +174,7 @@ public final class LeaderElection implements Leadership {
 
     /** Makes one attempt to acquire or renew the Lease. */
     public void tryAcquireOrRenew() {
-        long startTime = nanoTime.getAsLong();
+        long startTime = platform.nanoTime();
         try {
             if (retryOnConflict(this::acquireOrRenew)) {
                 lastFailureMessage = null;
@@ -204,7 +205,7 @@ public final class LeaderElection implements Leadership {
     private boolean acquireOrRenew() {
         Lease lease = client.leases().inNamespace(namespace).withName(name).get();
         // Read the clock after the response, because the process may have been paused since the request.
-        long now = nanoTime.getAsLong();
+        long now = platform.nanoTime();
         if (lease == null) {
             Lease first = buildNextLease(null);
             if (!holder.addReplicaState(first, false)) {
@@ -237,7 +238,7 @@ public final class LeaderElection implements Leadership {
     }
 
     private Lease buildNextLease(@Nullable Lease before) {
-        ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
+        ZonedDateTime now = clock.now().atZone(ZoneOffset.UTC);
         LeaseSpec spec = before == null ? null : before.getSpec();
         boolean isHolder = before != null && holder.holds(before);
         int transitions = spec == null ? 0 : Objects.requireNonNullElse(spec.getLeaseTransitions(), 0);
@@ -301,12 +302,12 @@ public final class LeaderElection implements Leadership {
     }
 
     private long jitterMillis() {
-        return ThreadLocalRandom.current().nextLong(leaseTimes.retryPeriod().toMillis() + 1);
+        return platform.random().nextLong(leaseTimes.retryPeriod().toMillis() + 1);
     }
 
     private void sleep(Duration time) {
         try {
-            Thread.sleep(time);
+            platform.sleep(time);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

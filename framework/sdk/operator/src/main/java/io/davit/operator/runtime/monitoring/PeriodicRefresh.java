@@ -1,17 +1,14 @@
 package io.davit.operator.runtime.monitoring;
 
 import io.davit.operator.runtime.schedule.OperatorClock;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** Repeats a task for as long as it has work, and also when a test advances the clock. It has no thread of its own. */
 final class PeriodicRefresh implements AutoCloseable {
 
-    private static final Executor DELAYED =
-            CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, Thread::startVirtualThread);
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final OperatorClock clock;
     private final BooleanSupplier task;
@@ -34,7 +31,7 @@ final class PeriodicRefresh implements AutoCloseable {
         if (listening.compareAndSet(false, true)) {
             clock.onAdvance(onAdvance);
         }
-        DELAYED.execute(() -> {
+        var unused = clock.platform().schedule("refresh", INTERVAL, () -> {
             scheduled.set(false);
             run();
         });

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.UUID;
 
 /**
  * Sends an operator's patches as dry runs, and records their effects and its deletions. The responses look like those of
@@ -72,7 +71,7 @@ public final class DryRunWrites implements WriteHandler {
                 : sendDryRun(method, requestUri, contentType, patch.deepCopy(), before);
         ObjectNode metadata = next.withObjectProperty("metadata");
         if (!metadata.has("uid")) {
-            metadata.put("uid", UUID.randomUUID().toString());
+            metadata.put("uid", api.platform().randomUuid());
         }
         metadata.put(
                 "resourceVersion",

@@ -182,7 +182,7 @@ final class OperatorFactory {
                 plan.steps(Role.TASK).flatMap(TaskCondition::conditionTypes).collect(Collectors.toSet()));
 
         this.finalizer = new Finalizer(api, plan.name(), plan.formerFinalizers());
-        this.calls = new BackgroundWork(clock, invoker.timer());
+        this.calls = new BackgroundWork(clock, api.platform(), invoker.timer());
         this.boundedCalls = new BoundedCalls(calls, clock);
         this.rosters = new RosterAnnotation(plan, api, caches.resources());
         this.memberClient = new MemberClient(plan.name(), api, deletions);

@@ -13,11 +13,22 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class OperatorClock extends Clock {
 
     private final Clock baseClock;
+    private final Platform platform;
     private final AtomicReference<Duration> offset = new AtomicReference<>(Duration.ZERO);
     private final List<Runnable> advanceListeners = new CopyOnWriteArrayList<>();
 
     public OperatorClock(Clock baseClock) {
+        this(baseClock, Platform.SYSTEM);
+    }
+
+    public OperatorClock(Clock baseClock, Platform platform) {
         this.baseClock = baseClock;
+        this.platform = platform;
+    }
+
+    /** Returns the platform whose timers run at the pace of this clock. They ignore {@link #advance}. */
+    public Platform platform() {
+        return platform;
     }
 
     public Instant now() {

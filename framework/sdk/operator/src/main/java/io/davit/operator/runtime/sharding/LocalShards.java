@@ -4,6 +4,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,6 +18,7 @@ public final class LocalShards {
 
     private final BooleanSupplier hasLease;
     private final int[] reconcileCountByShard = new int[Shards.SHARD_COUNT];
+    private final Semaphore changes = new Semaphore(0);
     private Shards ownedShards;
     private Shards loadingShards = Shards.NONE;
     private volatile Shards cachedShards;
@@ -82,7 +84,7 @@ public final class LocalShards {
 
     private synchronized void endReconcile(int shard) {
         if (--reconcileCountByShard[shard] == 0 && !activeShards.contains(shard)) {
-            notifyAll();
+            changes.release();
         }
     }
 
@@ -105,7 +107,7 @@ public final class LocalShards {
         ownedShards = shards;
         activeShards = activeShards.intersect(shards);
         loadingShards = loadingShards.intersect(shards);
-        notifyAll();
+        changes.release();
     }
 
     /**
@@ -126,11 +128,16 @@ public final class LocalShards {
     }
 
     /** Blocks until the caches need to change and no reconciliation is running in an inactive shard. */
-    synchronized void awaitAssignmentChange() throws InterruptedException {
-        while (isInSyncWithAssignment()
-                || Shards.ALL.minus(activeShards).stream().anyMatch(shard -> reconcileCountByShard[shard] > 0)) {
-            wait();
+    void awaitAssignmentChange() throws InterruptedException {
+        while (!canChangeCaches()) {
+            changes.acquire();
+            changes.drainPermits();
         }
+    }
+
+    private synchronized boolean canChangeCaches() {
+        return !isInSyncWithAssignment()
+                && Shards.ALL.minus(activeShards).stream().allMatch(shard -> reconcileCountByShard[shard] == 0);
     }
 
     /** Stops caching the inactive shards, because another replica may have changed their resources. */

@@ -4,9 +4,9 @@ import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.LeaderElection;
 import io.davit.operator.runtime.leaderelection.Leadership;
 import io.davit.operator.runtime.leaderelection.LeaseHolder;
+import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.sharding.ShardTable.Replica;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 
 /**
  * A replica's membership among the sharded replicas of an operator. One of them is also the leader, which runs the
@@ -37,7 +37,7 @@ public final class Sharding implements Leadership {
     public Sharding(
             String identity,
             LeaseTimes times,
-            LongSupplier nanoTime,
+            Platform platform,
             BiFunction<LeaseHolder, Runnable, LeaderElection> electionFactory,
             ShardedWork work,
             Runnable onStartLeading,
@@ -46,10 +46,10 @@ public final class Sharding implements Leadership {
         this.onStartLeading = onStartLeading;
         this.onStopLeading = onStopLeading;
         this.election = electionFactory.apply(
-                new ShardMember(identity, times, nanoTime, localShards, work, new MembershipListener()),
+                new ShardMember(identity, times, platform::nanoTime, localShards, work, new MembershipListener()),
                 this::onLeaseLost);
         this.loader = new ShardLoader(localShards, work);
-        this.loaderThread = Thread.ofVirtual().name("shard-loader").unstarted(loader);
+        this.loaderThread = platform.newThread(Platform.ThreadType.VIRTUAL, "shard-loader", loader);
     }
 
     public LocalShards shards() {

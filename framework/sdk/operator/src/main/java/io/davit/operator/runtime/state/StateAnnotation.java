@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,7 +36,6 @@ public final class StateAnnotation {
     static final String ANNOTATION_SUFFIX = "/external-state";
     private static final String UNRECORDED_SUFFIX = "/unrecorded-calls";
     private static final Pattern VALUE_PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int NONCE_BYTES = 12;
     private static final int GCM_TAG_BITS = 128;
 
@@ -108,7 +106,7 @@ public final class StateAnnotation {
     public String encrypt(Key resource, StateRecord state) {
         String key = encryptionKeys.currentKeyName();
         byte[] nonce = new byte[NONCE_BYTES];
-        RANDOM.nextBytes(nonce);
+        encryptionKeys.random().nextBytes(nonce);
         try {
             byte[] ciphertext = newCipher(
                             Cipher.ENCRYPT_MODE, encryptionKeys.findKey(key).orElseThrow(), nonce, resource)

@@ -7,7 +7,6 @@ import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.random.RandomGenerator;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 import org.slf4j.Logger;
@@ -31,7 +31,6 @@ public final class StateKeys {
     private static final Logger LOG = LoggerFactory.getLogger(StateKeys.class);
     private static final Kind<Secret> SECRET_KIND = Kind.of(Secret.class);
     private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int KEY_BYTES = 32;
 
     /** Keeps Argo CD, Flux and Helm from deleting the Secret, also after it has been exported to Git and removed there. */
@@ -106,6 +105,10 @@ public final class StateKeys {
         return name;
     }
 
+    RandomGenerator random() {
+        return api.platform().random();
+    }
+
     Optional<SecretKey> findKey(String name) {
         return cachedKey(name).or(() -> readSecret() ? cachedKey(name) : Optional.empty());
     }
@@ -160,9 +163,9 @@ public final class StateKeys {
     /** The name is unique, so that the keys of two installations can be merged. */
     private Map<String, String> generateKey() {
         byte[] key = new byte[KEY_BYTES];
-        RANDOM.nextBytes(key);
+        random().nextBytes(key);
         return Map.of(
-                "%d-%08x".formatted(clock.instant().getEpochSecond(), RANDOM.nextInt()),
+                "%d-%08x".formatted(clock.instant().getEpochSecond(), random().nextInt()),
                 Base64.getEncoder().encodeToString(key));
     }
 

@@ -8,26 +8,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Requeues keys at a scheduled time, with at most one entry per key and one thread for all. */
+/** Requeues keys at a scheduled time, with at most one entry per key and one timer for all. */
 public final class RequeueTimer<K> implements AutoCloseable {
 
-    private static final long MAX_WAIT_MILLIS = Duration.ofHours(1).toMillis();
+    private static final Duration MAX_WAIT = Duration.ofHours(1);
 
     private final OperatorClock clock;
     private final Consumer<K> enqueueCallback;
     private final Map<K, Instant> dueTimeByKey = new HashMap<>();
     private final TreeMap<Instant, List<K>> keysByDueTime = new TreeMap<>();
-    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("operator-alarms").factory());
     private final Runnable enqueueDueTask = this::enqueueDueKeys;
-    private @Nullable ScheduledFuture<?> nextWakeUp;
+    private @Nullable Future<?> nextWakeUp;
+    private boolean closed;
 
     public RequeueTimer(OperatorClock clock, Consumer<K> enqueueCallback) {
         this.clock = clock;
@@ -55,9 +51,10 @@ public final class RequeueTimer<K> implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         clock.forget(enqueueDueTask);
-        scheduler.shutdownNow();
+        closed = true;
+        scheduleNextWakeUp();
     }
 
     private void enqueueDueKeys() {
@@ -89,10 +86,10 @@ public final class RequeueTimer<K> implements AutoCloseable {
         if (nextWakeUp != null) {
             nextWakeUp.cancel(false);
         }
-        if (!keysByDueTime.isEmpty() && !scheduler.isShutdown()) {
-            long wait = Duration.between(clock.now(), keysByDueTime.firstKey()).toMillis() + 1;
-            nextWakeUp =
-                    scheduler.schedule(enqueueDueTask, Math.clamp(wait, 0, MAX_WAIT_MILLIS), TimeUnit.MILLISECONDS);
+        if (!keysByDueTime.isEmpty() && !closed) {
+            Duration wait = Duration.between(clock.now(), keysByDueTime.firstKey());
+            nextWakeUp = clock.platform()
+                    .schedule("requeue", wait.compareTo(MAX_WAIT) < 0 ? wait : MAX_WAIT, enqueueDueTask);
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.davit.operator.runtime.workqueue;
 
+import io.davit.operator.runtime.schedule.Platform;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Schedules reconciliations with bounded concurrency. New changes go before the startup backlog, controllers are served
@@ -14,6 +16,8 @@ public final class WorkerPool {
     private static final int BACKLOG_STARVATION_LIMIT = 4;
 
     private final int maxWorkers;
+    private final Platform platform;
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private final FairQueue<Work> highPriorityQueue = new FairQueue<>();
     private final FairQueue<Work> backlogQueue = new FairQueue<>();
     private int activeWorkerCount;
@@ -21,7 +25,8 @@ public final class WorkerPool {
     private boolean dispatching;
     private boolean stopped;
 
-    public WorkerPool(int maxWorkers) {
+    public WorkerPool(int maxWorkers, Platform platform) {
+        this.platform = platform;
         this.maxWorkers = maxWorkers;
     }
 
@@ -58,15 +63,15 @@ public final class WorkerPool {
     }
 
     /** Discards the queued actions and waits up to the timeout for the running ones. */
-    public synchronized void stop(Duration timeout) {
-        stopped = true;
-        highPriorityQueue.clear();
-        backlogQueue.clear();
-        long end = System.nanoTime() + timeout.toNanos();
+    public void stop(Duration timeout) {
+        synchronized (this) {
+            stopped = true;
+            highPriorityQueue.clear();
+            backlogQueue.clear();
+            signalIfDrained();
+        }
         try {
-            while (activeWorkerCount > 0 && System.nanoTime() < end) {
-                wait(Math.max(1, Duration.ofNanos(end - System.nanoTime()).toMillis()));
-            }
+            platform.await(drained, timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -87,7 +92,7 @@ public final class WorkerPool {
             backlogSkipCount = fromBacklog || backlogQueue.size() == 0 ? 0 : backlogSkipCount + 1;
             Work next = (fromBacklog ? backlogQueue : highPriorityQueue).pollNext();
             activeWorkerCount++;
-            Thread.ofVirtual().name(next.queue() + " " + next.resource()).start(() -> run(next.action()));
+            platform.start(next.queue() + " " + next.resource(), () -> run(next.action()));
         }
     }
 
@@ -102,6 +107,12 @@ public final class WorkerPool {
     private synchronized void releaseWorker() {
         activeWorkerCount--;
         startWorkers();
-        notifyAll();
+        signalIfDrained();
+    }
+
+    private void signalIfDrained() {
+        if (stopped && activeWorkerCount == 0) {
+            drained.complete(null);
+        }
     }
 }

@@ -10,7 +10,7 @@ class EventCorrelatorTest {
 
     @Test
     void forgetsOnlyTheDeletedObject() {
-        EventCorrelator correlator = new EventCorrelator(InstantSource.fixed(Instant.EPOCH));
+        EventCorrelator correlator = new EventCorrelator(InstantSource.fixed(Instant.EPOCH), "instance");
         assertThat(correlator.correlate("deleted", "failed")).isPresent();
         assertThat(correlator.correlate("deleted/Reconciled", "done")).isPresent();
         assertThat(correlator.correlate("other", "failed")).isPresent();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.schedule.ManualTime;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class LeaderElectionTest {
                 "operator",
                 name,
                 LEASE_TIMES,
-                () -> Duration.ofSeconds(seconds.get()).toNanos(),
+                new ManualTime(() -> Duration.ofSeconds(seconds.get()).toNanos()).clock(),
                 () -> events.add(name + " leads"),
                 () -> events.add(name + " follows"));
     }

@@ -8,6 +8,7 @@ import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.LeaderElection;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.schedule.ManualTime;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
@@ -74,17 +75,18 @@ class ShardingTest {
 
         Replica() {
             long skew = Duration.ofDays(replicas.size()).toNanos();
+            ManualTime time = new ManualTime(() -> skew + nanoTime());
             sharding = new Sharding(
                     "replica-" + replicas.size(),
                     LEASE_TIMES,
-                    () -> nanoTime() + skew,
+                    time,
                     (holder, onStop) -> election = new LeaderElection(
                             server.client(),
                             "default",
                             "operator",
                             holder,
                             LEASE_TIMES,
-                            () -> nanoTime() + skew,
+                            time.clock(),
                             () -> {},
                             onStop),
                     this,
@@ -149,7 +151,14 @@ class ShardingTest {
 
     private LeaderElection addUnshardedReplica() {
         unshardedReplicas.add(new LeaderElection(
-                server.client(), "default", "operator", "elected", LEASE_TIMES, this::nanoTime, () -> {}, () -> {}));
+                server.client(),
+                "default",
+                "operator",
+                "elected",
+                LEASE_TIMES,
+                new ManualTime(this::nanoTime).clock(),
+                () -> {},
+                () -> {}));
         return unshardedReplicas.getLast();
     }
 

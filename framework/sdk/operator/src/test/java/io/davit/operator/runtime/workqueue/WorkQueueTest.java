@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.await.Await;
 import io.davit.operator.runtime.metrics.QueueMeters;
 import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.schedule.Platform;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class WorkQueueTest {
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final WorkerPool workerPool = new WorkerPool(1);
+    private final WorkerPool workerPool = new WorkerPool(1, Platform.SYSTEM);
     private final Semaphore startedSignal = new Semaphore(0);
     private final Semaphore finishPermits = new Semaphore(0);
 

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.workqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.runtime.schedule.Platform;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class WorkerPoolTest {
 
-    private final WorkerPool workerPool = new WorkerPool(1);
+    private final WorkerPool workerPool = new WorkerPool(1, Platform.SYSTEM);
     private final BlockingQueue<String> executionOrder = new LinkedBlockingQueue<>();
 
     private void enqueue(String resource, boolean backlog) {

@@ -6,6 +6,7 @@ import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.metrics.MethodTimer;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.schedule.Platform;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ public final class BackgroundWork {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final InstantSource clock;
+    private final Platform platform;
     private final MethodTimer timer;
     private final Map<Key, List<Call>> callsByResource = new ConcurrentHashMap<>();
     private BiConsumer<Key, String> enqueueListener = (resource, reason) -> {};
@@ -29,10 +31,11 @@ public final class BackgroundWork {
     private int leadershipTerm;
 
     public BackgroundWork(InstantSource clock) {
-        this(clock, MethodTimer.NONE);
+        this(clock, Platform.SYSTEM, MethodTimer.NONE);
     }
 
-    public BackgroundWork(InstantSource clock, MethodTimer timer) {
+    public BackgroundWork(InstantSource clock, Platform platform, MethodTimer timer) {
+        this.platform = platform;
         this.timer = timer;
         this.clock = clock;
     }
@@ -52,6 +55,7 @@ public final class BackgroundWork {
         Call call = new Call(
                 arguments,
                 clock,
+                platform,
                 (self, given) -> Observation.tryScopedChecked(parent, () -> body.run(self, given)),
                 reason -> enqueueListener.accept(resource, reason),
                 finished -> remove(resource, finished));
@@ -134,12 +138,12 @@ public final class BackgroundWork {
         return leadershipTerm;
     }
 
-    /** Waits for the calls that are not long-running, until the given {@link System#nanoTime()} at most. */
+    /** Waits for the calls that are not long-running, until the given {@link Platform#nanoTime()} at most. */
     public void drain(long deadlineNanos) {
         resourcesWithCalls()
                 .flatMap(this::activeCallsFor)
                 .filter(call -> !call.step().runsInBackground() && !call.isInterrupted())
-                .forEach(call -> call.join(deadlineNanos));
+                .forEach(call -> call.join(Duration.ofNanos(deadlineNanos - platform.nanoTime())));
     }
 
     /** Interrupts all calls and rejects new ones. */
@@ -157,10 +161,10 @@ public final class BackgroundWork {
         return resourcesWithCalls().flatMap(this::activeCallsFor);
     }
 
-    private static boolean interruptAndAwait(Stream<Call> running, Duration timeout) {
+    private boolean interruptAndAwait(Stream<Call> running, Duration timeout) {
         List<Call> stopping = running.toList();
         stopping.forEach(Call::interrupt);
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        return stopping.stream().allMatch(call -> call.join(deadlineNanos));
+        long deadlineNanos = platform.nanoTime() + timeout.toNanos();
+        return stopping.stream().allMatch(call -> call.join(Duration.ofNanos(deadlineNanos - platform.nanoTime())));
     }
 }

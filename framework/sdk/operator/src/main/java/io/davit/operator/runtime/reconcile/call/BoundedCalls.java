@@ -44,7 +44,7 @@ public final class BoundedCalls {
         }
         Duration timeout = step.timeout().orElseThrow();
         Call call = work.startCall(arguments, body);
-        if (!call.join(System.nanoTime() + timeout.toNanos())) {
+        if (!call.join(timeout)) {
             call.awaitOrContinueInBackground(Duration.ZERO);
             call.timeOut();
             pausedUntil.values().removeIf(now::isAfter);

@@ -11,14 +11,13 @@ import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodError;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.workqueue.LogContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +32,12 @@ public final class Call {
     }
 
     private final Step step;
+    private final Platform platform;
     private final Thread thread;
     private final Consumer<String> enqueueCallback;
     private final @Nullable Instant deadline;
     private final AtomicBoolean progressEnqueuePending = new AtomicBoolean();
-    private volatile long lastProgressEnqueueNanos = System.nanoTime() - PROGRESS_INTERVAL_NANOS;
+    private volatile long lastProgressEnqueueNanos;
     private volatile boolean awaitedByReconciler = true;
     private volatile boolean interrupted;
     private volatile boolean timedOut;
@@ -46,14 +46,23 @@ public final class Call {
     private volatile CallState ending = new CallState.Interrupted();
 
     /** @param enqueueCallback enqueues the resource with a reason */
-    Call(Arguments arguments, InstantSource clock, Body body, Consumer<String> enqueueCallback, Consumer<Call> onExit) {
+    Call(
+            Arguments arguments,
+            InstantSource clock,
+            Platform platform,
+            Body body,
+            Consumer<String> enqueueCallback,
+            Consumer<Call> onExit) {
         Now now = Now.at(clock.instant()); // the call's own instance, because that class is not thread-safe
         this.step = arguments.step();
         this.enqueueCallback = enqueueCallback;
         this.deadline = step.timeout().map(now.instant()::plus).orElse(null);
-        this.thread = Thread.ofVirtual()
-                .name(step.name() + " " + Key.of(arguments.resource()))
-                .unstarted(LogContext.propagate(() -> {
+        this.platform = platform;
+        this.lastProgressEnqueueNanos = platform.nanoTime() - PROGRESS_INTERVAL_NANOS;
+        this.thread = platform.newThread(
+                Platform.ThreadType.VIRTUAL,
+                step.name() + " " + Key.of(arguments.resource()),
+                LogContext.propagate(() -> {
                     try {
                         run(body, arguments.with(Input.Time.class, now), now, clock);
                     } finally {
@@ -93,14 +102,14 @@ public final class Call {
 
     /** Waits up to the timeout. A call that ends later enqueues the resource, so check {@link #isFinished} afterwards. */
     public void awaitOrContinueInBackground(Duration timeout) {
-        join(System.nanoTime() + timeout.toNanos());
+        join(timeout);
         awaitedByReconciler = false;
     }
 
-    /** Waits until the given {@link System#nanoTime()} at most, and returns whether the call has ended. */
-    boolean join(long deadlineNanos) {
+    /** Waits up to the timeout, and returns whether the call has ended. */
+    boolean join(Duration timeout) {
         try {
-            thread.join(Duration.ofNanos(deadlineNanos - System.nanoTime()));
+            platform.join(thread, timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -111,9 +120,9 @@ public final class Call {
     public void reportProgress(Object progress) {
         value = progress;
         if (progressEnqueuePending.compareAndSet(false, true)) {
-            long delay = Math.max(0, lastProgressEnqueueNanos + PROGRESS_INTERVAL_NANOS - System.nanoTime());
-            CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS).execute(() -> {
-                lastProgressEnqueueNanos = System.nanoTime();
+            long delay = Math.max(0, lastProgressEnqueueNanos + PROGRESS_INTERVAL_NANOS - platform.nanoTime());
+            var unused = platform.schedule("progress of " + thread.getName(), Duration.ofNanos(delay), () -> {
+                lastProgressEnqueueNanos = platform.nanoTime();
                 progressEnqueuePending.set(false);
                 if (!finished) {
                     enqueueForProgress();

@@ -13,9 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,7 +49,7 @@ public final class OptionalKinds implements AutoCloseable {
     private final InformerFactory informerFactory;
     private final Map<Resource, List<InformerCache<?>>> cachesByResource;
     private final Set<Resource> missingResources = ConcurrentHashMap.newKeySet();
-    private final CountDownLatch closeSignal = new CountDownLatch(1);
+    private final CompletableFuture<Void> closeSignal = new CompletableFuture<>();
 
     public OptionalKinds(
             OperatorPlan plan,
@@ -91,9 +90,9 @@ public final class OptionalKinds implements AutoCloseable {
     /** @param onChange receives a description when a kind appears or disappears */
     public void startPolling(Consumer<String> onChange) {
         if (!cachesByResource.isEmpty()) {
-            Thread.ofVirtual().name("optional kinds of " + operatorName).start(() -> {
+            api.platform().start("optional kinds of " + operatorName, () -> {
                 try {
-                    while (!closeSignal.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                    while (!api.platform().await(closeSignal, POLL_INTERVAL)) {
                         cachesByResource.forEach(
                                 (resource, informerCaches) -> refreshAvailability(resource, informerCaches, onChange));
                     }
@@ -112,7 +111,7 @@ public final class OptionalKinds implements AutoCloseable {
         }
         try {
             boolean served = fetchServedPlurals(resource.apiVersion()).contains(resource.plural());
-            if (served && wasMissing && closeSignal.getCount() > 0) {
+            if (served && wasMissing && !closeSignal.isDone()) {
                 informerFactory.start(informerCaches, SYNC_TIMEOUT);
                 if (informerCaches.stream().allMatch(InformerCache::isHealthy)) {
                     missingResources.remove(resource);
@@ -148,6 +147,6 @@ public final class OptionalKinds implements AutoCloseable {
 
     @Override
     public void close() {
-        closeSignal.countDown();
+        closeSignal.complete(null);
     }
 }

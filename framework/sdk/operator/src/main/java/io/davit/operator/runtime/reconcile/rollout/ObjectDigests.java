@@ -14,7 +14,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** The digests of what the methods have returned for a resource. They must stay the same across releases of Davit. */
@@ -93,7 +92,7 @@ final class ObjectDigests {
                     desired.cache()
                             .get(desired.key())
                             .map(live -> live.getMetadata().getUid())
-                            .orElseGet(() -> UUID.randomUUID().toString()));
+                            .orElseGet(api.platform()::randomUuid));
         }
         return HexFormat.of().toHexDigits(Digest.compute(content));
     }
