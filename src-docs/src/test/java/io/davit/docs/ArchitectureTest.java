@@ -67,7 +67,7 @@ class ArchitectureTest {
                     Module.CONSOLE.packagePattern(),
                     Module.BENCH.packagePattern(),
                     "io.davit.operator.runtime.connection..",
-                    "io.davit.app.local..",
+                    "io.davit.test.fault..",
                     "io.davit.loadbalancer.http..",
                     "io.davit.kubelet.server..",
                     "io.davit.kubelet.simulation.http..",

@@ -10,9 +10,13 @@ import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 /** The client that is injected into tests. It has administrator permissions, unlike the operators' client. */
 record AdministratorClient(KubernetesClient client) implements AutoCloseable {
 
-    static AdministratorClient of(Config adminConfig, String namespace, KubernetesJson json) {
-        Config config = new ConfigBuilder(adminConfig).withNamespace(namespace).build();
-        return new AdministratorClient(Connections.clientBuilder(config, json).build());
+    static AdministratorClient of(SharedCluster cluster, String namespace, KubernetesJson json) {
+        Config config = new ConfigBuilder(cluster.adminConfig())
+                .withNamespace(namespace)
+                .build();
+        return new AdministratorClient(
+                Connections.clientBuilder(config, json, cluster.httpClients().factoryFor(config))
+                        .build());
     }
 
     /** Returns a client with another default namespace. */

@@ -45,14 +45,15 @@ record ApplicationUnderFaults(
         // The runs have other namespaces.
         testContext.getBean(OperatorServiceAccount.class).grantClusterWide();
         TestProvidedBeans externalBeans = TestProvidedBeans.of(test, testContext.getBeanFactory());
+        ApiServer server = ApiServer.of(
+                testContext.getBean(TestRun.class).objectAccess().client(), testContext.getBean(Config.class));
         return new ApplicationUnderFaults(
                 test,
                 testContext,
                 externalBeans,
                 new FirstState(externalBeans.beansByName().values()),
                 faultyBeanTypes,
-                ApiServer.of(
-                        testContext.getBean(TestRun.class).objectAccess().client(), testContext.getBean(Config.class)),
+                SharedCluster.get() instanceof EmbeddedCluster embedded ? server.over(embedded.transport()) : server,
                 new ProcessPool(testContext.getBean(MergedContextConfiguration.class)));
     }
 

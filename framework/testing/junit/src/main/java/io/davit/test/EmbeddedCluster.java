@@ -1,5 +1,8 @@
 package io.davit.test;
 
+import io.davit.model.internal.ApiTransport;
+import io.davit.operator.runtime.connection.HttpClients;
+import io.davit.operator.runtime.connection.LocalClientFactory;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.registry.resource.Catalog;
 import io.davit.storage.Entry;
@@ -90,6 +93,15 @@ final class EmbeddedCluster extends SharedCluster {
         clock.advance(Duration.ZERO); // the timers are set again
     }
 
+    ApiTransport transport() {
+        return davit.transport();
+    }
+
+    @Override
+    HttpClients httpClients() {
+        return HttpClients.localAt(davit.url().toString(), config -> new LocalClientFactory(transport(), config));
+    }
+
     Store store() {
         return davit.store();
     }
@@ -101,10 +113,16 @@ final class EmbeddedCluster extends SharedCluster {
     /** Starts the controllers and the simulated nodes, unless they are running. */
     synchronized void startControllers() {
         if (controllers.isEmpty()) {
-            controllers = testControllers.stream()
-                    .map(each -> each.start(davit.config("admin"), settings().nodes(), clock, davit.signer()))
-                    .toList();
+            controllers = startControllers(clock, httpClients());
         }
+    }
+
+    /** Starts controllers that the caller must close. */
+    List<TestControllers.Running> startControllers(OperatorClock time, HttpClients http) {
+        Config admin = adminConfig();
+        return testControllers.stream()
+                .map(each -> each.start(admin, settings().nodes(), time, davit.signer(), http.factoryFor(admin)))
+                .toList();
     }
 
     synchronized void stopControllers() {

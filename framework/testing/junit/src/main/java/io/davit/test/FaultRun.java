@@ -63,6 +63,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         this.environment = new ProcessEnvironment(
                 namespace,
                 application.config(),
+                SharedCluster.get().httpClients(),
                 application.json(),
                 application.externalBeans(),
                 application.faultyBeanTypes(),

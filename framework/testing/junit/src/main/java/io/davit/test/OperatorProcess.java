@@ -3,6 +3,8 @@ package io.davit.test;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.OperatorCluster;
+import io.davit.operator.runtime.connection.HttpClients;
+import io.davit.operator.runtime.connection.LocalClientFactory;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.test.fault.ApiProxy;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -43,6 +45,7 @@ record OperatorProcess(
     record ProcessEnvironment(
             String namespace,
             Config config,
+            HttpClients httpClients,
             KubernetesJson json,
             TestProvidedBeans externalBeans,
             List<Class<?>> faultyBeanTypes,
@@ -66,6 +69,7 @@ record OperatorProcess(
             return new ProcessEnvironment(
                     namespace,
                     config,
+                    HttpClients.localAt(proxy.url(), each -> new LocalClientFactory(proxy.transport(), each)),
                     json,
                     externalBeans,
                     faultyBeanTypes,
@@ -91,6 +95,8 @@ record OperatorProcess(
                         "davitTestOperatorProxies",
                         new RootBeanDefinition(OperatorProxies.class, () -> new OperatorProxies(interceptor)));
             }
+            beans.registerBeanDefinition(
+                    "davitTestHttpClients", new RootBeanDefinition(HttpClients.class, () -> httpClients));
             RootBeanDefinition shared = new RootBeanDefinition(KubernetesJson.class, () -> json);
             shared.setPrimary(true);
             beans.registerBeanDefinition("davitTestJson", shared);

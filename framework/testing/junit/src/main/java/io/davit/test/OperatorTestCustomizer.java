@@ -2,6 +2,7 @@ package io.davit.test;
 
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.connection.HttpClients;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.http.Interceptor;
@@ -77,6 +78,10 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                     .ifPresent(environment -> properties.put(NAMESPACES_PROPERTY, environment.namespace())));
             return;
         }
+        beans.registerBeanDefinition(
+                "davitTestHttpClients",
+                new RootBeanDefinition(
+                        HttpClients.class, () -> SharedCluster.get().httpClients()));
         TestWebhooks webhooks = new TestWebhooks(TestSettings.load(), namespace, properties);
         webhooks.configure();
         context.addBeanFactoryPostProcessor(webhooks);
@@ -98,8 +103,7 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                                 context.getBean(OperatorServiceAccount.class))));
         RootBeanDefinition client = new RootBeanDefinition(
                 AdministratorClient.class,
-                () -> AdministratorClient.of(
-                        SharedCluster.get().adminConfig(), namespace, context.getBean(KubernetesJson.class)));
+                () -> AdministratorClient.of(SharedCluster.get(), namespace, context.getBean(KubernetesJson.class)));
         client.setLazyInit(true);
         beans.registerBeanDefinition("davitTestClient", client);
         beans.registerBeanDefinition(

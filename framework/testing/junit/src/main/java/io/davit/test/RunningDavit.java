@@ -3,6 +3,7 @@ package io.davit.test;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.security.StaticToken;
+import io.davit.model.internal.ApiTransport;
 import io.davit.model.text.YamlTabs;
 import io.davit.operator.plan.SpringBootVersions;
 import io.davit.pki.HostNames;
@@ -33,7 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.springframework.util.function.SingletonSupplier;
 
 /** An in-memory API server that runs for one test class. */
 public final class RunningDavit implements AutoCloseable {
@@ -48,7 +51,7 @@ public final class RunningDavit implements AutoCloseable {
     private final Map<String, String> tokensByUser = new HashMap<>();
     private final List<KubernetesClient> clients = new ArrayList<>();
     private DavitServer server;
-    private final KubernetesClient client;
+    private final Supplier<KubernetesClient> client = SingletonSupplier.of(() -> client(ADMIN_USERNAME));
 
     private RunningDavit(
             Map<String, List<String>> users,
@@ -65,7 +68,6 @@ public final class RunningDavit implements AutoCloseable {
                 .withTokens(all)
                 .withObjectsAsOnEtcd();
         server = DavitServer.start(optionsCustomizer.apply(withControllers ? options.withServiceAccounts() : options));
-        client = client(ADMIN_USERNAME);
     }
 
     static RunningDavit start(Map<String, List<String>> users, List<String> manifests) {
@@ -99,7 +101,7 @@ public final class RunningDavit implements AutoCloseable {
 
     /** Returns an administrator's client, which is closed with the server. */
     public KubernetesClient client() {
-        return client;
+        return client.get();
     }
 
     /** Returns a client for the user, which is closed with the server. */
@@ -137,6 +139,10 @@ public final class RunningDavit implements AutoCloseable {
         return store;
     }
 
+    ApiTransport transport() {
+        return server.localCalls();
+    }
+
     Catalog catalog() {
         return server.registry().catalog();
     }
@@ -166,11 +172,11 @@ public final class RunningDavit implements AutoCloseable {
                 throw new IllegalArgumentException("no resource " + resource + " on the class path");
             }
             String yaml = YamlTabs.toSpaces(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-            for (HasMetadata each : client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
+            for (HasMetadata each : client().load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
                     .items()) {
-                HasMetadata created = client.resource(each).create();
+                HasMetadata created = client().resource(each).create();
                 if (created instanceof CustomResourceDefinition) {
-                    client.resource(created).waitUntilCondition(RunningDavit::isEstablished, 10, TimeUnit.SECONDS);
+                    client().resource(created).waitUntilCondition(RunningDavit::isEstablished, 10, TimeUnit.SECONDS);
                 }
             }
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.operator.kotlin.KotlinClasses;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
+import io.davit.operator.runtime.connection.HttpClients;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -68,16 +69,25 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     synchronized KubernetesClient client() {
         KubernetesClient existing = client;
         if (existing == null) {
-            // Each wait is a watch, and as a WebSocket that would take a connection and a handshake.
-            Config config =
-                    new ConfigBuilder(adminConfig()).withOnlyHttpWatches(true).build();
-            existing = Connections.clientBuilder(config, new KubernetesJson())
-                    .withKubernetesSerialization(
-                            new KubernetesSerialization(KotlinClasses.registerJacksonModule(new ObjectMapper()), true))
-                    .build();
+            existing = newClient(httpClients());
             client = existing;
         }
         return existing;
+    }
+
+    /** Returns another {@link #client}, which the caller must close. */
+    KubernetesClient newClient(HttpClients http) {
+        // Each wait is a watch, and as a WebSocket that would take a connection and a handshake.
+        Config config =
+                new ConfigBuilder(adminConfig()).withOnlyHttpWatches(true).build();
+        return Connections.clientBuilder(config, new KubernetesJson(), http.factoryFor(config))
+                .withKubernetesSerialization(
+                        new KubernetesSerialization(KotlinClasses.registerJacksonModule(new ObjectMapper()), true))
+                .build();
+    }
+
+    HttpClients httpClients() {
+        return Connections::httpClientFactory;
     }
 
     /** Ends the cluster if one was started. */

@@ -3,6 +3,7 @@ package io.davit.test;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.pki.Signer;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.http.HttpClient;
 import java.util.ServiceLoader;
 
 /**
@@ -30,6 +31,16 @@ public interface TestControllers {
      */
     default Running start(Config administrator, TestNodes nodes, OperatorClock clock, Signer signer) {
         return start(administrator, nodes, clock);
+    }
+
+    /**
+     * Starts the controllers with a client that bypasses the network. Each of the {@link Lifecycles} calls this too.
+     *
+     * @param http creates clients that call the API server directly
+     */
+    default Running start(
+            Config administrator, TestNodes nodes, OperatorClock clock, Signer signer, HttpClient.Factory http) {
+        return start(administrator, nodes, clock, signer);
     }
 
     /** The running controllers. Closing stops them. */

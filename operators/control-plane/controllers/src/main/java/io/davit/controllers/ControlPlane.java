@@ -83,6 +83,9 @@ public final class ControlPlane implements AutoCloseable {
 
     private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(10);
 
+    /** Shared, so that a restart introspects no class again. */
+    private static final KubernetesJson JSON = new KubernetesJson();
+
     private final OperatorCluster cluster;
     private final CountDownLatch closedLatch = new CountDownLatch(1);
 
@@ -185,9 +188,15 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Starts the controllers with a clock that the caller may advance. */
     public static ControlPlane start(Config config, List<Controller> controllers, OperatorClock clock) {
+        return start(config, Connections.httpClientFactory(config), controllers, clock);
+    }
+
+    /** Starts the controllers with the given HTTP client. */
+    public static ControlPlane start(
+            Config config, HttpClient.Factory http, List<Controller> controllers, OperatorClock clock) {
         return start(
                 config,
-                Connections.httpClientFactory(config),
+                http,
                 client -> {},
                 createSettings(ControllerTokens.NONE, Optional.empty()),
                 controllers,
@@ -203,8 +212,7 @@ public final class ControlPlane implements AutoCloseable {
             List<Controller> controllers,
             OperatorClock clock,
             Telemetry telemetry) {
-        KubernetesJson json = new KubernetesJson();
-        KubernetesClient client = Connections.clientBuilder(config, json, transport)
+        KubernetesClient client = Connections.clientBuilder(config, JSON, transport)
                 .withHttpClientBuilderConsumer(http ->
                         http.addOrReplaceInterceptor(ApiMetrics.METRIC_NAME, new ApiMetrics(telemetry.meters())))
                 .build();
@@ -213,7 +221,7 @@ public final class ControlPlane implements AutoCloseable {
             OperatorCluster cluster = new OperatorCluster(
                     settings.lease().map(Settings.Lease::name).orElse(NAME),
                     client,
-                    json,
+                    JSON,
                     settings,
                     clock,
                     telemetry,

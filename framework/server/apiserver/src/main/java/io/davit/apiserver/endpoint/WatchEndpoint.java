@@ -1,6 +1,7 @@
 package io.davit.apiserver.endpoint;
 
 import io.davit.apiserver.audit.AuditContext;
+import io.davit.apiserver.local.LocalRequest;
 import io.davit.apiserver.metrics.RequestObservation;
 import io.davit.apiserver.negotiation.Encoding;
 import io.davit.apiserver.negotiation.NegotiatedFormat;
@@ -102,6 +103,9 @@ final class WatchEndpoint {
                         options.allowWatchBookmarks(),
                         resolveTimeout(options))
                 .onInitialized(request.seat()::release);
+        if (request.exchange().getRequest() instanceof LocalRequest local) {
+            stream.runOn(local.watchExecutor());
+        }
         return stream.prepare().then(Mono.defer(() -> respond(request, format, stream)));
     }
 

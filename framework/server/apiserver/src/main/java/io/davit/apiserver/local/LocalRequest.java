@@ -4,6 +4,7 @@ import io.davit.model.internal.Loopback;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;
@@ -28,11 +29,23 @@ public final class LocalRequest extends AbstractServerHttpRequest {
 
     private final byte[] body;
     private final EventLoop eventLoop;
+    private final @Nullable Executor watchExecutor;
 
-    public LocalRequest(HttpMethod method, HttpHeaders headers, byte[] body, EventLoop eventLoop) {
+    public LocalRequest(
+            HttpMethod method,
+            HttpHeaders headers,
+            byte[] body,
+            EventLoop eventLoop,
+            @Nullable Executor watchExecutor) {
         super(method, ROOT_URI, null, headers);
         this.body = body;
         this.eventLoop = eventLoop;
+        this.watchExecutor = watchExecutor;
+    }
+
+    /** Returns the executor on which the client wants the events of a watch, if it has named one. */
+    public @Nullable Executor watchExecutor() {
+        return watchExecutor;
     }
 
     public byte[] bodyBytes() {

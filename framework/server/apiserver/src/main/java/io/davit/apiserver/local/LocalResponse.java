@@ -1,5 +1,9 @@
 package io.davit.apiserver.local;
 
+import io.davit.model.internal.ApiTransport;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.reactivestreams.Publisher;
 import org.springframework.core.io.buffer.DataBuffer;
@@ -7,16 +11,18 @@ import org.springframework.core.io.buffer.DefaultDataBufferFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.server.reactive.AbstractServerHttpResponse;
+import org.springframework.util.LinkedCaseInsensitiveMap;
+import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Delivers the response to a client in the same process. The body is produced on demand. */
 public final class LocalResponse extends AbstractServerHttpResponse {
 
-    private final CompletableFuture<LocalResult> resultFuture;
+    private final CompletableFuture<ApiTransport.Response> resultFuture;
 
     /** @param resultFuture completed as soon as the status and the headers are known */
-    public LocalResponse(CompletableFuture<LocalResult> resultFuture) {
+    public LocalResponse(CompletableFuture<ApiTransport.Response> resultFuture) {
         super(DefaultDataBufferFactory.sharedInstance);
         this.resultFuture = resultFuture;
     }
@@ -24,14 +30,16 @@ public final class LocalResponse extends AbstractServerHttpResponse {
     /** Sends the status and headers immediately. Completes when the client has consumed or cancelled the body. */
     public Mono<Void> send(Publisher<byte[]> body) {
         return Mono.create(sink -> {
+            Map<String, List<String>> headers = new LinkedCaseInsensitiveMap<>(Locale.ROOT);
+            getHeaders().forEach(headers::put);
             HttpStatusCode code = getStatusCode();
-            LocalResult head = new LocalResult(
+            ApiTransport.Response head = new ApiTransport.Response(
                     code == null ? HttpStatus.OK.value() : code.value(),
-                    getHeaders(),
-                    Flux.from(body)
+                    headers,
+                    JdkFlowAdapter.publisherToFlowPublisher(Flux.from(body)
                             .doOnError(sink::error)
                             .doOnComplete(sink::success)
-                            .doOnCancel(sink::success));
+                            .doOnCancel(sink::success)));
             if (!resultFuture.complete(head)) {
                 sink.success();
             }

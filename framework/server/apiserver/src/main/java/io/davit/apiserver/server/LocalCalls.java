@@ -3,7 +3,7 @@ package io.davit.apiserver.server;
 import io.davit.apiserver.endpoint.ApiRequest;
 import io.davit.apiserver.local.LocalRequest;
 import io.davit.apiserver.local.LocalResponse;
-import io.davit.apiserver.local.LocalResult;
+import io.davit.model.internal.ApiTransport;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +17,7 @@ import reactor.core.Disposable;
  * The transport for in-process clients. It skips only TLS and HTTP: authentication, audit, priority and fairness,
  * authorization and admission apply as to any request.
  */
-public final class LocalCalls implements AutoCloseable {
+public final class LocalCalls implements ApiTransport, AutoCloseable {
 
     private final HttpHandler handler;
     private final Predicate<String> proxiedPaths;
@@ -33,25 +33,27 @@ public final class LocalCalls implements AutoCloseable {
         this.eventLoops = eventLoops;
     }
 
-    /** Returns false for proxied paths, which need a real connection. */
+    @Override
     public boolean serves(String path) {
         return !proxiedPaths.test(path);
     }
 
-    /**
-     * Sends a request without blocking. Cancelling the result cancels the request.
-     *
-     * @param target the URL-encoded path and query
-     * @param headers the headers, of which the request takes ownership
-     */
-    public CompletableFuture<LocalResult> send(String method, String target, HttpHeaders headers, byte[] body) {
+    @Override
+    public CompletableFuture<Response> send(Request request) {
         if (closed) {
             return CompletableFuture.failedFuture(new IOException("the server has stopped"));
         }
-        headers.set(ApiRequest.RAW_REQUEST_URI_HEADER, target);
-        CompletableFuture<LocalResult> response = new CompletableFuture<>();
+        HttpHeaders headers = new HttpHeaders();
+        request.headers().forEach(headers::addAll);
+        headers.set(ApiRequest.RAW_REQUEST_URI_HEADER, request.target());
+        CompletableFuture<Response> response = new CompletableFuture<>();
         Disposable subscription = handler.handle(
-                        new LocalRequest(HttpMethod.valueOf(method), headers, body, eventLoops.next()),
+                        new LocalRequest(
+                                HttpMethod.valueOf(request.method()),
+                                headers,
+                                request.body(),
+                                eventLoops.next(),
+                                request.watchExecutor()),
                         new LocalResponse(response))
                 .subscribe(null, response::completeExceptionally, () -> {
                     if (!response.isDone()) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -72,6 +73,7 @@ public final class WatchStream {
     private final Duration timeout;
     private final CounterDataPoint sentEventsCounter;
     private Runnable onInitialized = () -> {};
+    private @Nullable Executor readerExecutor;
     private volatile WatchCache.@Nullable Snapshot initialState;
 
     /**
@@ -112,6 +114,11 @@ public final class WatchStream {
     public WatchStream onInitialized(Runnable listener) {
         onInitialized = listener;
         return this;
+    }
+
+    /** Lets a reader in this process set the pace: the stream runs on its executor, without delays and periodic bookmarks. */
+    public void runOn(@Nullable Executor executor) {
+        readerExecutor = executor;
     }
 
     /**
@@ -191,7 +198,7 @@ public final class WatchStream {
 
         void initialize() {
             subscriber.onSubscribe(this);
-            selectExecutor().execute(this::open);
+            Objects.requireNonNullElse(readerExecutor, selectExecutor()).execute(this::open);
         }
 
         private void open() {
@@ -210,7 +217,7 @@ public final class WatchStream {
                         fail(tooLargeResourceVersion(cache));
                     }
                 });
-            } else if (servedVersion.mayBlock()) {
+            } else if (servedVersion.mayBlock() && readerExecutor == null) {
                 BLOCKING_EXECUTOR.execute(() -> open(cache));
             } else {
                 open(cache);
@@ -242,7 +249,7 @@ public final class WatchStream {
                 return;
             }
             timers.add(Schedulers.parallel().schedule(this::timeOut, timeout.toMillis(), TimeUnit.MILLISECONDS));
-            if (allowBookmarks) {
+            if (allowBookmarks && readerExecutor == null) {
                 timers.add(Schedulers.parallel()
                         .schedulePeriodically(
                                 this::requestBookmark,
@@ -296,6 +303,10 @@ public final class WatchStream {
         }
 
         private void dispatch() {
+            if (readerExecutor != null) {
+                readerExecutor.execute(this::resume);
+                return;
+            }
             long delayNanos = hasBacklog ? 0 : flushLimiter.reserveDelayNanos(System.nanoTime());
             if (eventLoop != null && !initializing && !hasBacklog) {
                 scheduleOnEventLoop(eventLoop, delayNanos);

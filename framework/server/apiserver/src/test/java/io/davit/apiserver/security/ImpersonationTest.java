@@ -147,7 +147,7 @@ class ImpersonationTest {
         sent.forEach(headers::add);
         return impersonation.resolveCaller(
                 requester,
-                new LocalRequest(HttpMethod.GET, headers, new byte[0], new EmbeddedChannel().eventLoop()),
+                new LocalRequest(HttpMethod.GET, headers, new byte[0], new EmbeddedChannel().eventLoop(), null),
                 LIST_PODS_ACTION);
     }
 }

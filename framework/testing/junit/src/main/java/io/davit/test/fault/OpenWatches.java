@@ -1,187 +1,154 @@
 package io.davit.test.fault;
 
-import com.sun.net.httpserver.HttpExchange;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 /** The open watches of an operator, which can be delayed and closed. */
 final class OpenWatches {
 
-    private static final int BUFFER_SIZE = 1 << 13;
     private static final int MAX_VERSION_LENGTH = 40;
     private static final Pattern RESOURCE_VERSION_PATTERN = Pattern.compile("\"resourceVersion\":\"(\\d{1,18})\"");
 
-    private final Set<OpenWatch> watches = new HashSet<>();
-    /** One entry per watch, because several may have the same request. */
-    private final List<String> expiredWatchKeys = new ArrayList<>();
-
-    private final Runnable onEvent;
-    private @Nullable String delayedKind;
-    private boolean blocksNewWatches;
-    private boolean droppedSilently;
-
     /**
-     * @param onEvent called before an event is delivered
-     */
-    OpenWatches(Runnable onEvent) {
-        this.onEvent = onEvent;
-    }
-
-    private static final class OpenWatch {
-
-        final String kind;
-        final String requestKey;
-        final InputStream eventStream;
-        long deliveredRevision;
-
-        OpenWatch(String kind, String requestKey, long deliveredRevision, InputStream eventStream) {
-            this.kind = kind;
-            this.requestKey = requestKey;
-            this.deliveredRevision = deliveredRevision;
-            this.eventStream = eventStream;
-        }
-
-        boolean hasSelector() {
-            return requestKey.contains("Selector=");
-        }
-    }
-
-    /**
-     * Forwards a watch's events until either side closes it.
+     * Identifies a watch's objects, also across reconnects.
      *
      * @param kind such as {@code apps/v1/Deployment}
-     * @param request identifies the watch, also across reconnects
-     * @param since the starting {@code resourceVersion}
      */
-    void forward(HttpExchange exchange, String kind, String request, long since, InputStream events)
-            throws IOException {
-        OpenWatch watch = new OpenWatch(kind, request, since, events);
-        add(watch);
-        try {
-            OutputStream client = exchange.getResponseBody();
-            client.flush();
-            byte[] part = new byte[BUFFER_SIZE];
-            String text = "";
-            for (int size = events.read(part); size > 0 && awaitEventDelayEnd(kind); size = events.read(part)) {
-                onEvent.run();
-                // A resource version may be split across two chunks.
-                text = text.substring(Math.max(0, text.length() - MAX_VERSION_LENGTH))
-                        + new String(part, 0, size, StandardCharsets.ISO_8859_1);
-                recordDelivered(watch, text);
-                client.write(part, 0, size);
-                client.flush();
-            }
-        } catch (IOException e) {
-            // One side closed the watch.
-        } finally {
-            if (!remove(watch)) {
-                exchange.close();
-            }
-            events.close();
+    record Scope(String kind, String path, String selectors) {}
+
+    private static final class OpenWatch {
+        final Scope scope;
+        final Sinks.Empty<Void> closed = Sinks.empty();
+        volatile long deliveredRevision;
+
+        /** The end of the last chunk, because a resource version may be split across two. */
+        private String tail = "";
+
+        OpenWatch(Scope scope, long since) {
+            this.scope = scope;
+            this.deliveredRevision = since;
+        }
+
+        void recordDelivered(byte[] chunk) {
+            String text = tail + new String(chunk, StandardCharsets.ISO_8859_1);
+            tail = text.substring(Math.max(0, text.length() - MAX_VERSION_LENGTH));
+            deliveredRevision = RESOURCE_VERSION_PATTERN
+                    .matcher(text)
+                    .results()
+                    .mapToLong(match -> Long.parseLong(match.group(1)))
+                    .reduce(deliveredRevision, Math::max);
         }
     }
 
+    private final List<OpenWatch> watches = new CopyOnWriteArrayList<>();
+
+    /** One entry per watch, because several may have the same scope. */
+    private final List<Scope> expiredScopes = new ArrayList<>();
+
+    private final Set<String> delayedKinds = new HashSet<>();
+    private CompletableFuture<Void> resumed = new CompletableFuture<>();
+    private boolean blocksNewWatches;
+    private volatile boolean droppedSilently;
+
     /**
-     * Returns whether all unfiltered watches of a kind have delivered the events up to this {@code resourceVersion}.
+     * Returns a watch's events as the operator gets them.
+     *
+     * @param since the starting {@code resourceVersion}
      */
-    synchronized boolean allDeliveredUpTo(String kind, long revision) {
+    Flux<byte[]> open(Scope scope, long since, Flux<byte[]> events) {
+        OpenWatch watch = new OpenWatch(scope, since);
+        watches.add(watch);
+        if (droppedSilently) {
+            closeAll();
+        }
+        return events.onErrorComplete()
+                .concatMap(chunk -> delay(scope.kind(), chunk))
+                .takeUntilOther(watch.closed.asMono())
+                .doOnNext(watch::recordDelivered)
+                .doFinally(any -> watches.remove(watch))
+                .concatWith(Flux.defer(() -> droppedSilently ? Flux.never() : Flux.empty()));
+    }
+
+    private synchronized Mono<byte[]> delay(String kind, byte[] chunk) {
+        return delayedKinds.contains(kind) ? Mono.fromFuture(resumed.thenApply(any -> chunk)) : Mono.just(chunk);
+    }
+
+    /** Returns whether all unfiltered watches of a kind have delivered the events up to this {@code resourceVersion}. */
+    boolean allDeliveredUpTo(String kind, long revision) {
         return watches.stream()
-                .filter(watch -> watch.kind.equals(kind) && !watch.hasSelector())
+                .filter(watch -> watch.scope.kind().equals(kind)
+                        && watch.scope.selectors().isEmpty())
                 .allMatch(watch -> watch.deliveredRevision >= revision);
     }
 
     /** Returns the last delivered {@code resourceVersion} of each watch, sorted. */
-    synchronized long[] deliveredRevisions() {
+    long[] deliveredRevisions() {
         return watches.stream()
                 .mapToLong(watch -> watch.deliveredRevision)
                 .sorted()
                 .toArray();
     }
 
-    private synchronized void recordDelivered(OpenWatch watch, String events) {
-        RESOURCE_VERSION_PATTERN
-                .matcher(events)
-                .results()
-                .forEach(match ->
-                        watch.deliveredRevision = Math.max(watch.deliveredRevision, Long.parseLong(match.group(1))));
-    }
-
     /** Holds back the events of this kind until {@link #resume}. */
     synchronized void delayEvents(String kind) {
-        delayedKind = kind;
+        delayedKinds.add(kind);
     }
 
-    /** Closes all watches. */
-    synchronized void closeAll() {
-        watches.forEach(watch -> closeQuietly(watch.eventStream));
+    void closeAll() {
+        watches.forEach(watch -> watch.closed.tryEmitEmpty());
     }
 
     /** Closes all watches and blocks new ones until {@link #resume}. Each then gets 410 Gone. */
-    synchronized void expire() {
-        blocksNewWatches = true;
-        watches.forEach(watch -> expiredWatchKeys.add(watch.requestKey));
+    void expire() {
+        synchronized (this) {
+            blocksNewWatches = true;
+            watches.forEach(watch -> expiredScopes.add(watch.scope));
+        }
         closeAll();
     }
 
-    synchronized void resume() {
-        delayedKind = null;
-        blocksNewWatches = false;
-        notifyAll();
+    synchronized boolean isSuspended() {
+        return blocksNewWatches || !delayedKinds.isEmpty();
+    }
+
+    /** Returns whether anything was suspended. */
+    boolean resume() {
+        CompletableFuture<Void> waiting;
+        synchronized (this) {
+            if (!isSuspended()) {
+                return false;
+            }
+            delayedKinds.clear();
+            blocksNewWatches = false;
+            waiting = resumed;
+            resumed = new CompletableFuture<>();
+        }
+        waiting.complete(null);
+        return true;
     }
 
     /** Drops all watches without notifying the operator. */
-    synchronized void dropSilently() {
+    void dropSilently() {
         droppedSilently = true;
         closeAll();
-        notifyAll();
     }
 
-    /** Blocks until a watch may start. Returns true once for each expired watch. */
-    synchronized boolean awaitResumeAndCheckExpired(String request) throws InterruptedException {
-        while (blocksNewWatches && !droppedSilently) {
-            wait();
-        }
-        return expiredWatchKeys.remove(request);
+    /** The result completes when a watch may start. */
+    synchronized CompletableFuture<Void> whenUnblocked() {
+        return blocksNewWatches ? resumed : CompletableFuture.completedFuture(null);
     }
 
-    private synchronized boolean awaitEventDelayEnd(String kind) {
-        try {
-            while (kind.equals(delayedKind) && !droppedSilently) {
-                wait();
-            }
-            return !droppedSilently;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private synchronized void add(OpenWatch watch) {
-        watches.add(watch);
-        if (droppedSilently) {
-            closeQuietly(watch.eventStream);
-        }
-    }
-
-    /** @return whether the operator must not notice */
-    private synchronized boolean remove(OpenWatch watch) {
-        watches.remove(watch);
-        return droppedSilently;
-    }
-
-    private static void closeQuietly(InputStream events) {
-        try {
-            events.close();
-        } catch (IOException e) {
-            // It has ended.
-        }
+    /** Returns true once for each expired watch. */
+    synchronized boolean takeExpiry(Scope scope) {
+        return expiredScopes.remove(scope);
     }
 }

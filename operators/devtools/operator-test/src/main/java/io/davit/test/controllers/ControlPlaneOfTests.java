@@ -8,6 +8,7 @@ import io.davit.kubelet.KubeletController;
 import io.davit.kubelet.simulation.SimulatedRuntime;
 import io.davit.kubelet.volumes.LocalVolumeProvisioner;
 import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.pki.Signer;
 import io.davit.scheduler.Scheduler;
@@ -15,6 +16,7 @@ import io.davit.test.TestControllers;
 import io.davit.test.TestNodes;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,16 +28,28 @@ public final class ControlPlaneOfTests implements TestControllers {
 
     @Override
     public Running start(Config administrator, TestNodes nodes, OperatorClock clock) {
-        return start(administrator, nodes, clock, ControlPlane.controllers());
+        return start(
+                administrator, nodes, clock, Connections.httpClientFactory(administrator), ControlPlane.controllers());
     }
 
     @Override
     public Running start(Config administrator, TestNodes nodes, OperatorClock clock, Signer signer) {
-        return start(administrator, nodes, clock, CsrSigningController.withSigner(signer, ControlPlane.controllers()));
+        return start(administrator, nodes, clock, signer, Connections.httpClientFactory(administrator));
+    }
+
+    @Override
+    public Running start(
+            Config administrator, TestNodes nodes, OperatorClock clock, Signer signer, HttpClient.Factory http) {
+        return start(
+                administrator, nodes, clock, http, CsrSigningController.withSigner(signer, ControlPlane.controllers()));
     }
 
     private static Running start(
-            Config administrator, TestNodes nodes, OperatorClock clock, List<Controller> baseControllers) {
+            Config administrator,
+            TestNodes nodes,
+            OperatorClock clock,
+            HttpClient.Factory http,
+            List<Controller> baseControllers) {
         List<Controller> controllers = new ArrayList<>(baseControllers);
         if (!nodes.isEmpty()) {
             controllers.addAll(ControlPlane.workloads());
@@ -44,7 +58,7 @@ public final class ControlPlaneOfTests implements TestControllers {
             controllers.add(KubeletController.withImpersonation(nodeManifests(nodes), new SimulatedRuntime()));
             controllers.add(new LocalVolumeProvisioner());
         }
-        ControlPlane started = ControlPlane.start(administrator, controllers, clock);
+        ControlPlane started = ControlPlane.start(administrator, http, controllers, clock);
         List<String> missing = started.awaitReady();
         if (!missing.isEmpty()) {
             started.close();

@@ -19,6 +19,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.JosdkCustomizers;
 import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.connection.Connections;
+import io.davit.operator.runtime.connection.HttpClients;
 import io.davit.operator.runtime.controller.ResourceControllerAdapter;
 import io.davit.operator.runtime.heap.HeapShrinker;
 import io.davit.operator.runtime.metrics.ApiMetrics;
@@ -146,9 +147,11 @@ public final class OperatorAutoConfiguration {
             KubernetesJson json,
             ObjectProvider<MeterRegistry> meters,
             ObjectProvider<Interceptor> interceptors,
+            ObjectProvider<HttpClients> httpClients,
             ObjectProvider<ObservationRegistry> observations,
             OperatorMode mode) {
-        return config -> Connections.observedClient(config, json, registryForTracing(observations), http -> {
+        HttpClients clients = httpClients.getIfAvailable(() -> Connections::httpClientFactory);
+        return config -> Connections.observedClient(config, json, clients, registryForTracing(observations), http -> {
             if (mode == OperatorMode.PREVIEW) {
                 http.addOrReplaceInterceptor("read-only", new ReadOnlyInterceptor());
             }

@@ -39,9 +39,10 @@ public final class Connections {
     public static KubernetesClient observedClient(
             Config config,
             KubernetesJson json,
+            HttpClients clients,
             ObservationRegistry observations,
             Consumer<HttpClient.Builder> customizer) {
-        HttpClient.Builder http = new InterceptingFactory(httpClientFactory(config)).newBuilder(config);
+        HttpClient.Builder http = new InterceptingFactory(clients.factoryFor(config)).newBuilder(config);
         customizer.accept(http);
         return clientBuilder(config, json, new ObservedHttpClient(http.build(), observations).asFactory())
                 .build();

@@ -32,6 +32,7 @@ class ObservedHttpClientTest {
     private final KubernetesClient client = Connections.observedClient(
             server.config(),
             new KubernetesJson(),
+            Connections::httpClientFactory,
             registry,
             http -> http.addOrReplaceInterceptor("test", new HeaderRecorder()));
 

@@ -1,6 +1,5 @@
-package io.davit.app.local;
+package io.davit.operator.runtime.connection;
 
-import io.davit.operator.runtime.connection.Connections;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.StandardHttpClient;

@@ -1,7 +1,6 @@
-package io.davit.app.local;
+package io.davit.operator.runtime.connection;
 
-import io.davit.apiserver.local.LocalResult;
-import io.davit.apiserver.server.LocalCalls;
+import io.davit.model.internal.ApiTransport;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
@@ -12,19 +11,19 @@ import io.fabric8.kubernetes.client.http.StandardHttpRequest.StringBodyContent;
 import io.fabric8.kubernetes.client.http.StandardWebSocketBuilder;
 import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.http.WebSocketResponse;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 
 /**
  * Dispatches requests directly to the in-process server. WebSockets, streamed uploads and proxied requests use the
@@ -34,15 +33,15 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClientFacto
 
     private static final byte[] EMPTY_BODY = {};
 
-    private final LocalCalls localCalls;
+    private final ApiTransport transport;
     private final LazyNetworkClient networkClient;
 
     /** Response bodies that are still open, such as watches. */
     private final Set<AsyncBody> openBodies;
 
-    LocalClient(LocalClientFactory.Builder builder, LocalCalls localCalls, LazyNetworkClient networkClient) {
+    LocalClient(LocalClientFactory.Builder builder, ApiTransport transport, LazyNetworkClient networkClient) {
         super(builder, new AtomicBoolean());
-        this.localCalls = localCalls;
+        this.transport = transport;
         this.networkClient = networkClient;
         this.openBodies = ConcurrentHashMap.newKeySet();
     }
@@ -50,9 +49,26 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClientFacto
     /** Creates a derived client with different interceptors. It is closed together with {@code origin}. */
     LocalClient(LocalClientFactory.Builder builder, LocalClient origin) {
         super(builder, origin.closed);
-        this.localCalls = origin.localCalls;
+        this.transport = origin.transport;
         this.networkClient = origin.networkClient;
         this.openBodies = origin.openBodies;
+    }
+
+    @Override
+    public <V> CompletableFuture<HttpResponse<V>> sendAsync(HttpRequest request, Class<V> type) {
+        if (type != InputStream.class) {
+            return super.sendAsync(request, type);
+        }
+        BodyChannel channel = new BodyChannel();
+        CompletableFuture<HttpResponse<AsyncBody>> head = consumeBytes(request, channel);
+        CompletableFuture<HttpResponse<V>> response =
+                head.thenApply(it -> new Response<>(request, it.code(), it.headers(), type.cast(channel.open(it))));
+        var unused = response.whenComplete((any, abandoned) -> {
+            if (abandoned != null && !head.cancel(false) && !head.isCompletedExceptionally()) {
+                head.join().body().cancel();
+            }
+        });
+        return response;
     }
 
     @Override
@@ -63,26 +79,28 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClientFacto
         }
         URI uri = request.uri();
         byte[] body = requestBodyBytes(request);
-        if (body == null || !localCalls.serves(uri.getRawPath())) {
+        if (body == null || !transport.serves(uri.getRawPath())) {
             return networkClient.client().consumeBytesDirect(request, consumer);
         }
         String target = uri.getRawQuery() == null ? uri.getRawPath() : uri.getRawPath() + "?" + uri.getRawQuery();
-        CompletableFuture<LocalResult> result = localCalls.send(request.method(), target, headers(request), body);
+        CompletableFuture<ApiTransport.Response> result =
+                transport.send(new ApiTransport.Request(request.method(), target, headers(request), body, null));
         CompletableFuture<HttpResponse<AsyncBody>> response = new CompletableFuture<>();
-        var _ = response.whenComplete((_, abandoned) -> {
+        var unusedCancellation = response.whenComplete((any, abandoned) -> {
             if (abandoned != null) {
                 result.cancel(false);
             }
         });
-        var _ = result.whenComplete((head, failure) -> {
+        var unusedCompletion = result.whenComplete((head, failure) -> {
             if (failure != null) {
                 response.completeExceptionally(failure);
                 return;
             }
-            AsyncBody parts = head.body().subscribeWith(new LocalBody(consumer));
+            LocalBody parts = new LocalBody(consumer);
+            head.body().subscribe(parts);
             openBodies.add(parts);
-            var _ = parts.done().whenComplete((_, _) -> openBodies.remove(parts));
-            if (!response.complete(new Response(request, head, parts)) || isClosed()) {
+            var unused = parts.done().whenComplete((any, error) -> openBodies.remove(parts));
+            if (!response.complete(new Response<>(request, head.code(), head.headers(), parts)) || isClosed()) {
                 parts.cancel();
             }
         });
@@ -99,11 +117,11 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClientFacto
         };
     }
 
-    private static HttpHeaders headers(StandardHttpRequest request) {
-        HttpHeaders headers = new HttpHeaders();
-        request.headers().forEach(headers::addAll);
+    private static Map<String, List<String>> headers(StandardHttpRequest request) {
+        Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.putAll(request.headers());
         if (request.getContentType() != null) {
-            headers.set(HttpHeaders.CONTENT_TYPE, request.getContentType());
+            headers.put("Content-Type", List.of(request.getContentType()));
         }
         return headers;
     }
@@ -120,23 +138,12 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClientFacto
         networkClient.close();
     }
 
-    private record Response(HttpRequest request, LocalResult head, AsyncBody body) implements HttpResponse<AsyncBody> {
-
-        @Override
-        public int code() {
-            return head.code();
-        }
+    private record Response<B>(HttpRequest request, int code, Map<String, List<String>> headers, B body)
+            implements HttpResponse<B> {
 
         @Override
         public List<String> headers(String name) {
-            return head.headers().getOrEmpty(name);
-        }
-
-        @Override
-        public Map<String, List<String>> headers() {
-            Map<String, List<String>> all = new LinkedHashMap<>();
-            head.headers().forEach(all::put);
-            return all;
+            return headers.getOrDefault(name, List.of());
         }
 
         @Override

@@ -1,4 +1,4 @@
-package io.davit.app.local;
+package io.davit.operator.runtime.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,7 +9,6 @@ import io.davit.apiserver.security.StaticToken;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.api.WatchStream;
-import io.davit.operator.runtime.connection.Connections;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;

@@ -1,17 +1,18 @@
-package io.davit.app.local;
+package io.davit.operator.runtime.connection;
 
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.reactivestreams.Subscription;
-import reactor.core.publisher.BaseSubscriber;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 
 /** Delivers a response body to its consumer, one chunk per request. */
-final class LocalBody extends BaseSubscriber<byte[]> implements AsyncBody {
+final class LocalBody implements Flow.Subscriber<byte[]>, AsyncBody {
 
     private final Consumer<List<ByteBuffer>> consumer;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
 
     LocalBody(Consumer<List<ByteBuffer>> consumer) {
         this.consumer = consumer;
@@ -19,7 +20,7 @@ final class LocalBody extends BaseSubscriber<byte[]> implements AsyncBody {
 
     @Override
     public void consume() {
-        request(1);
+        subscription.join().request(1);
     }
 
     @Override
@@ -28,12 +29,12 @@ final class LocalBody extends BaseSubscriber<byte[]> implements AsyncBody {
     }
 
     @Override
-    protected void hookOnSubscribe(Subscription subscription) {
-        // nothing is requested before consume()
+    public void onSubscribe(Flow.Subscription started) {
+        subscription.complete(started);
     }
 
     @Override
-    protected void hookOnNext(byte[] chunk) {
+    public void onNext(byte[] chunk) {
         try {
             consumer.consume(List.of(ByteBuffer.wrap(chunk)), this);
         } catch (Exception e) {
@@ -43,17 +44,18 @@ final class LocalBody extends BaseSubscriber<byte[]> implements AsyncBody {
     }
 
     @Override
-    protected void hookOnComplete() {
+    public void onComplete() {
         done.complete(null);
     }
 
     @Override
-    protected void hookOnError(Throwable failure) {
+    public void onError(Throwable failure) {
         done.completeExceptionally(failure);
     }
 
     @Override
-    protected void hookOnCancel() {
+    public void cancel() {
+        subscription.join().cancel();
         done.cancel(false);
     }
 }
