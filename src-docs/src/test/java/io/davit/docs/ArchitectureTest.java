@@ -34,6 +34,23 @@ import org.jspecify.annotations.NullMarked;
 @AnalyzeClasses(packages = "io.davit", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
+    private static final Pattern JVM_PLATFORM = Pattern.compile("java\\..*\\.("
+            + String.join(
+                    "|",
+                    "Thread#(<init>|of.*|startVirtualThread|sleep)",
+                    "Executors#new(?!ThreadPerTask).*",
+                    "(.*ThreadPoolExecutor|Timer|.*Random)#<init>",
+                    "CompletableFuture#(.*Async|delayedExecutor|.*Timeout)",
+                    "Object#wait",
+                    "LockSupport#park.*",
+                    "System#(nanoTime|currentTimeMillis)",
+                    "(Instant|.*DateTime)#now",
+                    "(Clock|InstantSource)#system.*",
+                    "ThreadLocalRandom#current",
+                    "UUID#randomUUID",
+                    "Math#random")
+            + ")");
+
     /** What the public {@code ReviewEndpoint} returns and throws. */
     private static final Set<String> REVIEW_ENDPOINT_TYPES = Set.of(
             "io.davit.webhook.review.AdmissionReviews$Answer", "io.davit.webhook.review.MalformedReviewException");
@@ -148,6 +165,33 @@ class ArchitectureTest {
             .callMethodWhere(compilesAPatternAtRunTime())
             .because(
                     "a pattern that is no constant may be a user's: RE2 cannot be made to run for ever, java.util.regex can");
+
+    @ArchTest
+    static final ArchRule theRuntimeTakesThreadsTimeAndRandomnessFromItsPlatform = noClasses()
+            .that()
+            .resideInAPackage("io.davit.operator.runtime..")
+            // These serve the process and its connections, and take no part in a reconciliation.
+            .and()
+            .resideOutsideOfPackages(
+                    "..boot",
+                    "..connection",
+                    "..explain",
+                    "..heap",
+                    "..kubeconfig",
+                    "..management",
+                    "..metrics",
+                    "..schedule",
+                    "..training")
+            // These only measure or log, or run java-operator-sdk, which has its own threads.
+            .and()
+            .haveNameNotMatching(".*\\.(WorkQueue|LogContext|JosdkMetrics|LeaderOnlyExecutor)(\\$.*)?")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "is a thread, a timer, a clock or a random source of the JVM",
+                    access -> JVM_PLATFORM
+                            .matcher(access.getTargetOwner().getName() + "#" + access.getName())
+                            .matches()))
+            .because("one seed must decide everything that happens in a lifecycle test");
 
     @ArchTest
     static final ArchRule packagesAreNullMarked = classes()

@@ -3,7 +3,9 @@ package io.davit.test;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.test.ending.Ending;
 import io.davit.test.ending.FirstState;
+import io.davit.test.ending.OutsideWorld;
 import io.davit.test.fault.ApiServer;
 import io.fabric8.kubernetes.client.Config;
 import java.util.List;
@@ -60,6 +62,11 @@ record ApplicationUnderFaults(
     /** Shared by all processes, so that each class is introspected only once. */
     KubernetesJson json() {
         return testContext.getBean(KubernetesJson.class);
+    }
+
+    /** Returns the state of the beans that the test provides. */
+    Ending captureFakes(String namespace) {
+        return Ending.of(OutsideWorld.of(externalBeans.beansByName().values()), namespace);
     }
 
     Config config() {

@@ -4,18 +4,26 @@ import io.davit.model.internal.ApiTransport;
 import io.davit.operator.runtime.connection.HttpClients;
 import io.davit.operator.runtime.connection.LocalClientFactory;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.schedule.Platform;
 import io.davit.registry.resource.Catalog;
 import io.davit.storage.Entry;
 import io.davit.storage.Store;
+import io.davit.test.simulation.SimulatedServer;
+import io.davit.test.simulation.Simulation;
 import io.fabric8.kubernetes.client.Config;
-import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +38,9 @@ final class EmbeddedCluster extends SharedCluster {
      */
     private static final List<String> EXTRA_ADMISSION_PLUGINS = List.of("OwnerReferencesPermissionEnforcement");
 
-    private final PausableClock realTime = new PausableClock();
-    private final OperatorClock clock = new OperatorClock(realTime);
+    private volatile @Nullable Simulation simulation;
+    private final InstantSource baseTime = this::baseInstant;
+    private final OperatorClock clock = new OperatorClock(baseTime.withZone(ZoneOffset.UTC));
     private final Map<String, ServiceAccountRequestLog> requestLogsByUser = new ConcurrentHashMap<>();
     private final ServiceAccountTokens tokens = new ServiceAccountTokens();
     private final RunningDavit davit;
@@ -48,6 +57,9 @@ final class EmbeddedCluster extends SharedCluster {
                 clock,
                 !testControllers.isEmpty(),
                 options -> options.withAuthorizer(delegate -> new RecordingAuthorizer(delegate, requestLogsByUser))
+                        .withRandom(() -> Objects.requireNonNullElse(simulation, Platform.SYSTEM)
+                                .random()
+                                .nextLong())
                         .withAuthenticators(List.of(tokens))
                         .withAdmissionPlugins(EXTRA_ADMISSION_PLUGINS, List.of()));
         firstControllers = new BackgroundStart<>("test-controllers", () -> {
@@ -87,10 +99,13 @@ final class EmbeddedCluster extends SharedCluster {
         return clock;
     }
 
-    /** Sets whether the clock moves only when it is advanced. */
-    void setClockPaused(boolean paused) {
-        realTime.setPaused(paused);
-        clock.advance(Duration.ZERO); // the timers are set again
+    /** Makes the API server take its time and its random numbers from a simulation, or from the system if that is null. */
+    void follow(@Nullable Simulation next) {
+        simulation = next;
+    }
+
+    private Instant baseInstant() {
+        return simulation instanceof Simulation current ? current.clock().now().minus(clock.ahead()) : Instant.now();
     }
 
     ApiTransport transport() {
@@ -99,7 +114,8 @@ final class EmbeddedCluster extends SharedCluster {
 
     @Override
     HttpClients httpClients() {
-        return HttpClients.localAt(davit.url().toString(), config -> new LocalClientFactory(transport(), config));
+        return HttpClients.localAt(
+                davit.url().toString(), config -> new LocalClientFactory(new TestTransport(), config));
     }
 
     Store store() {
@@ -188,5 +204,21 @@ final class EmbeddedCluster extends SharedCluster {
         firstControllers.awaitQuietly();
         stopControllers();
         davit.close();
+    }
+
+    /** A fake may send a request from a thread of a simulation, whose order must not depend on how long that takes. */
+    private final class TestTransport implements ApiTransport {
+
+        @Override
+        public boolean serves(String path) {
+            return transport().serves(path);
+        }
+
+        @Override
+        public CompletableFuture<Response> send(Request request) {
+            return simulation instanceof Simulation current && !request.isWatch()
+                    ? new SimulatedServer(current, transport()).send(request)
+                    : transport().send(request);
+        }
     }
 }

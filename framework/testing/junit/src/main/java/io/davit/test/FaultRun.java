@@ -1,13 +1,11 @@
 package io.davit.test;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.runtime.connection.LocalClientFactory;
 import io.davit.operator.runtime.explain.Explanation;
-import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
-import io.davit.test.OperatorProcess.ProcessEnvironment;
 import io.davit.test.ending.ClusterObject;
 import io.davit.test.ending.Ending;
 import io.davit.test.ending.Item;
-import io.davit.test.ending.OutsideWorld;
 import io.davit.test.ending.RunHistory;
 import io.davit.test.fault.ApiProxy;
 import io.davit.test.fault.Fault;
@@ -23,10 +21,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 
-/** One run of an {@link ExploreFaults} test or of a lifecycle, in a new namespace. When the application's process dies, the next one starts. */
+/** One run of an {@link ExploreFaults} test, in a new namespace. When the application's process dies, the next one starts. */
 final class FaultRun implements RunningOperators, AutoCloseable {
 
     /** Further writes with the same verb and kind suggest an endless loop, so they do not extend a wait. */
@@ -37,7 +34,6 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final String namespace;
     private final TestRun testRun;
     private final ObjectReadCache objectCache;
-    private final ProcessEnvironment environment;
     private final Ending initialState;
     private final RunRecorder recorder;
     private final boolean processReused;
@@ -50,7 +46,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     /**
      * Starts the application unless the previous run's process can be reused, and blocks until the operators are ready.
      */
-    FaultRun(ApplicationUnderFaults application, FaultPlan faultPlan, @Nullable MethodInterceptor methodInterceptor) {
+    FaultRun(ApplicationUnderFaults application, FaultPlan faultPlan) {
         this.application = application;
         this.faultPlan = faultPlan;
         OperatorProcess reusedProcess = application.processPool().takeReusable();
@@ -60,15 +56,6 @@ final class FaultRun implements RunningOperators, AutoCloseable {
                 reusedProcess != null ? reusedProcess.namespace() : TestNamespace.nameFor(application.testClass());
         this.testRun = application.createTestRun(this);
         this.objectCache = new ObjectReadCache(SharedCluster.get(), testRun.objectAccess());
-        this.environment = new ProcessEnvironment(
-                namespace,
-                application.config(),
-                SharedCluster.get().httpClients(),
-                application.json(),
-                application.externalBeans(),
-                application.faultyBeanTypes(),
-                ExternalCallInterceptor.NONE,
-                methodInterceptor);
         application.initialState().restore();
         this.initialState = captureExternalState();
         this.recorder = new RunRecorder(namespace, this::captureExternalState, this::onCrash, this::isReconciling);
@@ -97,14 +84,6 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     TestRun testRun() {
         return testRun;
-    }
-
-    /** Returns the running process; empty while it is stopped or starting again. */
-    synchronized Optional<OperatorProcess> process() {
-        if (failure != null) {
-            throw failure;
-        }
-        return Optional.ofNullable(currentProcess);
     }
 
     Invariants invariants() {
@@ -226,7 +205,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     /** Returns what the run has added to the fakes. */
-    Ending captureFakes() {
+    private Ending captureFakes() {
         return captureExternalState().without(initialState);
     }
 
@@ -382,7 +361,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     /** Stops the process gracefully, if one is running. */
-    void stopProcess() {
+    private void stopProcess() {
         OperatorProcess stopped;
         synchronized (this) {
             stopped = currentProcess;
@@ -393,8 +372,17 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         }
     }
 
-    void startProcess() {
+    private void startProcess() {
         ApiProxy proxy = new ApiProxy(application.server(), namespace, faultPlan, recorder);
+        ProcessEnvironment environment = new ProcessEnvironment(
+                application,
+                namespace,
+                proxy.url(),
+                proxy.token(),
+                config -> new LocalClientFactory(proxy.transport(), config),
+                proxy::call,
+                SharedCluster.get().clock(),
+                null);
         OperatorProcess started;
         try {
             started = OperatorProcess.start(application.processPool().takeNew(), environment, proxy);
@@ -435,8 +423,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     private Ending captureExternalState() {
-        return Ending.of(
-                OutsideWorld.of(application.externalBeans().beansByName().values()), namespace);
+        return application.captureFakes(namespace);
     }
 
     /** All objects that the operators or the test have written. */

@@ -67,7 +67,10 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
         clusterConfig.setPrimary(true);
         beans.registerBeanDefinition("davitTestConfig", clusterConfig);
         RootBeanDefinition clock = new RootBeanDefinition(
-                OperatorClock.class, () -> SharedCluster.get().clock());
+                OperatorClock.class,
+                () -> process == null
+                        ? SharedCluster.get().clock()
+                        : process.awaitEnvironment().orElseThrow().clock());
         clock.setFallback(true);
         beans.registerBeanDefinition("davitTestClock", clock);
         if (process != null) {

@@ -1,6 +1,5 @@
 package io.davit.test;
 
-import io.davit.test.OperatorProcess.ProcessEnvironment;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,11 +64,21 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
     ConfigurableApplicationContext start(ProcessEnvironment processEnvironment) {
         environment.complete(Optional.of(processEnvironment));
         try {
-            return context.join();
+            ConfigurableApplicationContext started = context.join();
+            started.getBean(BeanFaults.class).afterStartup();
+            return started;
         } catch (CompletionException e) {
             throw ApplicationStart.toStartFailure(
                     testClass, new IllegalStateException(Objects.requireNonNullElse(e.getCause(), e)));
         }
+    }
+
+    /** Closes a context that has started. */
+    static void close(ConfigurableApplicationContext started) {
+        if (started.isActive()) {
+            started.getBean(BeanFaults.class).beforeShutdown();
+        }
+        started.close();
     }
 
     /** Closes the context without creating any beans. */

@@ -69,21 +69,18 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     synchronized KubernetesClient client() {
         KubernetesClient existing = client;
         if (existing == null) {
-            existing = newClient(httpClients());
+
+            // Each wait is a watch, and as a WebSocket that would take a connection and a handshake.
+            Config config =
+                    new ConfigBuilder(adminConfig()).withOnlyHttpWatches(true).build();
+            existing = Connections.clientBuilder(
+                            config, new KubernetesJson(), httpClients().factoryFor(config))
+                    .withKubernetesSerialization(
+                            new KubernetesSerialization(KotlinClasses.registerJacksonModule(new ObjectMapper()), true))
+                    .build();
             client = existing;
         }
         return existing;
-    }
-
-    /** Returns another {@link #client}, which the caller must close. */
-    KubernetesClient newClient(HttpClients http) {
-        // Each wait is a watch, and as a WebSocket that would take a connection and a handshake.
-        Config config =
-                new ConfigBuilder(adminConfig()).withOnlyHttpWatches(true).build();
-        return Connections.clientBuilder(config, new KubernetesJson(), http.factoryFor(config))
-                .withKubernetesSerialization(
-                        new KubernetesSerialization(KotlinClasses.registerJacksonModule(new ObjectMapper()), true))
-                .build();
     }
 
     HttpClients httpClients() {

@@ -10,7 +10,7 @@ import java.net.URI;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
@@ -24,7 +24,7 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
     private final String testNamespace;
     private final WriteRequestParser writeParser;
     private final OpenWatches openWatches = new OpenWatches();
-    private final CountDownLatch closedLatch = new CountDownLatch(1);
+    private final CompletableFuture<Response> closed = new CompletableFuture<>();
     private volatile FaultPlan plan;
     private volatile RunObserver observer;
     private volatile boolean crashed;
@@ -91,7 +91,10 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
     private void blockIfCrashed() {
         if (crashed) {
             try {
-                closedLatch.await();
+                closed.get();
+            } catch (ExecutionException e) {
+                // It is closed.
+
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -107,17 +110,22 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
     @Override
     public CompletableFuture<Response> send(Request request) {
         if (crashed) {
-            return new CompletableFuture<>();
+            return noResponse();
         }
         if (request.isWatch()) {
             return openWatches.whenUnblocked().thenCompose(any -> watch(request));
         }
         try {
             Response response = exchange(request);
-            return crashed ? new CompletableFuture<>() : CompletableFuture.completedFuture(response);
+            return crashed ? noResponse() : CompletableFuture.completedFuture(response);
         } catch (IOException | CompletionException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Fails when this is closed, so that the process can shut down. */
+    private CompletableFuture<Response> noResponse() {
+        return closed.copy();
     }
 
     /** Returns null if the process has crashed. */
@@ -241,6 +249,6 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
     public void close() {
         crashed = true;
         openWatches.dropSilently();
-        closedLatch.countDown();
+        closed.completeExceptionally(new NotLeadingException());
     }
 }

@@ -2,6 +2,10 @@ package io.davit.test.lifecycle;
 
 import io.davit.test.fault.ExplorationBudget;
 import io.davit.test.lifecycle.Violation.Promise;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +36,9 @@ public final class Explorer {
         }
     }
 
+    /** Names a directory that gets a file for each seed, with every write and call. */
+    public static final String JOURNALS_PROPERTY = "davit.lifecycles.journals";
+
     private static final Logger LOG = LoggerFactory.getLogger(Explorer.class);
 
     private final Testbed testbed;
@@ -46,12 +53,22 @@ public final class Explorer {
 
     /** Runs the lifecycle of a seed. */
     public Optional<Failure> run(long seed) {
-        return run(LifecycleGenerator.generate(scenario, seed));
+        Journal journal = new Journal();
+        Optional<Failure> failure = run(LifecycleGenerator.generate(scenario, seed), journal);
+        if (System.getProperty(JOURNALS_PROPERTY) instanceof String directory) {
+            try {
+                Files.write(Files.createDirectories(Path.of(directory)).resolve(seed + ".txt"), journal.lines());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return failure;
     }
 
     /** Runs the events of a failure, which may be that of another scenario, and returns a failure of the same kind. */
     public Optional<Failure> reproduce(Failure failure) {
-        return run(failure.lifecycle).filter(other -> other.violation.promise == failure.violation.promise);
+        return run(failure.lifecycle, new Journal())
+                .filter(other -> other.violation.promise == failure.violation.promise);
     }
 
     /** Removes the events that a failure does not need. */
@@ -63,8 +80,7 @@ public final class Explorer {
                 budget);
     }
 
-    private Optional<Failure> run(Lifecycle lifecycle) {
-        Journal journal = new Journal();
+    private Optional<Failure> run(Lifecycle lifecycle, Journal journal) {
         List<String> trace = Collections.synchronizedList(new ArrayList<>());
         try {
             check(lifecycle, journal, trace);
@@ -73,9 +89,11 @@ public final class Explorer {
         } catch (Violation violation) {
             journal.facts().forEach(fact -> LOG.debug("{}", fact));
             boolean compared = violation.promise == Promise.CONVERGES || violation.promise == Promise.FINALIZES;
-            return compared && fresh.discoverRandomValues()
-                    ? run(lifecycle)
-                    : Optional.of(new Failure(lifecycle, List.copyOf(trace), violation));
+            if (compared && fresh.discoverRandomValues()) {
+                journal.clear();
+                return run(lifecycle, journal);
+            }
+            return Optional.of(new Failure(lifecycle, List.copyOf(trace), violation));
         }
     }
 

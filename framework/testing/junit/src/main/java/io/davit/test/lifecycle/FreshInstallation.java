@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 record FreshInstallation(Set<String> objectIds, Set<List<String>> podImages, Ending state, Ending leftovers) {
 
     /** @throws Violation if the resource does not become ready, or cannot be deleted */
-    static FreshInstallation run(Testbed testbed, Scenario scenario, int spec) {
-        try (Installation installation = new Installation(testbed, scenario, new Journal(), Interruptions.NONE)) {
+    static FreshInstallation run(Testbed testbed, Scenario scenario, int spec, long seed) {
+        try (Installation installation = new Installation(testbed, scenario, seed, new Journal(), Interruptions.NONE)) {
             installation.create(scenario.specs().get(spec));
             // The second round lets polls and resyncs take effect.
             awaitRest(installation, spec);

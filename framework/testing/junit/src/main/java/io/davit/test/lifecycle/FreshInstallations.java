@@ -27,7 +27,7 @@ final class FreshInstallations {
     /** Installs the spec unless that was done before. No sandbox may be open then. */
     FreshInstallation of(int spec) {
         FreshInstallation first =
-                firstBySpec.computeIfAbsent(spec, any -> FreshInstallation.run(testbed, scenario, spec));
+                firstBySpec.computeIfAbsent(spec, any -> FreshInstallation.run(testbed, scenario, spec, 1));
         if (hasRandomValues || secondBySpec.isEmpty()) {
             installAgain(spec);
         }
@@ -54,7 +54,7 @@ final class FreshInstallations {
             return false;
         }
         FreshInstallation first = Objects.requireNonNull(firstBySpec.get(spec));
-        FreshInstallation second = FreshInstallation.run(testbed, scenario, spec);
+        FreshInstallation second = FreshInstallation.run(testbed, scenario, spec, 2);
         secondBySpec.put(spec, second);
         boolean differs =
                 !first.state().equals(second.state()) || !first.leftovers().equals(second.leftovers());

@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -28,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A resource with its operator in a sandbox. It follows every write to the namespace, and moves the clock when the
  * operator and the controllers wait for it.
- *
- * <p>Watch events in flight can make the controllers seem idle. That changes only the order of events: before a goal
- * counts as missed, the cluster gets real time as well.
  */
 final class Installation implements AutoCloseable {
 
@@ -44,14 +40,10 @@ final class Installation implements AutoCloseable {
     /** More steps than these mean that the progress is an endless loop. */
     private static final int MAX_STEPS = 200;
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
-    private static final int IDLE_POLLS = 3;
-    private static final Duration BUSY_TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration PATIENCE_STEP = Duration.ofMillis(250);
-    private static final int PATIENCE_STEPS = 40;
+    /** How often the clock steps are taken before a goal counts as missed, and how often if real threads may be at work. */
+    private static final int ROUNDS = 3;
 
-    /** A controller that gets its first object of a kind loads classes, which takes seconds on a busy machine. */
-    private static final int INSTALLATION_PATIENCE_STEPS = 240;
+    private static final int PATIENT_ROUNDS = 30;
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final List<String> UNFOLLOWED_KEYS =
@@ -65,7 +57,7 @@ final class Installation implements AutoCloseable {
     private final ObjectNode manifest;
     private volatile boolean editUnseen;
 
-    Installation(Testbed testbed, Scenario scenario, Journal journal, Testbed.Interceptor interceptor) {
+    Installation(Testbed testbed, Scenario scenario, long seed, Journal journal, Testbed.Interceptor interceptor) {
         this.scenario = scenario;
         this.journal = journal;
         this.state = new NamespaceState(scenario.plan());
@@ -73,7 +65,7 @@ final class Installation implements AutoCloseable {
         scenario.releases().stream()
                 .findFirst()
                 .ifPresent(release -> release.install().run());
-        this.sandbox = testbed.open(interceptor);
+        this.sandbox = testbed.open(seed, interceptor);
         this.writes = sandbox.store().watch("/registry/", sandbox.store().revision(), this::onChange);
     }
 
@@ -189,12 +181,10 @@ final class Installation implements AutoCloseable {
 
     void require(Promise promise, Supplier<Optional<String>> mismatch, List<Duration> clockSteps) {
         BooleanSupplier goal = () -> mismatch.get().isEmpty();
-        int rounds = promise == Promise.INSTALLS ? INSTALLATION_PATIENCE_STEPS : PATIENCE_STEPS;
-        for (int round = 0; round < rounds; round++) {
+        for (int round = 0; round < ROUNDS || (round < PATIENT_ROUNDS && sandbox.awaitOtherThreads()); round++) {
             if (advanceUntil(goal, clockSteps)) {
                 return;
             }
-            LockSupport.parkNanos(PATIENCE_STEP.toNanos());
         }
         mismatch.get().ifPresent(detail -> {
             throw new Violation(promise, detail);
@@ -226,25 +216,12 @@ final class Installation implements AutoCloseable {
         return true;
     }
 
-    /** Polls, because idleness cannot be watched. */
     void awaitIdle() {
-        long deadline = System.nanoTime() + BUSY_TIMEOUT.toNanos();
-        long revision = 0;
-        for (int idlePolls = 0; idlePolls < IDLE_POLLS; ) {
-            if (System.nanoTime() > deadline) {
-                throw new Violation(
-                        Promise.CONVERGES, "the operator stays busy although no time passes\n" + describeUnrest());
-            }
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            long previous = revision;
-            revision = sandbox.store().revision();
-            idlePolls = revision == previous && sandbox.isIdle() ? idlePolls + 1 : 0;
+        if (!sandbox.settle()) {
+            throw new Violation(Promise.CONVERGES, "the operator stays busy\n" + describeUnrest());
         }
         journal.add(new Journal.Idle());
-        if (editUnseen
-                && sandbox.cachesMatchServer()
-                && sandbox.isIdle()
-                && revision == sandbox.store().revision()) {
+        if (editUnseen && sandbox.isOperatorRunning()) {
             editUnseen = false;
             journal.add(new Journal.CaughtUp());
         }

@@ -10,16 +10,18 @@ import io.davit.test.fault.Write;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
-import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +49,12 @@ final class Interruptions implements Testbed.Interceptor {
     private final Journal journal;
     private final List<String> trace;
     private final Function<Action, Optional<String>> performer;
-    private final Deque<Event> pending = new ArrayDeque<>();
-    private final Map<String, Action.Outage> outagesByMethod = new HashMap<>();
+
+    /** Held during requests, where a monitor would pin a virtual thread on Java 21. */
+    private final Lock lock = new ReentrantLock();
+
+    private final Deque<Event> pending = new ConcurrentLinkedDeque<>();
+    private final Map<String, Action.Outage> outagesByMethod = new ConcurrentHashMap<>();
 
     /** The calls or writes that have counted toward the first pending event. */
     private int count;
@@ -62,28 +68,37 @@ final class Interruptions implements Testbed.Interceptor {
         this.performer = performer;
     }
 
-    synchronized void schedule(List<Event> events) {
+    void schedule(List<Event> events) {
         events.stream()
                 .filter(event -> !(event.timing() instanceof Event.DuringCall call)
                         || scenario.findStep(call.method()).isPresent())
                 .forEach(pending::add);
     }
 
-    synchronized void cancelPending() {
+    void cancelPending() {
         pending.clear();
         count = 0;
     }
 
-    synchronized void begin(Action.Outage outage) {
+    void begin(Action.Outage outage) {
         outagesByMethod.put(outage.method(), outage);
     }
 
-    synchronized void endOutage(String method) {
+    void endOutage(String method) {
         outagesByMethod.remove(method);
     }
 
     @Override
-    public synchronized @Nullable Fault beforeWrite(Write write) {
+    public @Nullable Fault beforeWrite(Write write) {
+        lock.lock();
+        try {
+            return interrupt(write);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private @Nullable Fault interrupt(Write write) {
         Event event = pending.peek();
         if (event == null || !(event.timing() instanceof Event.BeforeWrite(int nth))) {
             return null;
@@ -113,7 +128,12 @@ final class Interruptions implements Testbed.Interceptor {
         Journal.Outcome outcome = Journal.Outcome.FAILED;
         journal.add(call);
         try {
-            interrupt(call);
+            lock.lock();
+            try {
+                interrupt(call);
+            } finally {
+                lock.unlock();
+            }
             Object result = invocation.proceed();
             outcome = Journal.Outcome.RETURNED;
             return result;
@@ -144,7 +164,7 @@ final class Interruptions implements Testbed.Interceptor {
     }
 
     /** @throws RuntimeException if the call is meant to fail */
-    private synchronized void interrupt(Journal.Call call) {
+    private void interrupt(Journal.Call call) {
         String name = call.method().name();
         String description = name + (call.member().isEmpty() ? "" : " for " + call.member());
         while (pending.peek() instanceof Event(Action action, Event.DuringCall(String method, int nth))
@@ -167,7 +187,7 @@ final class Interruptions implements Testbed.Interceptor {
             return false;
         }
         count = 0;
-        pending.remove();
+        pending.poll();
         return true;
     }
 

@@ -97,6 +97,19 @@ final class Journal {
         facts.add(fact);
     }
 
+    synchronized void clear() {
+        facts.clear();
+    }
+
+    /** Returns a line for each fact, with all that each write has stored. */
+    List<String> lines() {
+        return facts().stream()
+                .map(fact -> fact instanceof Stored write
+                        ? write + " " + write.object().content()
+                        : fact.toString())
+                .toList();
+    }
+
     synchronized List<Fact> facts() {
         return List.copyOf(facts);
     }

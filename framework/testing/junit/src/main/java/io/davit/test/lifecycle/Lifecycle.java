@@ -4,8 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The events between the installation of a resource and the time when all faults stop. */
-record Lifecycle(int firstSpec, List<Event> events) {
+/**
+ * The events between the installation of a resource and the time when all faults stop.
+ *
+ * @param seed that of its simulation
+ */
+record Lifecycle(long seed, int firstSpec, List<Event> events) {
 
     /** Returns the specs that the resource may have. */
     IntStream specs() {
@@ -33,6 +37,6 @@ record Lifecycle(int firstSpec, List<Event> events) {
     private Lifecycle without(int from, int to) {
         List<Event> remaining = new ArrayList<>(events);
         remaining.subList(from, to).clear();
-        return new Lifecycle(firstSpec, remaining);
+        return new Lifecycle(seed, firstSpec, remaining);
     }
 }

@@ -43,10 +43,10 @@ final class LifecycleGenerator {
     }
 
     static Lifecycle generate(Scenario scenario, long seed) {
-        return new LifecycleGenerator(scenario, seed).generate();
+        return new LifecycleGenerator(scenario, seed).generate(seed);
     }
 
-    private Lifecycle generate() {
+    private Lifecycle generate(long seed) {
         int firstSpec = spec;
         if (dice.percent(20)) {
             addInterruptions(); // of the installation
@@ -55,7 +55,7 @@ final class LifecycleGenerator {
         for (int episodes = MIN_EPISODES + dice.below(MAX_EPISODES - MIN_EPISODES + 1); episodes > 0; episodes--) {
             addEpisode(episodes == 1);
         }
-        return new Lifecycle(firstSpec, List.copyOf(events));
+        return new Lifecycle(seed, firstSpec, List.copyOf(events));
     }
 
     private void addEpisode(boolean last) {

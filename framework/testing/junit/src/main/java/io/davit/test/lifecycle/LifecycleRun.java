@@ -29,7 +29,7 @@ final class LifecycleRun implements AutoCloseable {
         this.journal = journal;
         this.trace = trace;
         this.interruptions = new Interruptions(scenario, journal, trace, this::perform);
-        this.installation = new Installation(testbed, scenario, journal, interruptions);
+        this.installation = new Installation(testbed, scenario, lifecycle.seed(), journal, interruptions);
         this.owner = new Owner(scenario, installation, journal, lifecycle.firstSpec());
         this.surroundings = new Surroundings(scenario, installation, journal, owner, interruptions);
     }

@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Edits the resource as its owner does. It is thread-safe. */
+/** Edits the resource as its owner does.  */
 final class Owner {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -32,39 +32,39 @@ final class Owner {
         this.previous = current;
     }
 
-    synchronized int spec() {
+    int spec() {
         return current.spec();
     }
 
-    synchronized boolean isMistaken() {
+    boolean isMistaken() {
         return current.mistake() != null;
     }
 
-    synchronized String create() {
+    String create() {
         announce(current);
         installation.create(manifestOf(current));
         return "the owner creates the resource with " + manifestOf(current).path("spec");
     }
 
-    synchronized Optional<String> edit(int spec) {
+    Optional<String> edit(int spec) {
         return change(new Version(spec, null), "applies");
     }
 
-    synchronized Optional<String> makeMistake(ObjectNode patch) {
+    Optional<String> makeMistake(ObjectNode patch) {
         return scenario.mistakes().contains(patch)
                 ? change(new Version(current.spec(), patch), "applies by mistake")
                 : Optional.empty();
     }
 
-    synchronized Optional<String> revert() {
+    Optional<String> revert() {
         return change(previous, "reverts to");
     }
 
-    synchronized Optional<String> correctMistake() {
+    Optional<String> correctMistake() {
         return change(new Version(current.spec(), null), "reverts to");
     }
 
-    synchronized String replace() {
+    String replace() {
         journal.add(new Journal.RecordLost());
         installation.request(new StoredObject(manifestOf(current))).update();
         return "the owner runs kubectl replace";

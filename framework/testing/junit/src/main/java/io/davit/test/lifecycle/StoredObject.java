@@ -1,13 +1,33 @@
 package io.davit.test.lifecycle;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** One version of an object, as the API server has stored it. */
 record StoredObject(JsonNode json) {
+
+    private static final ObjectMapper SORTING_MAPPER =
+            JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
+
+    /** Returns the JSON with its keys in order. It has no {@code resourceVersion}, which counts the writes of earlier tests too. */
+    String content() {
+        JsonNode copy = json.deepCopy();
+        copy.findParents("resourceVersion").forEach(parent -> ((ObjectNode) parent).remove("resourceVersion"));
+        try {
+            return SORTING_MAPPER.writeValueAsString(copy);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     String apiVersion() {
         return json.path("apiVersion").asText();

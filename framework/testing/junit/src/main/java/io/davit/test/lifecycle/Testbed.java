@@ -1,5 +1,8 @@
 package io.davit.test.lifecycle;
 
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.reconcile.rollout.Pacing;
+import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.storage.Store;
 import io.davit.test.ending.Ending;
@@ -11,14 +14,27 @@ import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the application in a cluster whose clock stands still unless it is advanced. */
+/** Runs the application in a cluster whose threads, time and random numbers a seed controls. */
 public interface Testbed {
 
     /** Starts a process of the application in a new namespace, and resets the fakes. One is open at a time. */
-    Sandbox open(Interceptor interceptor);
+    Sandbox open(long seed, Interceptor interceptor);
+
+    /** Returns a testbed whose processes run one operator without Spring, and nothing outside the simulation. */
+    Testbed running(Supplier<Program> program);
+
+    /**
+     * What a process without Spring runs.
+     *
+     * @param operator creates the bean
+     * @param sharded whether it holds its Lease as a sharded replica, instead of as the leader
+     */
+    record Program(OperatorPlan plan, Function<Platform, Object> operator, Pacing pacing, boolean sharded) {}
 
     /** Surrounds what the operator does, on the operator's threads. */
     interface Interceptor {
@@ -47,11 +63,18 @@ public interface Testbed {
 
         void advanceClock(Duration by);
 
-        /** Returns whether the controllers are idle, and so is the operator unless it is stopped. */
-        boolean isIdle();
+        /**
+         * Runs the operator and the controllers until nothing can run, and a running operator has seen every change. Time
+         * passes only for watches to reconnect and for hung calls to time out.
+         *
+         * @return false if they stay busy
+         */
+        boolean settle();
 
-        /** Returns whether the operator runs and has seen every change. This costs a request per watch. */
-        boolean cachesMatchServer();
+        /** Gives the threads that the application has started itself some real time. Returns false if it cannot have any. */
+        boolean awaitOtherThreads();
+
+        boolean isOperatorRunning();
 
         void stopOperator();
 

@@ -24,7 +24,7 @@ record Blueprint(String attribute, List<Method> methods, int replicas) {
         return """
                 @Operator%s
                 public class %s {
-                    @Autowired Bodies bodies;
+                    public Bodies bodies;
                 %s}""".formatted(
                         attribute.isEmpty() ? "" : "(" + attribute + ")",
                         CLASS_NAME,

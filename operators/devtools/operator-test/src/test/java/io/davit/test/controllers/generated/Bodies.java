@@ -7,6 +7,7 @@ import io.davit.operator.Resources;
 import io.davit.operator.Selection;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
+import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.status.Readiness;
 import io.davit.test.lifecycle.Scenario;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -42,12 +43,13 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.DirectFieldAccessor;
 
 /**
  * The bodies of the generated methods, and the external system that they manage. Each result is a function of the
@@ -67,6 +69,7 @@ public final class Bodies {
     }
 
     private static volatile Release release = Release.FIRST;
+    private static volatile Platform platform = Platform.SYSTEM;
 
     /** The method that has created each account, by its idempotency key. */
     private final Map<String, String> accounts = new ConcurrentHashMap<>();
@@ -75,6 +78,14 @@ public final class Bodies {
 
     static void install(Release next) {
         release = next;
+    }
+
+    /** Returns an instance of a generated class, for a new process. */
+    Object newOperator(Class<?> type, Platform processPlatform) {
+        platform = processPlatform;
+        Object operator = BeanUtils.instantiateClass(type);
+        new DirectFieldAccessor(operator).setPropertyValue("bodies", this);
+        return operator;
     }
 
     void setDegraded(boolean value) {
@@ -105,7 +116,7 @@ public final class Bodies {
                 .filter(secret -> Resources.name(secret).equals(call.name()))
                 .map(secret -> Resources.text(secret, "value"))
                 .findFirst()
-                .orElseGet(() -> UUID.randomUUID().toString());
+                .orElseGet(() -> platform.randomUuid());
         return secret(call, "", password);
     }
 

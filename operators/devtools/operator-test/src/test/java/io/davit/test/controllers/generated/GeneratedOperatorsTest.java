@@ -8,6 +8,7 @@ import io.davit.operator.RbacRule;
 import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
+import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import io.davit.test.OperatorTest;
 import io.davit.test.fault.ExplorationBudget;
 import io.davit.test.lifecycle.Exploration;
@@ -28,17 +29,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.beans.factory.support.BeanDefinitionRegistry;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
 
 /**
  * Runs generated operators through generated lifecycles, with the production runtime, API server and controllers. A
@@ -59,11 +55,6 @@ class GeneratedOperatorsTest {
     private static final String RUNTIME_LOGGER = "io.davit.operator";
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    /** The class that each new process runs in place of the {@link Placeholder}. */
-    private static volatile Class<?> operatorClass = Placeholder.class;
-
-    private static volatile boolean pacedRollouts;
-
     /** Makes the test install the CRD, and grant what any generated operator may need. */
     @Operator
     @RbacRule(apiGroups = "*", resources = "*", verbs = "*")
@@ -77,21 +68,6 @@ class GeneratedOperatorsTest {
     @ImportAutoConfiguration(OperatorAutoConfiguration.class)
     @Import(Placeholder.class)
     static class Application {
-
-        @Bean
-        static BeanFactoryPostProcessor generatedOperator(ConfigurableEnvironment environment) {
-            return beans -> {
-                environment
-                        .getPropertySources()
-                        .addFirst(new MapPropertySource(
-                                "generated", Map.of("davit.operator.rollout.paced", pacedRollouts)));
-                var definitions = (BeanDefinitionRegistry) beans;
-                if (definitions.containsBeanDefinition(Placeholder.class.getName())) {
-                    definitions.removeBeanDefinition(Placeholder.class.getName());
-                    definitions.registerBeanDefinition("operator", new RootBeanDefinition(operatorClass));
-                }
-            };
-        }
 
         @Bean
         Bodies bodies() {
@@ -108,13 +84,10 @@ class GeneratedOperatorsTest {
     private final OperatorCompiler compiler = new OperatorCompiler();
     private @Nullable Subject current;
 
-    private record Subject(Blueprint blueprint, Class<?> type, Explorer explorer) {
+    private boolean pacedRollouts;
+    private boolean sharded;
 
-        Explorer activate() {
-            operatorClass = type;
-            return explorer;
-        }
-    }
+    private record Subject(Blueprint blueprint, Explorer explorer) {}
 
     private record Failure(Subject subject, Explorer.Failure failure) {}
 
@@ -127,8 +100,7 @@ class GeneratedOperatorsTest {
     @AfterEach
     void close() throws IOException {
         logging.setLogLevel(RUNTIME_LOGGER, null);
-        operatorClass = Placeholder.class;
-        pacedRollouts = false;
+
         Bodies.install(Bodies.Release.FIRST);
         compiler.close();
     }
@@ -141,7 +113,8 @@ class GeneratedOperatorsTest {
                     current != null && current.blueprint().equals(blueprint) ? current : load(testbed, blueprint);
             current = subject;
             pacedRollouts = seed % SEEDS_PER_OPERATOR != 0;
-            return subject.activate()
+            sharded = seed % 3 == 0;
+            return subject.explorer()
                     .run(seed)
                     .map(failure -> shrink(testbed, new Failure(subject, failure), shrinking.get()))
                     .map(it -> it.failure() + "\nOperator:\n"
@@ -160,13 +133,13 @@ class GeneratedOperatorsTest {
     }
 
     private static Failure withFewerEvents(Failure failure, ExplorationBudget budget) {
-        return new Failure(failure.subject(), failure.subject().activate().shrink(failure.failure(), budget));
+        return new Failure(failure.subject(), failure.subject().explorer().shrink(failure.failure(), budget));
     }
 
     private Optional<Failure> reproduce(Testbed testbed, Blueprint blueprint, Explorer.Failure failure) {
         try {
             Subject subject = load(testbed, blueprint);
-            return subject.activate().reproduce(failure).map(again -> new Failure(subject, again));
+            return subject.explorer().reproduce(failure).map(again -> new Failure(subject, again));
         } catch (InvalidOperatorException e) {
             return Optional.empty();
         }
@@ -184,7 +157,12 @@ class GeneratedOperatorsTest {
                         "the system is degraded", () -> bodies.setDegraded(true), () -> bodies.setDegraded(false))),
                 List.of(),
                 releases(blueprint));
-        return new Subject(blueprint, type, new Explorer(testbed, scenario));
+        Testbed withoutSpring = testbed.running(() -> new Testbed.Program(
+                scenario.plan(),
+                platform -> bodies.newOperator(type, platform),
+                new Pacing(1, pacedRollouts, Pacing.DEFAULT.minReadyTime(), Pacing.DEFAULT.progressDeadline()),
+                sharded));
+        return new Subject(blueprint, new Explorer(withoutSpring, scenario));
     }
 
     private static List<Scenario.Release> releases(Blueprint blueprint) {

@@ -9,13 +9,20 @@ import io.davit.operator.Operator;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
 import io.davit.test.Lifecycles;
 import io.davit.test.OperatorTest;
+import io.davit.test.lifecycle.Explorer;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -33,6 +40,15 @@ class LifecyclesTest {
 
     static class Vault {
         volatile boolean sealed;
+        volatile boolean remote;
+
+        boolean isSealed() {
+            return remote
+                    ? CompletableFuture.supplyAsync(
+                                    () -> sealed, CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS))
+                            .join()
+                    : sealed;
+        }
     }
 
     @Operator
@@ -44,7 +60,7 @@ class LifecyclesTest {
         /** Mistakes an unknown password for none. */
         @Desired
         Optional<Secret> login(Sample sample) {
-            return vault.sealed
+            return vault.isSealed()
                     ? Optional.empty()
                     : Optional.of(new SecretBuilder()
                             .addToStringData("version", sample.getSpec().version())
@@ -64,7 +80,9 @@ class LifecyclesTest {
     }
 
     @AfterEach
-    void clearProperties() {
+    void reset(@Autowired Vault vault) {
+        vault.remote = false;
+        System.clearProperty(Explorer.JOURNALS_PROPERTY);
         System.clearProperty(SEEDS);
         System.clearProperty(SHRINK_TIME);
     }
@@ -90,6 +108,23 @@ class LifecyclesTest {
     }
 
     @Test
+    void repeatsEveryWriteOfASeed(Lifecycles lifecycles, @TempDir Path directory) throws IOException {
+        lifecycles.specs(sample("a", "1"), sample("a", "2"));
+
+        assertThat(journalOf(lifecycles, directory))
+                .contains("created Secret a")
+                .isEqualTo(journalOf(lifecycles, directory));
+    }
+
+    @Test
+    void waitsForABeanThatBlocksOnItsOwnThreads(Lifecycles lifecycles, @Autowired Vault vault, @TempDir Path directory)
+            throws IOException {
+        vault.remote = true;
+
+        assertThat(journalOf(lifecycles.specs(sample("a", "1")), directory)).contains("created Secret a", "Converged");
+    }
+
+    @Test
     void reportsAViolatedInvariant(Lifecycles lifecycles) {
         System.setProperty(SHRINK_TIME, "0s");
         lifecycles
@@ -108,6 +143,12 @@ class LifecyclesTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> lifecycles.exploreFor(Duration.ZERO))
                 .withMessageEndingWith("but has [Sample a, Sample b]");
+    }
+
+    private static String journalOf(Lifecycles lifecycles, Path directory) throws IOException {
+        System.setProperty(Explorer.JOURNALS_PROPERTY, directory.toString());
+        lifecycles.exploreFor(Duration.ZERO);
+        return Files.readString(directory.resolve("1.txt"));
     }
 
     private static String failureOf(Lifecycles lifecycles) {

@@ -1,0 +1,162 @@
+package io.davit.test;
+
+import io.davit.operator.runtime.Operators;
+import io.davit.operator.runtime.cluster.ControllerTokens;
+import io.davit.operator.runtime.cluster.JosdkCustomizers;
+import io.davit.operator.runtime.cluster.OperatorBeans;
+import io.davit.operator.runtime.cluster.OperatorCluster;
+import io.davit.operator.runtime.cluster.Settings;
+import io.davit.operator.runtime.connection.Connections;
+import io.davit.operator.runtime.connection.HttpClients;
+import io.davit.operator.runtime.connection.LocalClientFactory;
+import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.test.fault.FaultInjector;
+import io.davit.test.fault.FaultPlan;
+import io.davit.test.fault.HttpEndpoint;
+import io.davit.test.fault.RunObserver;
+import io.davit.test.lifecycle.Testbed;
+import io.davit.test.simulation.SimulatedNetwork;
+import io.davit.test.simulation.Simulation;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.javaoperatorsdk.operator.api.reconciler.dependent.DependentResourceFactory;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** A process of the operator whose threads are those of a simulation. */
+final class SimulatedProcess implements AutoCloseable {
+
+    static final String LEASE_NAME = "operator";
+
+    /** The renew deadline is longer than any jump of the clock, because each would otherwise end the leadership. */
+    static final LeaseTimes LEASE_TIMES =
+            new LeaseTimes(Duration.ofHours(3), Duration.ofHours(2), Duration.ofSeconds(10));
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private final Simulation simulation;
+    private final ApplicationUnderFaults application;
+    private final String namespace;
+    private final FaultInjector faults;
+    private final HttpClients clients;
+    private final OperatorProxies proxies;
+    private final Deque<Runnable> closeActions = new ArrayDeque<>();
+    private @Nullable Operators operators;
+
+    SimulatedProcess(
+            SimulatedCluster cluster,
+            ApplicationUnderFaults application,
+            String namespace,
+            Testbed.Interceptor interceptor) {
+        this.simulation = cluster.simulation();
+        this.application = application;
+        this.namespace = namespace;
+        this.faults = new FaultInjector(
+                application.server().over(cluster.server()),
+                namespace,
+                FaultPlan.decidedBy(interceptor::beforeWrite),
+                new RunObserver() {});
+        this.clients =
+                config -> new LocalClientFactory(new SimulatedNetwork(simulation, faults), config).withoutRetries();
+        this.proxies = new OperatorProxies(call -> {
+            if (faults.hasCrashed()) {
+                throw new NotLeadingException();
+            }
+            return interceptor.call(call);
+        });
+    }
+
+    /** Starts the application's context. Its operators start when the simulation runs. */
+    void startApplication() {
+        HttpEndpoint endpoint = new HttpEndpoint(faults);
+        closeActions.push(endpoint::close);
+        ConfigurableApplicationContext context = application
+                .processPool()
+                .takeNew()
+                .start(new ProcessEnvironment(
+                        application,
+                        namespace,
+                        endpoint.url(),
+                        endpoint.token(),
+                        clients,
+                        faults::call,
+                        simulation.clock(),
+                        proxies));
+        closeActions.push(() -> PreparedProcess.close(context));
+        operators = context.getBean(Operators.class);
+    }
+
+    /** Starts one operator, with a Lease and several workers. */
+    void start(Testbed.Program program, Set<String> namespaces) {
+        Config config =
+                new ConfigBuilder(application.config()).withNamespace(namespace).build();
+        Settings settings = new Settings(
+                namespaces,
+                4,
+                TIMEOUT,
+                TIMEOUT,
+                Duration.ofMillis(10),
+                new Settings.Retry(Duration.ofMillis(250), Duration.ofSeconds(1), 2),
+                Optional.of(new Settings.Lease(
+                        namespace, LEASE_NAME, simulation.randomUuid(), LEASE_TIMES, program.sharded())),
+                ControllerTokens.NONE,
+                program.pacing(),
+                "",
+                "");
+        Object bean = proxies.postProcessAfterInitialization(program.operator().apply(simulation), "operator");
+        OperatorBeans beans = new OperatorBeans(
+                Map.of(program.plan(), bean),
+                List.of(),
+                List.of(),
+                DependentResourceFactory.DEFAULT,
+                JosdkCustomizers.NONE,
+                faults::call);
+        Supplier<OperatorCluster> connect = () -> new OperatorCluster(
+                "default",
+                Connections.clientBuilder(config, application.json(), clients.factoryFor(config))
+                        .build(),
+                application.json(),
+                settings,
+                simulation.clock(),
+                Telemetry.none(),
+                beans);
+        operators = new Operators(Map.of("default", connect), simulation.clock(), () -> {});
+        operators.start();
+    }
+
+    Operators operators() {
+        return Objects.requireNonNull(operators);
+    }
+
+    FaultInjector faults() {
+        return faults;
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (operators != null) {
+                simulation.run("stop the operator", TIMEOUT, () -> {
+                    if (faults.hasCrashed()) {
+                        faults.close();
+                    }
+                    operators().stop();
+                });
+            }
+        } finally {
+            closeActions.forEach(Runnable::run);
+            faults.close();
+        }
+    }
+}
