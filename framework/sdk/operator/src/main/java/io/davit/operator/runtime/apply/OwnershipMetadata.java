@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.apply;
 
+import io.davit.model.internal.Sha256;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
 
+    public static final String OWNER_DIGEST_SUFFIX = "/owner-digest";
+
     /** The label {@code <operator>/part}, whose value is empty if the resource has only one object of the kind. */
     public String componentLabelKey() {
         return operatorName + "/part";
@@ -47,6 +50,14 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         return operatorName + "/origin";
     }
 
+    /**
+     * The annotation {@code <operator>/owner-digest}: the SHA-256 of {@code <resource UID>/<namespace>/<name>}, on an object
+     * in another namespace. Whoever can read one such object cannot derive the value for another.
+     */
+    private String ownerDigestAnnotationKey() {
+        return operatorName + OWNER_DIGEST_SUFFIX;
+    }
+
     /** Selects the objects of this operator. */
     public String labelSelector() {
         return componentLabelKey();
@@ -56,7 +67,25 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         return Objects.requireNonNullElse(componentLabelValue(object), "");
     }
 
-    /** The resource for which an object was created. */
+    /**
+     * Returns whether an object that names the resource may be believed. Any tenant can write that name, so an object in
+     * another namespace must also prove the resource's UID. It gets that proof when a method returns it.
+     */
+    public boolean isTrusted(HasMetadata object, HasMetadata resource) {
+        return !isInOtherNamespace(Key.of(object), Key.of(resource))
+                || isOwnedBy(object, resource)
+                || ownerDigest(Key.of(object), resource).equals(annotationValue(object, ownerDigestAnnotationKey()));
+    }
+
+    public static boolean isInOtherNamespace(Key object, Key resource) {
+        return object.namespace() != null && !object.namespace().equals(resource.namespace());
+    }
+
+    private static String ownerDigest(Key object, HasMetadata resource) {
+        return Sha256.hex(resource.getMetadata().getUid() + "/" + object);
+    }
+
+    /** Returns the resource that an object's metadata names; see {@link #isTrusted}. */
     public Optional<Key> findPrimaryKey(HasMetadata object) {
         String origin = annotationValue(object, originAnnotationKey());
         String ownerName = annotationValue(object, primaryAnnotationKey());
@@ -179,7 +208,8 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         annotations.put(
                 originAnnotationKey(),
                 unchanged ? null : formatOrigin(Resources.name(primary), object, settings.isOwned()));
-        return annotations;
+annotations.put(ownerDigestAnnotationKey(), !settings.isOwned() && isInOtherNamespace(object, Key.of(primary)) ? ownerDigest(object, primary) : null);
+return annotations;
     }
 
     ObjectNode ownerReferenceTo(HasMetadata owner) {

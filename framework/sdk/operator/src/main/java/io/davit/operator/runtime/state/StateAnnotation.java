@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.state;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.io.IOException;
@@ -64,6 +65,7 @@ public final class StateAnnotation {
                 || name.endsWith(UNRECORDED_SUFFIX)
                 || name.endsWith(MEMBER_STATE_SUFFIX)
                 || name.endsWith(ROLLOUT_STATE_SUFFIX)
+                || name.endsWith(OwnershipMetadata.OWNER_DIGEST_SUFFIX)
                 || name.endsWith(InstallationMark.ANNOTATION_SUFFIX);
     }
 

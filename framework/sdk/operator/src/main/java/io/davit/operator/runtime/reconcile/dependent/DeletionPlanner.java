@@ -31,7 +31,7 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
             if (step.role() == Role.DESIRED
                     && scope.resultOf(step.name()) instanceof StepResult.Objects result
                     && result.complete()) {
-                deletions.addAll(noLongerReturned(step, result, dependents));
+                deletions.addAll(noLongerReturned(owner, step, result, dependents));
             }
         }
         deletions.addAll(leftByEarlierReleases(scope, dependents));
@@ -68,7 +68,8 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
                 .toList();
     }
 
-    private List<Deletion> noLongerReturned(
+    /** A method that takes its previous result has decided nothing about an object that it has not received. */
+private List<Deletion> noLongerReturned(HasMetadata owner, 
             Step step, StepResult.Objects result, List<? extends HasMetadata> dependents) {
         Set<ObjectId> returned = new HashSet<>();
         result.objects().forEach(object -> returned.add(ObjectId.of(object)));
@@ -76,8 +77,7 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
         return dependents.stream()
                 .filter(object -> kinds.contains(object.getClass())
                         && !returned.contains(ObjectId.of(object))
-                        && hasComponentOf(step, object))
-                .map(object -> new Deletion(step.name(), object, step.name() + " no longer returns it"))
+                        && hasComponentOf(step, object)).filter(object -> !step.hasPreviousResultParameter() || metadata.isTrusted(object, owner)).map(object -> new Deletion(step.name(), object, step.name() + " no longer returns it"))
                 .toList();
     }
 
@@ -109,7 +109,7 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
     public List<? extends HasMetadata> nextInTeardown(HasMetadata resource, List<? extends HasMetadata> dependents) {
         HasMetadata owner = resource.hasFinalizer("orphan") ? null : resource;
         List<? extends HasMetadata> remaining = dependents.stream()
-                .filter(object -> isDisposable(object, owner))
+                .filter(object -> isDisposable(object, owner)).filter(object -> !object.isMarkedForDeletion() || metadata.isTrusted(object, resource))
                 .toList();
         Set<String> required = new HashSet<>();
         remaining.forEach(object -> findStep(object).ifPresent(step -> collectDependencies(step, required)));

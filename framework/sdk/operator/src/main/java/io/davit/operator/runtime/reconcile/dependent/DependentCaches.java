@@ -5,6 +5,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
@@ -24,6 +25,7 @@ public final class DependentCaches {
 
     private static final String OWNER_INDEX_NAME = "resource";
 
+    private final OperatorPlan plan;
     private final OwnershipMetadata ownershipMetadata;
     private final Map<Class<?>, InformerCache<?>> cachesByType = new LinkedHashMap<>();
 
@@ -32,6 +34,7 @@ public final class DependentCaches {
             OwnershipMetadata ownershipMetadata,
             InformerFactory informerFactory,
             Set<String> namespaces) {
+        this.plan = plan;
         this.ownershipMetadata = ownershipMetadata;
         Stream.concat(
                         plan.steps(Role.DESIRED).<Class<?>>flatMap(step -> step.kinds().stream()),
@@ -57,7 +60,23 @@ public final class DependentCaches {
             Class<T> type, InformerFactory informerFactory, Set<String> namespaces) {
         WatchScope<T> scope = new WatchScope<>(
                 Kind.of(type), ownershipMetadata.labelSelector(), "", namespaces, ownershipMetadata.operatorName());
-        return informerFactory.dependentCache(scope, OWNER_INDEX_NAME, ownershipMetadata::findPrimaryKey);
+        return informerFactory.dependentCache(scope, OWNER_INDEX_NAME, this::findResource);
+    }
+
+    private Optional<Key> findResource(HasMetadata object) {
+        return ownershipMetadata
+                .findPrimaryKey(object)
+                .filter(resource ->
+                        !OwnershipMetadata.isInOtherNamespace(Key.of(object), resource) || mayBeInAnyNamespace(object));
+    }
+
+    /** The settings of a retired method are unknown. Its objects are only deleted. */
+    private boolean mayBeInAnyNamespace(HasMetadata object) {
+        return new DeletionPlanner(plan, ownershipMetadata)
+                .findStep(object)
+                .map(step -> ComponentSettings.of(plan, step).anyNamespace())
+                .orElseGet(() -> usesAnyNamespace(plan, object.getClass())
+                        || plan.retired().contains(object.getClass()));
     }
 
     public Collection<InformerCache<?>> caches() {
@@ -76,9 +95,10 @@ public final class DependentCaches {
     }
 
     /** Returns the existing objects that the method created for the resource, sorted by name. */
-    public List<? extends HasMetadata> listDependents(Key resource, Step desired) {
+    public List<? extends HasMetadata> listDependents(HasMetadata resource, Step desired) {
         return desired.kinds().stream()
-                .<HasMetadata>flatMap(type -> listDependents(resource, type).stream())
+                .<HasMetadata>flatMap(type -> listDependents(Key.of(resource), type).stream())
+                .filter(object -> ownershipMetadata.isTrusted(object, resource))
                 .filter(object -> ownershipMetadata
                         .componentNameOf(object)
                         .equals(desired.desiredAnnotation().value()))
@@ -86,11 +106,11 @@ public final class DependentCaches {
     }
 
     /** Returns the resource's dependents of one kind. */
-    public <T extends HasMetadata> List<T> listDependents(Key resource, Class<T> type) {
+    private <T extends HasMetadata> List<T> listDependents(Key resource, Class<T> type) {
         return cacheFor(type).find(OWNER_INDEX_NAME, resource.toString());
     }
 
-    /** Returns all dependents of the resource. */
+    /** Returns all dependents of the resource, also those that no method may receive because they are not trusted. */
     public Stream<? extends HasMetadata> listAllDependents(Key resource) {
         return cachesByType.keySet().stream()
                 .flatMap(type -> listDependents(resource, type.asSubclass(HasMetadata.class)).stream());

@@ -49,7 +49,7 @@ public record DesiredObjects(
     }
 
     public List<? extends HasMetadata> liveObjects(HasMetadata owner, Step step) {
-        return caches.listDependents(Key.of(owner), step);
+        return caches.listDependents(owner, step);
     }
 
     /**

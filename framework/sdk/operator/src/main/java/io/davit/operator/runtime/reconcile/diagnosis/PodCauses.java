@@ -110,7 +110,7 @@ public final class PodCauses {
     private List<? extends HasMetadata> objectsOf(Step step, StepScope scope) {
         return scope.resultOf(step.name()) instanceof StepResult.Objects result
                 ? result.objects()
-                : dependents.listDependents(Key.of(scope.resource()), step);
+                : dependents.listDependents(scope.resource(), step);
     }
 
     private static boolean isUnready(Unready candidate) {

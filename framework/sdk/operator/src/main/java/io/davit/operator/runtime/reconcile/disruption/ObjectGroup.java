@@ -46,7 +46,7 @@ final class ObjectGroup implements MemberGroup {
                                 ? query.desired().items().keySet().stream()
                                 : Stream.<Key>empty(),
                         query.roster().keysOf(query.group()).toList().reversed().stream(),
-                        dependents.listDependents(Key.of(query.resource()), query.step()).stream()
+                        dependents.listDependents(query.resource(), query.step()).stream()
                                 .map(Key::of))
                 .flatMap(keys -> keys)
                 .forEach(key -> cached.computeIfAbsent(key, cache::get));

@@ -50,7 +50,7 @@ final class StatefulSetGroup implements MemberGroup {
         this.dependents = dependents;
         this.applier = applier;
         this.client = client;
-        dependents.listDependents(Key.of(query.resource()), query.step()).stream()
+        dependents.listDependents(query.resource(), query.step()).stream()
                 .filter(set ->
                         set.hasOwnerReferenceFor(query.resource().getMetadata().getUid()))
                 .forEach(set -> sets.put(Key.of(set), (StatefulSet) set));

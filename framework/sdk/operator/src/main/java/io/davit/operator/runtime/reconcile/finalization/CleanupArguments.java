@@ -87,7 +87,7 @@ public record CleanupArguments(
         private Found find(Step step) {
             return switch (step.role()) {
                 case DESIRED ->
-                    Found.of(withSavedCopies(step, dependents.listDependents(Key.of(scope.resource()), step)));
+                    Found.of(withSavedCopies(step, dependents.listDependents(scope.resource(), step)));
                 case RELATED -> afterInputs(step, this::findRelated);
                 case DERIVED -> afterInputs(step, this::derive);
                 case EXTERNAL ->

@@ -95,7 +95,7 @@ final class Hold {
         // An object that a new one replaces stands in for it, and a member that is left out would be removed.
         if (withoutNewObjects.contains(step) || plan.isGuarded(step)) {
             dependents
-                    .listDependents(Key.of(owner), step)
+                    .listDependents(owner, step)
                     .forEach(live -> kept.putIfAbsent(ObjectDigests.nameOf(live), asPreviousResult(step, live)));
         }
         return List.copyOf(kept.values());
@@ -114,7 +114,7 @@ final class Hold {
             return result;
         }
         blocksMethods = true;
-        List<? extends HasMetadata> live = dependents.listDependents(Key.of(owner), step);
+        List<? extends HasMetadata> live = dependents.listDependents(owner, step);
         return live.isEmpty() ? result : new StepResult.Objects(live, false);
     }
 

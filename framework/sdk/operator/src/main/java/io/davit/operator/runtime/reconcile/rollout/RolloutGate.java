@@ -105,7 +105,7 @@ final class RolloutGate implements UpdateGate {
             return false;
         }
         Set<Key> desired = result.stream().map(DesiredObject::key).collect(Collectors.toSet());
-        return parts.dependents().listDependents(Key.of(resource), step).stream()
+        return parts.dependents().listDependents(resource, step).stream()
                         .anyMatch(live -> !desired.contains(Key.of(live)))
                 && !isAskedFor();
     }
