@@ -1,44 +1,58 @@
 package io.davit.operator.runtime.workqueue;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/** A set of FIFO queues that are served round-robin, so that a long one does not starve a short one. */
+/** Serves controllers in turn, and the namespaces of each controller in turn, so that a long queue starves no other. */
 final class FairQueue<T> {
 
-    private final SequencedMap<String, SequencedMap<Object, T>> queuesByName = new LinkedHashMap<>();
+    /** @param namespace empty for cluster-scoped resources */
+    record Flow(String controller, String namespace) {}
+
+    private final Map<Flow, SequencedMap<Object, T>> itemsByFlow = new HashMap<>();
+    private final SequencedMap<String, SequencedSet<Flow>> flowsByController = new LinkedHashMap<>();
     private int size;
 
-    void add(String queue, Object key, T item) {
-        queuesByName.computeIfAbsent(queue, any -> new LinkedHashMap<>()).put(key, item);
+    void add(Flow flow, Object key, T item) {
+        itemsByFlow.computeIfAbsent(flow, any -> new LinkedHashMap<>()).put(key, item);
+        flowsByController
+                .computeIfAbsent(flow.controller(), any -> new LinkedHashSet<>())
+                .add(flow);
         size++;
     }
 
-    /** Removes an item from its queue, and returns null if it is not queued. */
+    /** Removes an item, and returns null if it is not queued. */
     @Nullable
-    T remove(String queue, Object key) {
-        SequencedMap<Object, T> items = queuesByName.getOrDefault(queue, new LinkedHashMap<>());
-        T removed = items.remove(key);
-        if (removed != null) {
-            size--;
-            if (items.isEmpty()) {
-                queuesByName.remove(queue);
-            }
+    T remove(Flow flow, Object key) {
+        SequencedMap<Object, T> items = itemsByFlow.get(flow);
+        if (items == null || !items.containsKey(key)) {
+            return null;
         }
-        return removed;
+        if (items.size() == 1) {
+            itemsByFlow.remove(flow);
+            flowsByController.computeIfPresent(flow.controller(), (any, flows) -> {
+                flows.remove(flow);
+                return flows.isEmpty() ? null : flows;
+            });
+        }
+        size--;
+        return items.remove(key);
     }
 
-    /** Removes and returns the head of the next queue. */
+    /** Removes and returns the oldest item of the next flow. */
     T pollNext() {
-        Map.Entry<String, SequencedMap<Object, T>> queue = queuesByName.pollFirstEntry();
-        T next = queue.getValue().pollFirstEntry().getValue();
-        size--;
-        if (!queue.getValue().isEmpty()) {
-            queuesByName.putLast(queue.getKey(), queue.getValue());
-        }
-        return next;
+        SequencedSet<Flow> flows = flowsByController.firstEntry().getValue();
+        Flow flow = flows.getFirst();
+        flows.addLast(flow);
+        flowsByController.putLast(flow.controller(), flows);
+        Object key = Objects.requireNonNull(itemsByFlow.get(flow)).firstEntry().getKey();
+        return Objects.requireNonNull(remove(flow, key));
     }
 
     int size() {
@@ -46,7 +60,8 @@ final class FairQueue<T> {
     }
 
     void clear() {
-        queuesByName.clear();
+        itemsByFlow.clear();
+        flowsByController.clear();
         size = 0;
     }
 }

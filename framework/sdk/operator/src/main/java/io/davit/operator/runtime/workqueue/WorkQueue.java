@@ -1,9 +1,11 @@
 package io.davit.operator.runtime.workqueue;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.metrics.QueueMeters;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -77,11 +79,15 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
         if (before == null) {
             meters.recordAdd();
             long enqueuedAtNanos = System.nanoTime();
-            workerPool.add(name, new Item(this, key), backlog, () -> process(key, enqueuedAtNanos));
+            workerPool.add(flowOf(key), new Item(this, key), backlog, () -> process(key, enqueuedAtNanos));
         } else if (before && !backlog) {
             backlogFlagByKey.put(key, false);
-            workerPool.promoteFromBacklog(name, new Item(this, key));
+            workerPool.promoteFromBacklog(flowOf(key), new Item(this, key));
         }
+    }
+
+    private FairQueue.Flow flowOf(K key) {
+        return new FairQueue.Flow(name, key instanceof Key object ? Objects.toString(object.namespace(), "") : "");
     }
 
     private void process(K key, long enqueuedAtNanos) {

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Schedules reconciliations with bounded concurrency. New changes go before the startup backlog, controllers are served
- * round-robin, and nothing runs unless this replica is the leader.
+ * Schedules reconciliations with bounded concurrency. New changes go before the startup backlog, controllers and
+ * namespaces take turns, and nothing runs unless this replica is the leader.
  *
  * <p>Only running items have a virtual thread. Queued ones are cheap, so there can be a hundred thousand.
  */
@@ -30,25 +30,25 @@ public final class WorkerPool {
         this.maxWorkers = maxWorkers;
     }
 
-    private record Work(String queue, Object resource, Runnable action) {}
+    private record Work(FairQueue.Flow flow, Object resource, Runnable action) {}
 
     /**
      * Queues an action. It never runs if the application stops first.
      *
-     * @param queue the queue, such as the operator's name; a resource is in it at most once
+     * @param resource is in its flow at most once
      */
-    synchronized void add(String queue, Object resource, boolean fromBacklog, Runnable action) {
+    synchronized void add(FairQueue.Flow flow, Object resource, boolean fromBacklog, Runnable action) {
         if (!stopped) {
-            (fromBacklog ? backlogQueue : highPriorityQueue).add(queue, resource, new Work(queue, resource, action));
+            (fromBacklog ? backlogQueue : highPriorityQueue).add(flow, resource, new Work(flow, resource, action));
             startWorkers();
         }
     }
 
     /** Promotes a changed resource from the backlog to normal priority. */
-    synchronized void promoteFromBacklog(String queue, Object resource) {
-        Work work = backlogQueue.remove(queue, resource);
+    synchronized void promoteFromBacklog(FairQueue.Flow flow, Object resource) {
+        Work work = backlogQueue.remove(flow, resource);
         if (work != null) {
-            highPriorityQueue.add(queue, resource, work);
+            highPriorityQueue.add(flow, resource, work);
         }
     }
 
@@ -92,7 +92,7 @@ public final class WorkerPool {
             backlogSkipCount = fromBacklog || backlogQueue.size() == 0 ? 0 : backlogSkipCount + 1;
             Work next = (fromBacklog ? backlogQueue : highPriorityQueue).pollNext();
             activeWorkerCount++;
-            platform.start(next.queue() + " " + next.resource(), () -> run(next.action()));
+            platform.start(next.flow().controller() + " " + next.resource(), () -> run(next.action()));
         }
     }
 

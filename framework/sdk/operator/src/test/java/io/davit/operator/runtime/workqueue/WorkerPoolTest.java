@@ -2,6 +2,9 @@ package io.davit.operator.runtime.workqueue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.metrics.QueueMeters;
+import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.Platform;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +23,7 @@ class WorkerPoolTest {
     }
 
     private void enqueue(String queue, String resource, boolean backlog) {
-        workerPool.add(queue, resource, backlog, () -> executionOrder.add(resource));
+        workerPool.add(new FairQueue.Flow(queue, ""), resource, backlog, () -> executionOrder.add(resource));
     }
 
     private List<String> awaitExecuted(int count) throws InterruptedException {
@@ -43,6 +46,21 @@ class WorkerPoolTest {
     }
 
     @Test
+    void namespacesTakeTurnsWithinTheTurnsOfTheirController() throws InterruptedException {
+        WorkQueue<Key> queue = new WorkQueue<>(
+                "things",
+                workerPool,
+                new QueueMeters("things", Telemetry.none()),
+                key -> executionOrder.add(key.toString()));
+        List.of("busy/1", "busy/2", "busy/3", "shop/1").forEach(key -> queue.add(Key.parse(key)));
+        List.of("a", "b").forEach(name -> enqueue(name, false));
+
+        workerPool.resume();
+
+        assertThat(awaitExecuted(6)).containsExactly("busy/1", "a", "shop/1", "b", "busy/2", "busy/3");
+    }
+
+    @Test
     void constantChangesDoNotStarveTheBacklog() throws InterruptedException {
         enqueue("old", true);
         List.of("1", "2", "3", "4", "5").forEach(changed -> enqueue(changed, false));
@@ -56,7 +74,7 @@ class WorkerPoolTest {
     void promotesABacklogItemThatChanges() throws InterruptedException {
         enqueue("a", true);
         enqueue("b", true);
-        workerPool.promoteFromBacklog("line", "b");
+        workerPool.promoteFromBacklog(new FairQueue.Flow("line", ""), "b");
 
         workerPool.resume();
 
