@@ -5,10 +5,13 @@ import java.io.StringWriter;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 
-/** Removes credentials from URLs in messages. Conditions, Events and logs are read by people who may not read Secrets. */
+/**
+ * Removes the credentials in URLs, and the values in the {@link SecretMask}, from messages. Conditions, Events and logs
+ * are read by people who may not read Secrets.
+ */
 public final class CredentialRedactor {
 
-    private static final String MASK = "***";
+    private static final String MASK = SecretMask.MASK;
 
     /** An unescaped password may contain {@code /} and {@code @}; a port followed by a path is not a password. */
     private static final Pattern USER_INFO_PATTERN =
@@ -24,7 +27,8 @@ public final class CredentialRedactor {
 
     private CredentialRedactor() {}
 
-    public static String redact(String text) {
+    public static String redact(String message) {
+        String text = SecretMask.apply(message);
         if (text.indexOf('@') < 0 && text.indexOf('=') < 0) {
             return text; // each pattern needs one of them
         }

@@ -6,6 +6,7 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.informer.WatchScope;
@@ -125,7 +126,7 @@ public final class OperatorPreview implements AutoCloseable {
     private void addToReport(Key key, Supplier<List<Finding>> preview, PreviewReport report) {
         List<Finding> findings = new ArrayList<>();
         try {
-            findings.addAll(preview.get());
+            SecretMask.runWithNewMask(() -> findings.addAll(preview.get()));
         } catch (RuntimeException e) {
             findings.add(Finding.error(CredentialRedactor.redact(Causes.describe(e))));
         }

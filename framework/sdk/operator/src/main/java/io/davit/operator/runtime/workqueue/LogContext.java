@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.workqueue;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.event.SecretMask;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -8,7 +9,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
-/** Identifies a reconciliation in SLF4J's mapped diagnostic context (MDC). */
+/** Identifies a reconciliation in SLF4J's mapped diagnostic context (MDC), and gives it a {@link SecretMask}. */
 public final class LogContext {
 
     private LogContext() {}
@@ -25,13 +26,13 @@ public final class LogContext {
         context.put(
                 "reconcileID",
                 HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()));
-        runWithContext(context, reconciliation);
+        SecretMask.runWithNewMask(() -> runWithContext(context, reconciliation));
     }
 
     /** Returns a task that runs with the current thread's context on any thread. */
     public static Runnable propagate(Runnable task) {
         Map<String, String> context = MDC.getCopyOfContextMap();
-        return context == null ? task : () -> runWithContext(context, task);
+        return context == null ? task : SecretMask.propagate(() -> runWithContext(context, task));
     }
 
     private static void runWithContext(Map<String, String> context, Runnable task) {

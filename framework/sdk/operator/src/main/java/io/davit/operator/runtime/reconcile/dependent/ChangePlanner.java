@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
+import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
@@ -94,7 +95,7 @@ public record ChangePlanner(
     }
 
     /** Returns the arguments with copies of these objects as the previous result. */
-    Arguments withPreviousResult(Arguments arguments, List<? extends HasMetadata> objects) {
+    Arguments withPreviousResult(Arguments arguments, List<? extends HasMetadata> objects) { SecretMask.add(arguments.resource(), objects);
         return arguments.withPreviousResult(objects.stream()
                 .sorted(InformerCache.BY_NAME)
                 .map(object -> DeepCopy.copy(api, object))

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.step;
 
+import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.Done;
 import io.davit.operator.Events;
 import io.davit.operator.Now;
@@ -101,7 +102,7 @@ public final class ArgumentResolver {
                 }
             }
         }
-        UnreadableObjects.requireReadable(values);
+        UnreadableObjects.requireReadable(values); SecretMask.add(scope.resource(), values);
         return new Arguments(step, values, complete, heldBy);
     }
 

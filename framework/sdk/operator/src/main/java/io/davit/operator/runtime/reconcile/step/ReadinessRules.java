@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.step;
 
+import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -94,7 +95,7 @@ public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOper
         Optional<Problem> standard = Readiness.findProblem(method, prefix, object);
         Step custom = plan.findReadinessStep(source).orElse(null);
         if (custom != null && !object.isMarkedForDeletion()) {
-            Object ready = invoker.callForValue(
+            SecretMask.add(scope.resource(), object); Object ready = invoker.callForValue(
                     new Arguments(custom, List.of(scope.resource(), copier.apply(object)), true), scope);
             return Boolean.TRUE.equals(ready)
                     ? Optional.empty()

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile.step;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
@@ -27,6 +28,7 @@ public record SpecChecks(OperatorPlan plan, MethodInvoker invoker) {
     }
 
     public Verdict applyDefaults(HasMetadata resource) {
+        SecretMask.add(resource, resource);
         Optional<Problem> unreadable = UnreadableObjects.findProblem(null, resource);
         if (unreadable.isPresent()) {
             return new Rejected(Report.of(unreadable.get()));
