@@ -50,4 +50,8 @@ public record ComponentSettings(
                 new Key(namespace, name.isEmpty() ? Resources.name(resource) : Resources.name(resource, name));
         return unshortenedKey.equals(shortenedKey) || exists.test(unshortenedKey) ? unshortenedKey : shortenedKey;
     }
+
+    public ComponentSettings withRecreation(boolean enabled, Desired.Cascade propagation) {
+        return new ComponentSettings(name, isOwned, anyNamespace, keep, enabled, propagation);
+    }
 }

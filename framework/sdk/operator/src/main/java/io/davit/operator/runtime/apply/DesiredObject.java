@@ -41,8 +41,7 @@ public record DesiredObject<T extends HasMetadata>(
     }
 
     public DesiredObject<T> withRecreation(boolean recreate, Desired.Cascade cascade) {
-        ComponentSettings other = new ComponentSettings(
-                settings.name(), settings.isOwned(), settings.anyNamespace(), settings.keep(), recreate, cascade);
+        ComponentSettings other = settings.withRecreation(recreate, cascade);
         return new DesiredObject<>(object, key, resource, other, previousResult, methodName, cache);
     }
 }

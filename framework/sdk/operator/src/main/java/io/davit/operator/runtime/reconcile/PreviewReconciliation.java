@@ -15,10 +15,10 @@ import io.davit.operator.runtime.reconcile.observation.Observer;
 import io.davit.operator.runtime.reconcile.rollout.RolloutPass;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
-import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.MethodWalk;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.SpecChecks;
-import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.state.InstallationMark;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The part of a reconciliation that determines dependent objects. It calls no method that has side effects or depends
@@ -62,12 +63,12 @@ record PreviewReconciliation(
         ObjectSteps.Round round = objects.begin(new MemberMemory(), RolloutPass.NONE);
         Observations observations = observer.begin(scope);
         List<Finding> findings = new ArrayList<>();
-        Report report = adoptions;
+
         findings.addAll(
                 toFindings(Report.retrying(externalStates.create(resource).inspect(resource))));
-        for (Step step : plan.steps()) {
+        Report report = adoptions.and(MethodWalk.ofAll(plan).run(scope, step -> {
             List<String> unknown = step.inputStepNames()
-                    .filter(name -> scope.resultOf(name) == null)
+                    .filter(name -> isUnknown(plan.step(name), scope))
                     .toList();
             boolean determinesObjects = step.role().hasObjects() || step.role() == Role.DERIVED;
             if (step.role() == Role.EXTERNAL || step.role() == Role.TASK) {
@@ -77,18 +78,22 @@ record PreviewReconciliation(
             } else if (step.role() == Role.OBSERVED) {
                 observations.observe(step);
             } else if (determinesObjects) {
-                Outcome outcome = resolver.withArguments(
-                        step, scope, arguments -> objects.run(arguments, scope, resource, round));
-                report = report.and(outcome.report());
-                if (!(outcome.result() instanceof StepResult.Unknown)) {
-                    scope.put(step, outcome.result());
-                }
+                return Optional.of(resolver.withArguments(
+                        step, scope, arguments -> objects.run(arguments, scope, resource, round)));
             }
-        }
+            return Optional.empty();
+        }));
         findings.addAll(round.membership().preview(scope));
         findings.addAll(toFindings(
                 report.and(observations.report()).and(objects.pruner().pruneEventually(resource, scope))));
         return findings;
+    }
+
+    /** The methods that take a failed observation still run, as they would in a reconciliation. */
+    private static boolean isUnknown(Step step, StepScope scope) {
+        return step.role() == Role.OBSERVED
+                ? scope.resultOf(step.name()) == null
+                : scope.permitOf(step) == Permit.NOTHING;
     }
 
     List<Finding> previewDeleted(Key key) {

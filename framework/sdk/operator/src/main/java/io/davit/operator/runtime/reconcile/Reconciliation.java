@@ -1,9 +1,11 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Input;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.diagnosis.Diagnosis;
 import io.davit.operator.runtime.reconcile.disruption.Deadlocks;
@@ -18,9 +20,11 @@ import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.MethodWalk;
 import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.ReadinessRules;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.SpecChecks;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.reconcile.step.Waits;
@@ -107,9 +111,10 @@ record Reconciliation(
             add(prepared.rejection());
             attempt("adoption", () -> objects.adoptExisting(resource.get()));
             if (!(prepared.resource() instanceof HasMetadata accepted)) {
-                return explainAndWriteStatus(begin(resource.get(), false));
+                return reportRejection(prepared.rejection().problems().getFirst());
             }
             StepScope scope = begin(accepted, !prepared.rejection().hasProblems());
+            prepared.rejection().problems().stream().findFirst().ifPresent(scope::setSpecProblem);
             Observations observations = observer.begin(scope);
             runMethods(scope, observations);
             attempt("state", () -> {
@@ -139,56 +144,81 @@ record Reconciliation(
         }
 
         private void runMethods(StepScope scope, Observations observations) {
-            for (Step step : plan.steps()) {
+            add(MethodWalk.ofAll(plan).run(scope, step -> {
                 if (!step.role().takesMember()) {
                     observations.refreshInputsOf(step);
                 }
-                Report result = runMethod(step, scope, observations);
+                Optional<Outcome> outcome = runMethod(step, scope, observations);
+                Report result = checkConflict(outcome.map(Outcome::report).orElse(Report.EMPTY));
                 if (!result.actions().isEmpty() || (step.role() == Role.EXTERNAL && result.hasProblems())) {
                     observations.invalidate();
                 }
-            }
+                return outcome;
+            }));
         }
 
-        private Report runMethod(Step step, StepScope scope, Observations observations) {
+        private Optional<Outcome> runMethod(Step step, StepScope scope, Observations observations) {
             return switch (step.role()) {
-                case RELATED, DERIVED, DESIRED, PARTIAL -> runObjectStep(step, scope);
+                case RELATED, DERIVED, DESIRED, PARTIAL -> Optional.of(runObjectStep(step, scope));
                 case EXTERNAL ->
-                    runStep(step, scope, arguments -> states.external().run(arguments, scope));
-                case REPORTED -> runStep(step, scope, arguments -> invoker.compute(arguments, scope));
-                case TASK -> runTask(step, scope, () -> round.membership().findDisruption(step, resource.get()));
+                    Optional.of(
+                            runStep(step, scope, arguments -> states.external().run(arguments, scope)));
+                case REPORTED -> Optional.of(runStep(step, scope, arguments -> invoker.compute(arguments, scope)));
+                case TASK ->
+                    Optional.of(runTask(step, scope, () -> round.membership().findDisruption(step, resource.get())));
                 case OBSERVED -> {
                     observations.observe(step);
-                    yield Report.EMPTY;
+                    yield Optional.empty();
                 }
-                default -> Report.EMPTY; // called by other steps
+                default -> Optional.empty(); // called by other steps
             };
         }
 
-        private Report runObjectStep(Step step, StepScope scope) {
-            Report result = runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), round));
-            scope.put(step, rollout.adjust(step, Objects.requireNonNull(scope.resultOf(step.name()))));
-            return plan.isGuarded(step) && scope.resultOf(step.name()) instanceof StepResult.Unknown
-                    ? result.and(attempt(step.name(), () -> round.membership().rollBack(step, scope, resource.get())))
-                    : result;
+        private Outcome runObjectStep(Step step, StepScope scope) {
+            Outcome outcome = runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), round));
+            StepResult result = rollout.adjust(step, outcome.result());
+            Report rollback = plan.isGuarded(step) && result instanceof StepResult.Unknown
+                    ? catching(step.name(), () -> round.membership().rollBack(step, scope, resource.get()))
+                    : Report.EMPTY;
+            return new Outcome(result, outcome.report().and(rollback));
         }
 
-        private Report runTask(Step task, StepScope scope, Supplier<Optional<Problem>> disruption) {
+        private Outcome runTask(Step task, StepScope scope, Supplier<Optional<Problem>> disruption) {
             // A task records the spec that it has run for.
             Problem rejectedSpec = new Problem(task.name(), Severity.WAITING, "Waiting", "waits for a valid spec");
-            return add(
-                    task,
-                    scope,
-                    tasks.run(
-                            task,
+            return tasks.run(
+                    task, scope, resolver, scope.hasCurrentSpec() ? disruption : () -> Optional.of(rejectedSpec));
+        }
+
+        /** No method can run, except those that stand in for the standard conditions. */
+        private Result reportRejection(Problem cause) {
+            if (plan.writesStandardConditions()
+                    || Unreadable.findMarker(resource.get()).isPresent()) {
+                return explainAndWriteStatus(begin(resource.get(), false));
+            }
+            StepScope scope = begin(
+                    preparation.checks().applyDefaults(resource.get()) instanceof SpecChecks.Accepted defaulted
+                            ? defaulted.resource()
+                            : resource.get(),
+                    false);
+            add(MethodWalk.ofAll(plan)
+                    .run(
                             scope,
-                            resolver,
-                            scope.hasCurrentSpec() ? disruption : () -> Optional.of(rejectedSpec)));
+                            step -> Optional.of(
+                                    reportsOutcome(step)
+                                            ? runStep(step, scope, arguments -> invoker.compute(arguments, scope))
+                                            : Outcome.of(new StepResult.Unavailable(cause)))));
+            return explainAndWriteStatus(scope);
+        }
+
+        private static boolean reportsOutcome(Step step) {
+            return step.role() == Role.REPORTED
+                    && step.inputs().stream().anyMatch(Input.OutcomeInput.class::isInstance);
         }
 
         private Report runProcedure(StepScope scope, Observations observations) {
             Deadlocks deadlocks = procedures.findDeadlocks(round.membership(), resource.get(), scope);
-            deadlocks.awaitedTasks().forEach(task -> runTask(task, scope, Optional::empty));
+            deadlocks.awaitedTasks().forEach(task -> add(task, scope, runTask(task, scope, Optional::empty)));
             Waits waits = new Waits(plan, scope);
             boolean taskUnderWay = tasks.isAnyUnderWay(task -> waits.hasInputBehindProcedure(plan.step(task)));
             return procedures.run(round.membership(), resource, scope, observations, deadlocks, taskUnderWay);
@@ -198,7 +228,10 @@ record Reconciliation(
             plan.steps(Role.READY)
                     .filter(step -> step.inputStepNames()
                             .anyMatch(source -> plan.step(source).role() == Role.OBSERVED))
-                    .forEach(step -> runStep(step, scope, arguments -> readiness.checkObservation(arguments, scope)));
+                    .forEach(step -> add(
+                            step,
+                            scope,
+                            runStep(step, scope, arguments -> readiness.checkObservation(arguments, scope))));
             add(readiness.check(scope));
             for (Step step : plan.steps()) {
                 // The members have caught up during this reconciliation, but other methods have waited for them.
@@ -210,11 +243,11 @@ record Reconciliation(
             }
         }
 
-        private Report runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
-            return add(step, scope, resolver.withArguments(step, scope, arguments -> {
+        private Outcome runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
+            return resolver.withArguments(step, scope, arguments -> {
                 arguments.describe().forEach(observedArguments::putIfAbsent);
                 return body.run(arguments);
-            }));
+            });
         }
 
         private Result writeStatus(StepScope scope, UnaryOperator<Report> explanation) {
@@ -275,25 +308,29 @@ record Reconciliation(
             });
         }
 
-        private Report attempt(String activity, Supplier<Report> action) {
-            Report result;
-            try {
-                result = action.get();
-            } catch (RuntimeException e) {
-                result = Failure.of(resource.get(), activity, e).report();
-            }
-            add(result);
-            return result;
+        private void attempt(String activity, Supplier<Report> action) {
+            add(catching(activity, action));
         }
 
-        private Report add(Step step, StepScope scope, Outcome outcome) {
+        private Report catching(String activity, Supplier<Report> action) {
+            try {
+                return action.get();
+            } catch (RuntimeException e) {
+                return Failure.of(resource.get(), activity, e).report();
+            }
+        }
+
+        private void add(Step step, StepScope scope, Outcome outcome) {
             scope.put(step, outcome.result());
             add(outcome.report());
-            return outcome.report();
         }
 
         private void add(Report next) {
-            report = report.and(reportConflicts ? next : next.requireNoConflict());
+            report = report.and(checkConflict(next));
+        }
+
+        private Report checkConflict(Report next) {
+            return reportConflicts ? next : next.requireNoConflict();
         }
     }
 }

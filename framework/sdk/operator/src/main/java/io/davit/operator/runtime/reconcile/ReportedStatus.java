@@ -4,6 +4,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.StatusWriter;
@@ -32,7 +33,7 @@ record ReportedStatus(@Nullable Object status, List<Condition> conditions, boole
                 exhaustive = false;
                 continue;
             }
-            complete &= result.complete();
+            complete &= result.permit().allows(Permit.DELETE);
             for (Object each : Arguments.asList(Objects.requireNonNull(result.value()))) {
                 if (each != null && writer.statusClass().isConditionOf(step)) {
                     conditions.add(writer.toCondition(each));

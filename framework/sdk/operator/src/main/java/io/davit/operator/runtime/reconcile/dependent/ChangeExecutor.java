@@ -13,6 +13,7 @@ import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.status.Problem;
@@ -37,11 +38,12 @@ public record ChangeExecutor(Applier applier, Ownership ownership, DependentCach
         Step step = arguments.step();
         List<HasMetadata> live = new ArrayList<>();
         List<Report> reports = new ArrayList<>();
-        Problem heldBy = arguments.heldBy();
+        Permit permit = arguments.permit();
+        Problem cause = arguments.cause();
         Failure failure = null;
         for (Change change : changes) {
             try {
-                execute(step, heldBy == null ? change : change.withoutUpdate(), reports::add)
+                execute(step, permit.allows(Permit.UPDATE) ? change : change.withoutUpdate(), reports::add)
                         .ifPresent(live::add);
             } catch (Waiting e) {
                 failure = failure == null ? Failure.of(arguments.resource(), step.name(), e) : failure;
@@ -54,13 +56,12 @@ public record ChangeExecutor(Applier applier, Ownership ownership, DependentCach
                 if (change.withoutUpdate() instanceof Change.None existing) {
                     live.add(existing.live());
                 }
-                reports.add(Objects.equals(heldBy, arguments.heldBy()) ? rejection.report() : Report.EMPTY);
-                heldBy = rejection.problem();
+                reports.add(Objects.equals(cause, arguments.cause()) ? rejection.report() : Report.EMPTY);
+                permit = Permit.CREATE;
+                cause = rejection.problem();
             }
         }
-        StepResult result = heldBy == null
-                ? new StepResult.Objects(live, arguments.complete())
-                : new StepResult.HeldBack(heldBy, live);
+        StepResult result = cause == null ? new StepResult.Objects(live, permit) : new StepResult.HeldBack(cause, live);
         return (failure == null ? Outcome.of(result) : failure.outcome()).after(Report.of(reports));
     }
 

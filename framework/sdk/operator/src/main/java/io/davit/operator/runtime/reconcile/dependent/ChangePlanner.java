@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
-import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
@@ -15,9 +14,11 @@ import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.apply.Ownership;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.IdentityHashMap;
@@ -37,12 +38,14 @@ public record ChangePlanner(
         DependentCaches caches,
         OptionalKinds optionalKinds) {
 
-    /** Returns the objects that the method wants, as far as the gate admits them. */
+    /** Returns the objects that the method wants, as far as its permit and the gate admit them. */
     public List<DesiredObject<?>> call(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round)
             throws Exception {
         Step step = arguments.step();
         String method = invoker.qualifiedName(step);
-        ComponentSettings settings = ComponentSettings.of(plan, step);
+        boolean mayDelete = arguments.permit().allows(Permit.DELETE);
+        ComponentSettings declared = ComponentSettings.of(plan, step);
+        ComponentSettings settings = mayDelete ? declared : declared.withRecreation(false, declared.cascade());
         IdentityHashMap<HasMetadata, Integer> previousHashes = new IdentityHashMap<>();
         arguments.previousResult().forEach(each -> previousHashes.put((HasMetadata) each, each.hashCode()));
         Object result = invoker.callForValue(arguments, scope);
@@ -64,6 +67,10 @@ public record ChangePlanner(
                             .isPresent());
             if (!previousHashes.containsKey(returned)) {
                 object = InitContainerOrder.preserve(api, plan.name(), object, cache.get(key), owner);
+                // Only the procedure scales a StatefulSet whose pods are guarded, and it needs the same permit.
+                if (!mayDelete && !plan.guardsPodsOf(step) && cache.get(key).orElse(null) instanceof HasMetadata live) {
+                    object = ScaleDowns.prevent(api, object, live);
+                }
             }
             if (desired.put(
                             new ObjectId(object.getClass(), key),
@@ -95,7 +102,8 @@ public record ChangePlanner(
     }
 
     /** Returns the arguments with copies of these objects as the previous result. */
-    Arguments withPreviousResult(Arguments arguments, List<? extends HasMetadata> objects) { SecretMask.add(arguments.resource(), objects);
+    Arguments withPreviousResult(Arguments arguments, List<? extends HasMetadata> objects) {
+        SecretMask.add(arguments.resource(), objects);
         return arguments.withPreviousResult(objects.stream()
                 .sorted(InformerCache.BY_NAME)
                 .map(object -> DeepCopy.copy(api, object))

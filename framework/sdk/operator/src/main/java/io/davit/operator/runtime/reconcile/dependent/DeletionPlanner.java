@@ -6,6 +6,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -30,7 +31,7 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
         for (Step step : plan.steps().reversed()) {
             if (step.role() == Role.DESIRED
                     && scope.resultOf(step.name()) instanceof StepResult.Objects result
-                    && result.complete()) {
+                    && result.permit().allows(Permit.DELETE)) {
                 deletions.addAll(noLongerReturned(owner, step, result, dependents));
             }
         }
@@ -51,8 +52,7 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
             Optional<Step> step = findStep(consumer);
             boolean guarded = step.filter(plan::isGuarded).isPresent();
             boolean waiting = guarded
-                    || step.filter(it -> !(scope.resultOf(it.name()) instanceof StepResult.Objects result
-                                    && result.complete()))
+                    || step.filter(it -> !scope.permitOf(it).allows(Permit.DELETE))
                             .isPresent();
             ObjectUsage.usedBy(consumer).stream()
                     .filter(id -> waiting || id.type() == PersistentVolumeClaim.class)
@@ -69,15 +69,17 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
     }
 
     /** A method that takes its previous result has decided nothing about an object that it has not received. */
-private List<Deletion> noLongerReturned(HasMetadata owner, 
-            Step step, StepResult.Objects result, List<? extends HasMetadata> dependents) {
+    private List<Deletion> noLongerReturned(
+            HasMetadata owner, Step step, StepResult.Objects result, List<? extends HasMetadata> dependents) {
         Set<ObjectId> returned = new HashSet<>();
         result.objects().forEach(object -> returned.add(ObjectId.of(object)));
         List<Class<? extends HasMetadata>> kinds = step.kinds();
         return dependents.stream()
                 .filter(object -> kinds.contains(object.getClass())
                         && !returned.contains(ObjectId.of(object))
-                        && hasComponentOf(step, object)).filter(object -> !step.hasPreviousResultParameter() || metadata.isTrusted(object, owner)).map(object -> new Deletion(step.name(), object, step.name() + " no longer returns it"))
+                        && hasComponentOf(step, object))
+                .filter(object -> !step.hasPreviousResultParameter() || metadata.isTrusted(object, owner))
+                .map(object -> new Deletion(step.name(), object, step.name() + " no longer returns it"))
                 .toList();
     }
 
@@ -87,8 +89,7 @@ private List<Deletion> noLongerReturned(HasMetadata owner,
                 .filter(object -> findStep(object).isEmpty())
                 .filter(object -> plan.steps(Role.DESIRED)
                         .filter(step -> returnsKindOf(step, object))
-                        .allMatch(step ->
-                                scope.resultOf(step.name()) instanceof StepResult.Objects result && result.complete()))
+                        .allMatch(step -> scope.permitOf(step).allows(Permit.DELETE)))
                 .map(object -> new Deletion("retired", object, "only an earlier release of the operator returned it"))
                 .toList();
     }
@@ -109,7 +110,8 @@ private List<Deletion> noLongerReturned(HasMetadata owner,
     public List<? extends HasMetadata> nextInTeardown(HasMetadata resource, List<? extends HasMetadata> dependents) {
         HasMetadata owner = resource.hasFinalizer("orphan") ? null : resource;
         List<? extends HasMetadata> remaining = dependents.stream()
-                .filter(object -> isDisposable(object, owner)).filter(object -> !object.isMarkedForDeletion() || metadata.isTrusted(object, resource))
+                .filter(object -> isDisposable(object, owner))
+                .filter(object -> !object.isMarkedForDeletion() || metadata.isTrusted(object, resource))
                 .toList();
         Set<String> required = new HashSet<>();
         remaining.forEach(object -> findStep(object).ifPresent(step -> collectDependencies(step, required)));

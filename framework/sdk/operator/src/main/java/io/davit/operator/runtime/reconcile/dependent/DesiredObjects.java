@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
-import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -97,20 +96,15 @@ public record DesiredObjects(
     }
 
     private Change planChange(DesiredObject<?> desired, Arguments arguments, Instant now) {
-        if (!desired.settings().recreate()) {
-            return planner.plan(desired);
-        }
-        if (desired.cache().get(desired.key()).orElse(null) instanceof Pod pod
+        if (desired.object() instanceof Pod
+                && ComponentSettings.of(plan, arguments.step()).recreate()
+                && desired.cache().get(desired.key()).orElse(null) instanceof Pod pod
                 && FinishedPods.hasFinished(pod)
                 && !pod.isMarkedForDeletion()
                 && metadata.isOwnedBy(pod, desired.resource())) {
             return new Change.ReplacePod(pod, desired, FinishedPods.replacementDelay(pod, now));
         }
-        // An immutable field may differ only because an input is unknown.
-        return planner.plan(
-                arguments.complete()
-                        ? desired
-                        : desired.withRecreation(false, desired.settings().cascade()));
+        return planner.plan(desired);
     }
 
     private Report adoptOnly(Step step, List<Change> changes, HasMetadata owner) {

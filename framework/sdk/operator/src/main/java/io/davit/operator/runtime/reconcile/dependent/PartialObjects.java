@@ -13,6 +13,7 @@ import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
@@ -55,7 +56,7 @@ public record PartialObjects(OperatorPlan plan, MethodInvoker invoker, ApiClient
                 step.kinds(),
                 live.stream().map(it -> it.getMetadata().getUid()).collect(Collectors.toSet()));
         Outcome outcome =
-                failure == null ? Outcome.of(new StepResult.Objects(live, arguments.complete())) : failure.outcome();
+                failure == null ? Outcome.of(new StepResult.Objects(live, arguments.permit())) : failure.outcome();
         return outcome.after(Report.of(reports));
     }
 
@@ -85,7 +86,9 @@ public record PartialObjects(OperatorPlan plan, MethodInvoker invoker, ApiClient
                 throw new InvalidResultException("%s returned fields for %s, which is not among its @Related arguments"
                         .formatted(method, target));
             }
-            if (patches.put(target, new Patch(live, fields)) != null) {
+            HasMetadata permitted =
+                    arguments.permit().allows(Permit.DELETE) ? fields : ScaleDowns.prevent(api, fields, live);
+            if (patches.put(target, new Patch(live, permitted)) != null) {
                 throw new InvalidResultException(
                         "%s returned %s twice; return all of its fields in one object".formatted(method, target));
             }

@@ -6,23 +6,17 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Digest;
 import io.davit.operator.runtime.apply.DesiredObject;
-import io.davit.operator.runtime.reconcile.step.Arguments;
-import io.davit.operator.runtime.reconcile.step.Outcome;
-import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a guarded method has asked for in one reconciliation.
- *
- * @param arguments those of the call; null if the method has not returned, so that nothing is known
- * @param applied whether the API server has accepted the changes that disrupt nothing
- */
-record DesiredMembers(@Nullable Arguments arguments, Map<Key, Item> items, boolean applied) {
-    static final DesiredMembers UNKNOWN = new DesiredMembers(null, Map.of(), false);
+/** What a guarded method has asked for in one reconciliation. */
+record DesiredMembers(Permit permit, Map<Key, Item> items) {
+
+    static final DesiredMembers UNKNOWN = new DesiredMembers(Permit.NOTHING, Map.of());
 
     /** @param stamped the object with its revision, if it is a member itself */
     record Item(DesiredObject<?> desired, HasMetadata stamped) {
@@ -32,21 +26,7 @@ record DesiredMembers(@Nullable Arguments arguments, Map<Key, Item> items, boole
     }
 
     boolean isKnown() {
-        return arguments != null;
-    }
-
-    /** Returns whether the method was called with all of its inputs. */
-    boolean isComplete() {
-        return arguments != null && arguments.complete();
-    }
-
-    /** Returns whether the method may change existing objects, and not just create missing ones. */
-    boolean permitsUpdates() {
-        return arguments != null && arguments.heldBy() == null;
-    }
-
-    DesiredMembers withOutcome(Outcome outcome) {
-        return new DesiredMembers(arguments, items, outcome.result() instanceof StepResult.Objects);
+        return permit != Permit.NOTHING;
     }
 
     /** Returns a digest of the objects' names, specs and configuration; empty if they are unknown, or stay as they are. */

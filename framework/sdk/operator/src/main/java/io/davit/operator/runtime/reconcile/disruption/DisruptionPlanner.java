@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.disruption.Member.Health;
 import io.davit.operator.runtime.reconcile.disruption.Member.Trait;
 import io.davit.operator.runtime.reconcile.disruption.Roster.Entry;
@@ -49,7 +50,7 @@ final class DisruptionPlanner {
             roster = Objects.equals(before, after) ? roster : roster.with(member, after);
             // An unused bypass must not apply to a later disruption.
             if (roster.isRequested(Request.BYPASS, member)
-                    && !member.is(Trait.UNCERTAIN)
+                    && member.permit().allows(Permit.DELETE)
                     && neededSteps(roster, member).isEmpty()) {
                 roster = roster.consume(Request.BYPASS, member);
             }
@@ -61,7 +62,7 @@ final class DisruptionPlanner {
         return switch (entry.phase()) {
             case JOINING -> entry.withPhase(firstPhase(member));
             case DEFERRED ->
-                member.is(Trait.DESIRED) && !member.is(Trait.UNPLANNED) && !roster.isRequested(Request.REPLACE, member)
+                member.is(Trait.DESIRED) && member.permit() != Permit.NOTHING && !roster.isRequested(Request.REPLACE, member)
                         ? entry.withPhase(firstPhase(member))
                         : entry;
             case REMOVED ->
@@ -139,7 +140,7 @@ final class DisruptionPlanner {
     Map<String, String> findSettled(Map<String, String> revisions) {
         Map<String, String> settled = new HashMap<>(revisions);
         for (Member member : members) {
-            if (!isUpToDate(roster, member) || member.health() != Health.READY || member.is(Trait.UNCERTAIN)) {
+            if (!isUpToDate(roster, member) || member.health() != Health.READY || !member.permit().allows(Permit.DELETE)) {
                 settled.remove(member.id().group());
             }
         }
@@ -204,8 +205,8 @@ final class DisruptionPlanner {
         Member member = step.member();
         return switch (step.type()) {
             case ADMIT, JOIN -> false;
-            case REMOVE -> member.is(Trait.UNCERTAIN);
-            case RESTART, REPLACE -> member.is(member.isDown() ? Trait.NOT_RECREATABLE : Trait.UNCERTAIN);
+            case REMOVE -> !member.permit().allows(Permit.DELETE);
+            case RESTART, REPLACE -> member.is(Trait.NOT_RECREATABLE) || !(member.isDown() || member.permit().allows(Permit.DELETE));
         };
     }
 

@@ -39,7 +39,7 @@ public record GuardedObjects(
         MemberForm form = formOf(arguments.step());
         Map<Key, DesiredMembers.Item> items = new LinkedHashMap<>();
         desired.forEach(each -> items.put(each.key(), new DesiredMembers.Item(each, form.stamp(each))));
-        return new DesiredMembers(arguments, items, false);
+        return new DesiredMembers(arguments.permit(), items);
     }
 
     Outcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {
@@ -53,8 +53,7 @@ public record GuardedObjects(
     MemberGroup read(Step step, StepScope scope, Roster roster, DesiredMembers desired, MemberMemory memory) {
         Set<Trait> traits = EnumSet.noneOf(Trait.class);
         Trait.NEEDS_JOIN.addIf(plan.findMemberStep(Role.JOIN, step).isPresent(), traits);
-        Trait.UNCERTAIN.addIf(!desired.isComplete(), traits);
-        Trait.UNPLANNED.addIf(!desired.isKnown(), traits);
+
         return formOf(step).read(new MemberForm.Query(step, scope, roster, desired, traits, memory));
     }
 

@@ -1,15 +1,17 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import java.util.Set;
 
 /**
  * A snapshot of a member that exists, is desired, or is in the {@link Roster}.
  *
+ * @param permit that of its method's result. With {@link Permit#NOTHING}, it counts as desired, but that cancels no removal.
  * @param incarnation changes when the member is restarted
  * @param storage the PVCs that it is known to use
  */
-public record Member(Id id, Health health, Set<Trait> traits, String incarnation, Storage storage) {
+public record Member(Id id, Health health, Permit permit, Set<Trait> traits, String incarnation, Storage storage) {
 
     /** @param group the kind and the component name of the member's method, which survive a rename of that method */
     public record Id(String group, Key key) {
@@ -37,10 +39,7 @@ public record Member(Id id, Health health, Set<Trait> traits, String incarnation
         /** It exists, or its StatefulSet will create it. */
         PROVISIONED,
         OUTDATED,
-        /** An input of its method is unknown, so it may only seem undesired or outdated. */
-        UNCERTAIN,
-        /** Its method has not returned. It counts as desired, but that cancels no removal. */
-        UNPLANNED,
+
         /** It is a pod that would not come back now, because only its method can create it. */
         NOT_RECREATABLE,
         /** The order of ordinals does not permit its removal or admission yet. */

@@ -14,6 +14,7 @@ import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
@@ -66,7 +67,7 @@ public final class Membership {
     /** Runs the step of a guarded method. Its disruptions are left to the end of the reconciliation. */
     public Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round) throws Exception {
         Roster roster = rosters.read(owner);
-        if (arguments.heldBy() == null) {
+        if (arguments.permit().allows(Permit.UPDATE)) {
             called.add(arguments.step());
         }
         Outcome outcome = apply(arguments, guarded.call(arguments, scope, owner, round), roster);
@@ -76,7 +77,7 @@ public final class Membership {
         List<Member> members = read(arguments.step(), scope, roster).members();
         Problem progress = Procedure.findProgress(DisruptionPlanner.synchronize(roster, members), members)
                 .orElse(null);
-        return new Outcome(new StepResult.Objects(result.objects(), result.complete(), progress), outcome.report());
+        return new Outcome(new StepResult.Objects(result.objects(), result.permit(), progress), outcome.report());
     }
 
     /**
@@ -92,18 +93,21 @@ public final class Membership {
                         .allMatch(each -> each.health() == Member.Health.READY)) {
             return Report.EMPTY;
         }
-        DesiredMembers desired = callWithoutGates(step, scope, owner);
-        return desired.arguments() instanceof Arguments arguments
-                        && roster.isSettledAt(group, guarded.revisionOf(desired))
-                ? apply(arguments, desired, roster).report()
-                : Report.EMPTY;
+        return callWithoutGates(step, scope, owner)
+                .filter(call -> roster.isSettledAt(group, guarded.revisionOf(call.result())))
+                .map(call -> apply(call.arguments(), call.result(), roster).report())
+                .orElse(Report.EMPTY);
     }
 
-    private DesiredMembers callWithoutGates(Step step, StepScope scope, HasMetadata owner) {
+    private record EarlyCall(Arguments arguments, DesiredMembers result) {}
+
+    private Optional<EarlyCall> callWithoutGates(Step step, StepScope scope, HasMetadata owner) {
         try {
-            return resolver.resolve(step, scope, Gates.WAIVED) instanceof Arguments arguments
-                    ? guarded.call(new Arguments(step, arguments.values(), false), scope, owner, DesiredRound.ungated())
-                    : DesiredMembers.UNKNOWN;
+            if (!(resolver.resolve(step, scope, Gates.WAIVED) instanceof Arguments resolved)) {
+                return Optional.empty();
+            }
+            Arguments arguments = new Arguments(step, resolved.values(), Permit.UPDATE);
+            return Optional.of(new EarlyCall(arguments, guarded.call(arguments, scope, owner, DesiredRound.ungated())));
         } catch (NotLeadingException e) {
             throw e;
         } catch (Exception e) {
@@ -111,13 +115,15 @@ public final class Membership {
                     "{} cannot be called before its inputs are ready: {}",
                     step.name(),
                     e.getClass().getName());
-            return DesiredMembers.UNKNOWN;
+            return Optional.empty();
         }
     }
 
     private Outcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {
         Outcome outcome = guarded.apply(arguments, desired, roster);
-        desiredByMethod.put(arguments.step(), desired.withOutcome(outcome));
+        // The pods of a StatefulSet get its stored template, whatever the method has returned.
+        boolean stored = outcome.result() instanceof StepResult.Objects || !plan.guardsPodsOf(arguments.step());
+        desiredByMethod.put(arguments.step(), stored ? desired : new DesiredMembers(Permit.CREATE, desired.items()));
         return outcome;
     }
 
@@ -230,7 +236,7 @@ public final class Membership {
 
     /** Returns whether the members cannot change until the method gets further. */
     boolean isWaiting(Step step) {
-        return !desiredOf(step).permitsUpdates();
+        return !desiredOf(step).permit().allows(Permit.UPDATE);
     }
 
     MemberMemory memory() {

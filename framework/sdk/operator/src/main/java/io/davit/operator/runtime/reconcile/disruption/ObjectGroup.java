@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
+import io.davit.operator.runtime.reconcile.step.Permit;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
@@ -42,7 +43,7 @@ final class ObjectGroup implements MemberGroup {
         this.client = form.client();
         this.cache = dependents.cacheFor(query.step().kinds().getFirst());
         Stream.of(
-                        query.desired().permitsUpdates()
+                        query.desired().permit().allows(Permit.UPDATE)
                                 ? query.desired().items().keySet().stream()
                                 : Stream.<Key>empty(),
                         query.roster().keysOf(query.group()).toList().reversed().stream(),
@@ -76,10 +77,10 @@ final class ObjectGroup implements MemberGroup {
                         && !remainingVolumes(entry).isEmpty(),
                 traits);
         if (live == null) {
-            return new Member(id, Member.Health.MISSING, traits, "", Storage.UNKNOWN);
+            return new Member(id, Member.Health.MISSING, query.desired().permit(), traits, "", Storage.UNKNOWN);
         }
         boolean ready = form.readiness().isReady(query.scope(), query.step(), live);
-        return new Member(id, MemberHealth.of(live, ready), traits, incarnationOf(live), storageOf(live));
+        return new Member(id, MemberHealth.of(live, ready), query.desired().permit(), traits, incarnationOf(live), storageOf(live));
     }
 
     /** Only the resource's own PVCs are known. */

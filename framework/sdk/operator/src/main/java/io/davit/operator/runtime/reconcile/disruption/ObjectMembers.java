@@ -16,6 +16,7 @@ import io.davit.operator.runtime.reconcile.dependent.Pruner;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.ReadinessRules;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -104,7 +105,7 @@ public record ObjectMembers(
         ObjectNode patch = revisions.metadataPatch(item.stamped(), live, isOutdated(item, live));
         if (patch.isEmpty()
                 || live.isMarkedForDeletion()
-                || arguments.heldBy() != null
+                || !arguments.permit().allows(Permit.UPDATE)
                 || item.desired().isPreviousResult()) {
             return Report.EMPTY;
         }

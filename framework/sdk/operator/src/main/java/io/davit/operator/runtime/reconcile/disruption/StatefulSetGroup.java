@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
+import io.davit.operator.runtime.reconcile.step.Permit;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
@@ -66,7 +67,7 @@ final class StatefulSetGroup implements MemberGroup {
     private void readMembersOf(Key set, InformerCache<Pod> pods) {
         int size = Math.max(StatefulSetMembers.size(query.roster(), query.group(), set, true), replicasOf(set));
         int desiredSize = query.desired().isKnown() ? desiredReplicasOf(set) : size;
-        for (int ordinal = Math.max(size, query.desired().applied() ? desiredSize : 0) - 1; ordinal >= 0; ordinal--) {
+        int count = query.desired().permit().allows(Permit.UPDATE) ? Math.max(size, desiredSize) : size; for (int ordinal = count - 1; ordinal >= 0; ordinal--) {
             Key key = new Key(set.namespace(), set.name() + "-" + ordinal);
             Optional<Pod> pod = pods.get(key);
             Set<Trait> traits = EnumSet.of(Trait.REPLACEABLE);
@@ -91,7 +92,8 @@ final class StatefulSetGroup implements MemberGroup {
                 && Objects.equals(
                         set.getStatus().getObservedGeneration(),
                         set.getMetadata().getGeneration());
-        Trait.UNCERTAIN.addIf(!query.desired().applied() || (set != null && !observed), traits);
+        // Until the controller has seen the template, it is unknown which pods have it.
+Permit permit = query.desired().permit().and(set == null || observed ? Permit.DELETE : Permit.UPDATE);
         Trait.OUTDATED.addIf(
                 set != null
                         && observed
@@ -105,13 +107,13 @@ final class StatefulSetGroup implements MemberGroup {
                         && !remainingVolumes(id.key(), entry).isEmpty(),
                 traits);
         if (pod == null) {
-            return new Member(id, Health.MISSING, traits, "", Storage.UNKNOWN);
+            return new Member(id, Health.MISSING, permit, traits, "", Storage.UNKNOWN);
         }
         Health health = healthOf(pod, set);
         Storage storage = set == null || health == Health.TERMINATING
                 ? Storage.UNKNOWN
                 : query.memory().storageOf(pod, () -> lookUpStorage(set, id.key()));
-        return new Member(id, health, traits, pod.getMetadata().getUid(), storage);
+        return new Member(id, health, permit, traits, pod.getMetadata().getUid(), storage);
     }
 
     private Optional<Storage> lookUpStorage(StatefulSet set, Key pod) {

@@ -5,6 +5,7 @@ import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.external.ExternalTransitions.Transition;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +66,7 @@ public final class ExternalMethod {
         CallState state = call == null ? calls.stateOfEarlierCall(arguments) : call.state();
         Object value = latestReport().filter(any -> transitions.isEndless()).orElse(result.returnedValue());
         return new ExternalTransitions.Facts(
-                inputs, state, new StepResult.Value(value, arguments.complete() && value != null), now);
+                inputs, state, new StepResult.Value(value, value == null ? Permit.UPDATE : arguments.permit()), now);
     }
 
     boolean hasResultInMemory() {

@@ -1,9 +1,6 @@
 package io.davit.operator.runtime.reconcile.finalization;
 
 import io.davit.operator.Events;
-import io.davit.operator.Stalled;
-import io.davit.operator.Waiting;
-import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
@@ -13,9 +10,12 @@ import io.davit.operator.runtime.reconcile.external.ExternalState;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
+import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.MethodWalk;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Resolution;
 import io.davit.operator.runtime.reconcile.step.StepResult;
@@ -26,11 +26,10 @@ import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.Optional;
 
 /** Collects the inputs of a {@code @Cleanup} method from live objects, stored copies and stored results. */
 public record CleanupArguments(
@@ -42,65 +41,84 @@ public record CleanupArguments(
         RelatedObjects related,
         Events events) {
 
-    /** @param report has a problem if an input is still unknown */
-    record Collected(StepScope scope, Report report) {}
-
-    private record Found(List<?> items, Report report) {
-        static Found of(List<?> items) {
-            return new Found(items, Report.EMPTY);
-        }
-    }
+    /** @param permit the weakest of the inputs, whose cause is in the report */
+    record Collected(StepScope scope, Permit permit, Report report) {}
 
     Collected collect(
             Step cleanup, HasMetadata resource, ExternalState state, Map<String, TaskMethod> tasks, Instant now) {
-        Search search = new Search(cleanup, resource, state, tasks, now);
-        return new Collected(search.scope, search.collectInputs(cleanup));
+        return new Search(cleanup, resource, state, tasks, now).run();
     }
 
-    /** A depth-first search through the methods on which one cleanup depends. */
+    /** A walk through the methods on which one cleanup depends. It calls none after the first unknown result. */
     private final class Search {
         private final Step cleanup;
         private final ExternalState state;
         private final Map<String, TaskMethod> tasks;
-        private final Map<String, List<?>> itemsByMethod = new HashMap<>();
+
         private final StepScope scope;
+        private Permit permit = Permit.DELETE;
 
         Search(Step cleanup, HasMetadata resource, ExternalState state, Map<String, TaskMethod> tasks, Instant now) {
             this.cleanup = cleanup;
             this.state = state;
             this.tasks = tasks;
-            this.scope = new StepScope(resource, now, step -> itemsByMethod.getOrDefault(step.name(), List.of()));
+            this.scope = new StepScope(resource, now, step -> List.of());
         }
 
-        Report collectInputs(Step step) {
-            Report report = Report.EMPTY;
-            for (String name : step.inputStepNames().toList()) {
-                if (!report.hasProblems() && !itemsByMethod.containsKey(name)) {
-                    Found found = find(plan.step(name));
-                    itemsByMethod.put(name, found.items());
-                    report = report.and(found.report());
-                }
+        Collected run() {
+            Report report = MethodWalk.ofInputs(plan, cleanup, this::isCalled).run(scope, this::visit);
+            return new Collected(scope, permit, report);
+        }
+
+        private Optional<Outcome> visit(Step step) {
+            if (!permit.allows(Permit.DELETE)) {
+                return Optional.empty();
             }
-            return report;
+            Outcome outcome = find(step);
+            permit = outcome.result().permit();
+            return Optional.of(outcome);
         }
 
-        private Found find(Step step) {
+        private boolean isCalled(Step step) {
             return switch (step.role()) {
-                case DESIRED ->
-                    Found.of(withSavedCopies(step, dependents.listDependents(scope.resource(), step)));
-                case RELATED -> afterInputs(step, this::findRelated);
-                case DERIVED -> afterInputs(step, this::derive);
+                case RELATED, DERIVED -> true;
                 case EXTERNAL ->
                     state.lastResult(step, scope.resource()).isEmpty()
-                                    && rules.mustRepeat(
-                                            step, cleanup, state.store().currentState())
-                            ? afterInputs(step, this::repeatCall)
-                            : Found.of(lastResult(step));
-                case TASK ->
-                    Found.of(Objects.requireNonNull(tasks.get(step.name())).latestResult(scope.resource()).stream()
-                            .toList());
-                default -> Found.of(List.of());
+                            && rules.mustRepeat(step, cleanup, state.store().currentState());
+                default -> false;
             };
+        }
+
+        private Outcome find(Step step) {
+            return switch (step.role()) {
+                case DESIRED -> found(withSavedCopies(step, dependents.listDependents(scope.resource(), step)));
+                case RELATED -> findRelated(step);
+                case DERIVED -> derive(step);
+                case EXTERNAL -> isCalled(step) ? repeatCall(step) : found(lastResult(step));
+                case TASK ->
+                    found(Objects.requireNonNull(tasks.get(step.name())).latestResult(scope.resource()).stream()
+                            .toList());
+                default -> found(List.of());
+            };
+        }
+
+        private static Outcome found(List<?> items) {
+            return Outcome.of(new StepResult.Remaining(items));
+        }
+
+        private Outcome unknown(Step step, Report cause) {
+            String message = "waits for the result of %s; to skip the cleanup, run %s %s=Retain"
+                    .formatted(
+                            step.name(),
+                            Commands.annotate(scope.resource()),
+                            DeletionPolicy.DELETION_POLICY_ANNOTATION);
+            return Outcome.unavailable(new Problem(cleanup.name(), Severity.WAITING, "Waiting", message))
+                    .after(cause);
+        }
+
+        private Outcome unknown(Step step, Exception thrown) {
+            return unknown(
+                    step, Failure.of(scope.resource(), step.name(), thrown).report());
         }
 
         private List<?> withSavedCopies(Step step, List<?> live) {
@@ -116,13 +134,7 @@ public record CleanupArguments(
             }
         }
 
-        private Found afterInputs(Step step, Function<Step, Found> finder) {
-            Report inputs = collectInputs(step);
-            Found found = inputs.hasProblems() ? Found.of(List.of()) : finder.apply(step);
-            return new Found(found.items(), inputs.and(found.report()));
-        }
-
-        private Found findRelated(Step step) {
+        private Outcome findRelated(Step step) {
             List<?> live = List.of();
             try {
                 if (resolver.resolve(step, scope) instanceof Arguments arguments) {
@@ -137,27 +149,25 @@ public record CleanupArguments(
             } catch (NotLeadingException | KubernetesClientException e) {
                 throw e; // the object may exist
             } catch (Exception e) {
-                live = List.of(); // an object on the way to it is gone
+                List<?> saved = withSavedCopies(step, List.of());
+                return saved.isEmpty() ? unknown(step, e) : found(saved);
             }
-            return Found.of(withSavedCopies(step, live));
+            return found(withSavedCopies(step, live));
         }
 
-        /** A method that waits or stalls has no value for this resource. Any other failure may pass. */
-        private Found derive(Step step) {
+        /** A method whose required input is gone has no value. That of a method that throws is unknown. */
+        private Outcome derive(Step step) {
             try {
-                return Found.of(
+                return found(
                         resolver.resolve(step, scope) instanceof Arguments arguments
                                 ? Arguments.asList(invoker.callForValue(arguments))
                                 : List.of());
-            } catch (Waiting | Stalled e) {
-                return Found.of(List.of());
             } catch (Exception e) {
-                return new Found(
-                        List.of(), Failure.of(scope.resource(), step.name(), e).report());
+                return unknown(step, e);
             }
         }
 
-        private Found repeatCall(Step step) {
+        private Outcome repeatCall(Step step) {
             try {
                 return switch (resolver.resolve(step, scope)) {
                     case Arguments arguments -> repeatCall(arguments);
@@ -167,28 +177,22 @@ public record CleanupArguments(
                                 "ResultMissing",
                                 "the cleanup runs without the result of %s: %s"
                                         .formatted(step.name(), blocked.cause().message()));
-                        yield Found.of(List.of());
+                        yield found(List.of());
                     }
                 };
             } catch (Exception e) {
-                return new Found(
-                        List.of(),
-                        Failure.of(scope.resource(), cleanup.name(), e).report());
+                return Failure.of(scope.resource(), cleanup.name(), e).outcome();
             }
         }
 
-        private Found repeatCall(Arguments arguments) {
+        private Outcome repeatCall(Arguments arguments) {
             Step step = arguments.step();
             ExternalMethod method = state.methodFor(step);
             Outcome outcome = method.run(arguments, scope.now());
             if (outcome.result() instanceof StepResult.Present || rules.isRepetitionFutile(method.phase())) {
-                return new Found(lastResult(step), outcome.report().withoutProblems());
+                return found(lastResult(step)).after(outcome.report().withoutProblems());
             }
-            String message = "waits for the result of %s; to skip the cleanup, set the annotation %s to Retain"
-                    .formatted(step.name(), DeletionPolicy.DELETION_POLICY_ANNOTATION);
-            return new Found(
-                    List.of(),
-                    outcome.report().and(Report.of(new Problem(cleanup.name(), Severity.WAITING, "Waiting", message))));
+            return unknown(step, outcome.report());
         }
 
         private List<?> lastResult(Step step) {

@@ -8,6 +8,7 @@ import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.SpecChecks;
 import io.davit.operator.runtime.reconcile.step.StepResult;
@@ -56,22 +57,23 @@ public record ExternalCleanup(
         state.beginCleanup();
         Report report = Report.EMPTY;
         for (Step step : plan.cleanupSteps()) {
-            if (!report.hasProblems()
-                    && (CleanupRules.isEverythingDue(state.store().state())
-                            || rules.isDue(step, state.store().currentState()))) {
+            if (CleanupRules.isEverythingDue(state.store().state())
+                    || rules.isDue(step, state.store().currentState())) {
                 state.guard().requireCleanupPermitted(step, resource);
                 CleanupArguments.Collected collected = inputs.collect(step, resource, state, tasks, now);
                 report = report.and(collected.report());
-                if (!report.hasProblems()) {
-                    report = report.and(
-                            resolver.withArguments(step, collected.scope(), arguments -> call(arguments, state, now))
-                                    .report());
+                if (!collected.permit().allows(Permit.DELETE)) {
+                    return report;
+                }
+                Outcome outcome =
+                        resolver.withArguments(step, collected.scope(), arguments -> call(arguments, state, now));
+                report = report.and(outcome.report());
+                if (outcome.result() instanceof StepResult.Unknown unknown) {
+                    return report.and(Report.of(unknown.cause()));
                 }
             }
         }
-        if (!report.hasProblems()) {
-            state.requireNothingLeft(resource);
-        }
+        state.requireNothingLeft(resource);
         return report;
     }
 

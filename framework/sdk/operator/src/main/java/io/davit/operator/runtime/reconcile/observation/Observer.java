@@ -43,7 +43,7 @@ public record Observer(OperatorPlan plan, ArgumentResolver resolver, MethodInvok
         });
         Outcome outcome = result.failure() instanceof Failure failure
                 ? failure.outcome()
-                : Outcome.of(new StepResult.Value(result.value(), arguments.complete()));
+                : Outcome.of(new StepResult.Value(result.value(), arguments.permit()));
         return outcome.and(result.next());
     }
 }

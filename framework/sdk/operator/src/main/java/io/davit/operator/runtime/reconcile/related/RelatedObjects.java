@@ -16,6 +16,7 @@ import io.davit.operator.runtime.informer.RelatedCache;
 import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.status.Problem;
@@ -137,10 +138,10 @@ public final class RelatedObjects {
         Step step = arguments.step();
         StepResult result = resolveReferences(Key.of(arguments.resource()), step, references, method);
         return switch (result) {
-            case StepResult.Objects found -> Outcome.of(new StepResult.Objects(found.objects(), arguments.complete()));
+            case StepResult.Objects found -> Outcome.of(new StepResult.Objects(found.objects(), arguments.permit()));
             case StepResult.Absent absent ->
                 new Outcome(
-                        new StepResult.Absent(absent.cause(), absent.others(), absent.missing(), arguments.complete()),
+                        new StepResult.Absent(absent.cause(), absent.others(), absent.missing(), arguments.permit()),
                         step.relatedAnnotation().required() ? Report.of(absent.cause()) : Report.EMPTY);
             default -> Outcome.of(result);
         };
@@ -152,12 +153,13 @@ public final class RelatedObjects {
             case Optional<?> optional
             when optional.isEmpty() -> {
                 source.releaseReferences(resource);
-                yield new StepResult.Objects(List.of(), true);
+                yield new StepResult.Objects(List.of(), Permit.DELETE);
             }
             case Optional<?> optional -> resolveReferences(resource, step, optional.get(), method);
             case Ref<?> ref -> resolveByName(resource, step, List.of(ref), source, method);
             case List<?> refs -> resolveByName(resource, step, refs, source, method);
-            case Selection<?> selection -> new StepResult.Objects(select(resource, selection, source, method), true);
+            case Selection<?> selection ->
+                new StepResult.Objects(select(resource, selection, source, method), Permit.DELETE);
             default ->
                 throw new InvalidResultException(
                         method + " returned a " + result.getClass().getSimpleName());
@@ -203,11 +205,11 @@ public final class RelatedObjects {
             }
         }
         if (firstMissing == null) {
-            return new StepResult.Objects(objects, true);
+            return new StepResult.Objects(objects, Permit.DELETE);
         }
         String message = kind.describe(firstMissing.namespace(), firstMissing.name()) + " does not exist";
         return new StepResult.Absent(
-                new Problem(step.name(), Severity.WAITING, "Missing", message), objects, missing, true);
+                new Problem(step.name(), Severity.WAITING, "Missing", message), objects, missing, Permit.DELETE);
     }
 
     private static Key resolveKey(Key resource, Step step, Ref<?> ref, Kind<?> kind, String method) {

@@ -15,6 +15,7 @@ import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -118,8 +119,7 @@ public record Forecaster(
             StepResult result = resolver.withArguments(step, planned, Gates.WAIVED, this::dryRun)
                     .result();
             planned.put(step, result);
-            workloadUnknown |=
-                    step.canDisrupt() && !(result instanceof StepResult.Objects objects && objects.complete());
+            workloadUnknown |= step.canDisrupt() && !result.permit().allows(Permit.DELETE);
         }
 
         private Outcome dryRun(Arguments arguments) throws Exception {
@@ -138,7 +138,7 @@ public record Forecaster(
                 }
                 objects.add(forecast.object());
             }
-            return Outcome.of(new StepResult.Objects(objects, arguments.complete()));
+            return Outcome.of(new StepResult.Objects(objects, arguments.permit()));
         }
 
         private boolean feedsWorkload(Step source) {

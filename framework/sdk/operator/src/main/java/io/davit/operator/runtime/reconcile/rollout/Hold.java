@@ -9,6 +9,7 @@ import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
 import io.davit.operator.runtime.reconcile.dependent.ObjectUsage;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -106,7 +107,7 @@ final class Hold {
         if (result instanceof StepResult.Objects objects && withoutNewObjects.contains(step)) {
             return objects.objects().isEmpty()
                     ? new StepResult.Unavailable(PENDING)
-                    : new StepResult.Objects(objects.objects(), false, objects.procedure());
+                    : new StepResult.Objects(objects.objects(), Permit.UPDATE, objects.procedure());
         }
         if (!(result instanceof StepResult.Unknown unknown
                 && unknown.cause().equals(PENDING)
@@ -115,7 +116,7 @@ final class Hold {
         }
         blocksMethods = true;
         List<? extends HasMetadata> live = dependents.listDependents(owner, step);
-        return live.isEmpty() ? result : new StepResult.Objects(live, false);
+        return live.isEmpty() ? result : new StepResult.Objects(live, Permit.UPDATE);
     }
 
     private DesiredObject<?> asPreviousResult(Step step, HasMetadata live) {

@@ -12,6 +12,7 @@ import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
 import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Decision;
 import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Health;
 import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Returned;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -228,9 +229,7 @@ final class RolloutGate implements UpdateGate {
     }
 
     private boolean haveAllMethodsReturned() {
-        return plan.steps(Role.DESIRED)
-                .allMatch(
-                        step -> scope.resultOf(step.name()) instanceof StepResult.Objects result && result.complete());
+        return plan.steps(Role.DESIRED).allMatch(step -> scope.permitOf(step).allows(Permit.DELETE));
     }
 
     /**

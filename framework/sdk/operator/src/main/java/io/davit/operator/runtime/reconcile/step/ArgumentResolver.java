@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.step;
 
-import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.Done;
 import io.davit.operator.Events;
 import io.davit.operator.Now;
@@ -11,6 +10,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Shape.Cardinality;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Decides what a method receives from the results of earlier steps, or why it cannot be called yet. */
 public final class ArgumentResolver {
@@ -31,9 +32,22 @@ public final class ArgumentResolver {
 
     private sealed interface Argument {}
 
-    private record Resolved(Object value, boolean complete) implements Argument {}
+    /** @param cause see {@link Arguments#cause} */
+    private record Resolved(
+            Object value, Permit permit, @Nullable Problem cause) implements Argument {
 
-    private record ForRepair(Object value, Problem cause) implements Argument {}
+        static Resolved of(Object value, Permit permit) {
+            return new Resolved(value, permit, null);
+        }
+
+        static Resolved known(Object value) {
+            return of(value, Permit.DELETE);
+        }
+
+        static Resolved guessed(Object value) {
+            return of(value, Permit.UPDATE);
+        }
+    }
 
     private record Blocked(Problem cause, boolean inherited) implements Argument {}
 
@@ -84,61 +98,66 @@ public final class ArgumentResolver {
 
     private Resolution resolve(Step step, StepScope scope, Gates gates, Now now) throws Exception {
         List<Object> values = new ArrayList<>(step.inputs().size());
-        boolean complete = true;
-        Problem heldBy = null;
+        Permit permit = Permit.DELETE;
+        Problem cause = null;
         for (Input input : step.inputs()) {
             switch (resolve(step, input, scope, gates, now)) {
                 case Blocked blocked -> {
                     return new Resolution.Blocked(blocked.cause(), blocked.inherited());
                 }
-                case ForRepair repair -> {
-                    values.add(repair.value());
-                    complete = false;
-                    heldBy = repair.cause();
-                }
+
                 case Resolved resolved -> {
                     values.add(resolved.value());
-                    complete &= resolved.complete();
+                    permit = permit.and(resolved.permit());
+                    cause = resolved.cause() == null ? cause : resolved.cause();
                 }
             }
         }
-        UnreadableObjects.requireReadable(values); SecretMask.add(scope.resource(), values);
-        return new Arguments(step, values, complete, heldBy);
+        UnreadableObjects.requireReadable(values);
+        SecretMask.add(scope.resource(), values);
+        return new Arguments(step, values, permit, cause);
     }
 
     private Argument resolve(Step step, Input input, StepScope scope, Gates gates, Now now) throws Exception {
         return switch (input) {
-            case Input.Resource ignored -> new Resolved(scope.resource(), scope.hasCurrentSpec());
-            case Input.Time ignored -> new Resolved(now, true);
-            case Input.EventRecorderInput ignored -> new Resolved(events, true);
-            case Input.Progress placeholder -> new Resolved(placeholder, true);
-            case Input.ExternalIdentityInput placeholder -> new Resolved(placeholder, true);
-            case Input.MemberInput placeholder -> new Resolved(placeholder, true);
-            case Input.DisruptionInput placeholder -> new Resolved(placeholder, true);
+            case Input.Resource ignored ->
+                Resolved.of(scope.resource(), scope.hasCurrentSpec() ? Permit.DELETE : Permit.UPDATE);
+            case Input.Time ignored -> Resolved.known(now);
+            case Input.EventRecorderInput ignored -> Resolved.known(events);
+            case Input.Progress placeholder -> Resolved.known(placeholder);
+            case Input.ExternalIdentityInput placeholder -> Resolved.known(placeholder);
+            case Input.MemberInput placeholder -> Resolved.known(placeholder);
+            case Input.DisruptionInput placeholder -> Resolved.known(placeholder);
             case Input.Live(String source, Cardinality cardinality) ->
                 resolveItems(
                         step,
                         new Input.Result(source, cardinality, false),
                         scope,
                         scope.previousResultOf(plan.step(source)),
-                        true);
+                        Permit.DELETE);
             case Input.AdmissionInput ignored ->
                 throw new IllegalStateException(step + " can be called only during admission");
             case Input.TaskStateInput(String task) ->
                 scope.taskStateOf(task) instanceof TaskState<?> state
-                        ? new Resolved(state, true)
+                        ? Resolved.known(state)
                         : waitFor(step, "Waiting", task);
             case Input.Previous(Cardinality cardinality) ->
-                new Resolved(copy(scope.previousResultOf(step), cardinality), true);
+                Resolved.known(copy(scope.previousResultOf(step), cardinality));
             case Input.Result result -> resolveResult(step, result, scope, gates);
             case Input.OutcomeInput(Input.Result result) -> resolveOutcome(step, result, scope);
         };
     }
 
     private Argument resolveOutcome(Step step, Input.Result input, StepScope scope) {
+        // Without the standard conditions, nothing else would report it.
+        if (step.role() == Role.REPORTED
+                && scope.specProblem() instanceof Problem cause
+                && !plan.writesStandardConditions()) {
+            return Resolved.guessed(Outcomes.without(cause));
+        }
         StepResult result = scope.resultOf(input.stepName());
         if (result instanceof StepResult.Unknown unknown) {
-            return new Resolved(Outcomes.without(unknown.cause()), false);
+            return Resolved.guessed(Outcomes.without(unknown.cause()));
         }
         try {
             if (result instanceof StepResult.Absent absent) {
@@ -146,31 +165,29 @@ public final class ArgumentResolver {
                 Optional<Object> others = input.cardinality() == Cardinality.LIST
                         ? Optional.of(copy(absent.others(), Cardinality.LIST))
                         : Optional.empty();
-                return new Resolved(Outcomes.missing(absent, others), absent.complete());
+                return Resolved.of(Outcomes.missing(absent, others), absent.permit());
             }
             return switch (resolveResult(step, input, scope, Gates.ENFORCED)) {
-                case Resolved resolved -> new Resolved(Outcomes.success(resolved.value()), resolved.complete());
-                case Blocked blocked -> new Resolved(Outcomes.without(blocked.cause()), false);
-                case ForRepair repair -> new Resolved(Outcomes.without(repair.cause()), false);
+                case Resolved repair
+                when repair.cause() instanceof Problem cause -> Resolved.guessed(Outcomes.without(cause));
+                case Resolved resolved -> Resolved.of(Outcomes.success(resolved.value()), resolved.permit());
+                case Blocked blocked -> Resolved.guessed(Outcomes.without(blocked.cause()));
             };
         } catch (Exception e) {
             // An object is unreadable, or its @Ready method has thrown.
-            return new Resolved(
-                    Outcomes.without(
-                            Failure.of(scope.resource(), input.stepName(), e).problem()),
-                    false);
+            return Resolved.guessed(Outcomes.without(
+                    Failure.of(scope.resource(), input.stepName(), e).problem()));
         }
     }
 
     private Argument resolveResult(Step step, Input.Result input, StepScope scope, Gates gates) throws Exception {
         return switch (scope.resultOf(input.stepName())) {
-            case null -> resolveItems(step, input, scope, previousResult(input, scope), true);
+            case null -> resolveItems(step, input, scope, previousResult(input, scope), Permit.DELETE);
+            case StepResult.Remaining left -> resolveItems(step, input, scope, left.items(), left.permit());
             case StepResult.Objects present -> resolveObjects(step, input, scope, gates, present);
             case StepResult.Value present -> resolveValue(step, input, present);
             case StepResult.Absent absent ->
-                isRequired(input)
-                        ? new Blocked(absent.cause(), false)
-                        : new Resolved(Optional.empty(), absent.complete());
+                isRequired(input) ? new Blocked(absent.cause(), false) : Resolved.of(Optional.empty(), absent.permit());
             case StepResult.Unknown unknown ->
                 isRequired(input) || input.requiresReady()
                         ? resolveUnknown(step, input, scope, gates, unknown)
@@ -188,15 +205,15 @@ public final class ArgumentResolver {
                 gates == Gates.WAIVED ? withoutReadiness(input) : input,
                 scope,
                 present.objects(),
-                present.complete());
+                present.permit());
     }
 
     private static Argument resolveValue(Step step, Input.Result input, StepResult.Value present) {
         Object value = present.value();
         if (input.cardinality() == Cardinality.OPTIONAL) {
-            return new Resolved(value instanceof Optional<?> ? value : Optional.ofNullable(value), present.complete());
+            return Resolved.of(value instanceof Optional<?> ? value : Optional.ofNullable(value), present.permit());
         }
-        return value == null ? waitFor(step, "Waiting", input.stepName()) : new Resolved(value, present.complete());
+        return value == null ? waitFor(step, "Waiting", input.stepName()) : Resolved.of(value, present.permit());
     }
 
     private Argument resolveUnknown(
@@ -210,17 +227,17 @@ public final class ArgumentResolver {
                 ? List.of(Done.INSTANCE)
                 : unknown instanceof StepResult.HeldBack held ? held.objects() : previousResult(input, scope);
         if (fallback == Fallback.CREATE_ONLY) {
-            return resolveItems(step, input, scope, existing, false) instanceof Resolved live
-                    ? new ForRepair(live.value(), unknown.cause())
+            return resolveItems(step, input, scope, existing, Permit.UPDATE) instanceof Resolved live
+                    ? new Resolved(live.value(), Permit.CREATE, unknown.cause())
                     : blocked;
         }
         return existing.isEmpty() && isRequired(input)
                 ? blocked
-                : resolveItems(step, withoutReadiness(input), scope, existing, false);
+                : resolveItems(step, withoutReadiness(input), scope, existing, Permit.UPDATE);
     }
 
     private Argument lastKnown(List<?> previous) {
-        return new Resolved(copy(previous, Cardinality.OPTIONAL), !previous.isEmpty());
+        return Resolved.of(copy(previous, Cardinality.OPTIONAL), previous.isEmpty() ? Permit.UPDATE : Permit.DELETE);
     }
 
     private boolean isRequired(Input.Result input) {
@@ -237,7 +254,7 @@ public final class ArgumentResolver {
         return new Input.Result(input.stepName(), input.cardinality(), false);
     }
 
-    private Argument resolveItems(Step step, Input.Result input, StepScope scope, List<?> items, boolean complete)
+    private Argument resolveItems(Step step, Input.Result input, StepScope scope, List<?> items, Permit permit)
             throws Exception {
         UnreadableObjects.requireReadable(items);
         if (input.requiresReady() && step.role() != Role.CLEANUP) {
@@ -251,7 +268,7 @@ public final class ArgumentResolver {
         }
         return input.cardinality() == Cardinality.ONE && items.isEmpty()
                 ? waitFor(step, "Missing", input.stepName())
-                : new Resolved(copy(items, input.cardinality()), complete);
+                : Resolved.of(copy(items, input.cardinality()), permit);
     }
 
     private Object copy(List<?> items, Cardinality cardinality) {

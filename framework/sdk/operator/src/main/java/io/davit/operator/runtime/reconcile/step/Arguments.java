@@ -16,17 +16,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The arguments of one call. Those that exist only once the call starts are represented by their {@link Input}.
  *
- * @param complete false if an argument may lack something only because a result is unknown
- * @param heldBy why the method may only create missing objects, if that is so
+ * @param cause why the permit is only {@link Permit#CREATE}, for the methods that wait in turn
  */
 public record Arguments(
         Step step,
         List<Object> values,
-        boolean complete,
-        @Nullable Problem heldBy) implements Resolution {
+        Permit permit,
+        @Nullable Problem cause) implements Resolution {
 
-    public Arguments(Step step, List<Object> values, boolean complete) {
-        this(step, values, complete, null);
+    public Arguments(Step step, List<Object> values, Permit permit) {
+        this(step, values, permit, null);
     }
 
     public HasMetadata resource() {
@@ -45,7 +44,7 @@ public record Arguments(
                 replaced.set(i, value);
             }
         }
-        return new Arguments(step, replaced, complete, heldBy);
+        return new Arguments(step, replaced, permit, cause);
     }
 
     public Arguments withPreviousResult(List<?> previous) {

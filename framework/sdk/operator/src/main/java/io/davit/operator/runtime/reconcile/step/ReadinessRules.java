@@ -1,10 +1,10 @@
 package io.davit.operator.runtime.reconcile.step;
 
-import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.status.Readiness;
@@ -62,7 +62,7 @@ public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOper
     public Outcome checkObservation(Arguments arguments, StepScope scope) throws Exception {
         Step step = arguments.step();
         return Boolean.TRUE.equals(invoker.callForValue(arguments, scope))
-                ? Outcome.of(new StepResult.Value(true, true))
+                ? Outcome.of(new StepResult.Value(true, Permit.DELETE))
                 : Outcome.unavailable(new Problem(
                         step.name(),
                         Severity.WAITING,
@@ -95,8 +95,9 @@ public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOper
         Optional<Problem> standard = Readiness.findProblem(method, prefix, object);
         Step custom = plan.findReadinessStep(source).orElse(null);
         if (custom != null && !object.isMarkedForDeletion()) {
-            SecretMask.add(scope.resource(), object); Object ready = invoker.callForValue(
-                    new Arguments(custom, List.of(scope.resource(), copier.apply(object)), true), scope);
+            SecretMask.add(scope.resource(), object);
+            Object ready = invoker.callForValue(
+                    new Arguments(custom, List.of(scope.resource(), copier.apply(object)), Permit.DELETE), scope);
             return Boolean.TRUE.equals(ready)
                     ? Optional.empty()
                     : standard.filter(problem -> problem.severity() == Severity.STALLED)

@@ -11,11 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** What is known about a method's result in one reconciliation: it is present, absent or unknown. */
 public sealed interface StepResult {
 
+    Permit permit();
+
     /** The method has returned. */
-    sealed interface Present extends StepResult {
-        /** Returns false if the result may lack something only because an input was unknown. */
-        boolean complete();
-    }
+    sealed interface Present extends StepResult {}
 
     /**
      * Zero or more live objects.
@@ -24,33 +23,46 @@ public sealed interface StepResult {
      */
     record Objects(
             List<? extends HasMetadata> objects,
-            boolean complete,
+            Permit permit,
             @Nullable Problem procedure) implements Present {
-        public Objects(List<? extends HasMetadata> objects, boolean complete) {
-            this(objects, complete, null);
+        public Objects(List<? extends HasMetadata> objects, Permit permit) {
+            this(objects, permit, null);
         }
     }
 
     /** Any other return value. */
-    record Value(@Nullable Object value, boolean complete) implements Present {}
+    record Value(@Nullable Object value, Permit permit) implements Present {}
+
+    /** What is left of a method's work when its resource is cleaned up: live objects, their copies or a stored result. */
+    record Remaining(List<?> items) implements StepResult {
+
+        @Override
+        public Permit permit() {
+            return Permit.DELETE;
+        }
+    }
 
     /**
      * A referenced object does not exist. Only a {@code @Related} method has this result.
      *
      * @param others the referenced objects that do exist
      * @param missing the references to the rest
-     * @param complete false if the reference may be wrong, because an input of its method was unknown
      */
-    record Absent(Problem cause, List<? extends HasMetadata> others, List<Ref<?>> missing, boolean complete)
+    record Absent(Problem cause, List<? extends HasMetadata> others, List<Ref<?>> missing, Permit permit)
             implements StepResult {
         public Absent(Problem cause, List<? extends HasMetadata> others) {
-            this(cause, others, List.of(), true);
+            this(cause, others, List.of(), Permit.DELETE);
         }
     }
 
     /** Nothing may be concluded about the result. The step at the root of the cause has reported it. */
     sealed interface Unknown extends StepResult {
         Problem cause();
+
+        @Override
+        default Permit permit() {
+            return Permit.NOTHING;
+        }
     }
 
     /** The method failed, waits, or could not be called. */

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile.step;
 import io.davit.operator.TaskState;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.DeepCopy;
+import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ public final class StepScope {
     private final Map<String, StepResult> results = new HashMap<>();
     private final Map<String, TaskState<Object>> taskStates = new HashMap<>();
     private @Nullable HasMetadata resourceCopy;
+    private @Nullable Problem specProblem;
 
     /**
      * @param resource with its defaults applied
@@ -54,6 +56,16 @@ public final class StepScope {
         return currentSpec;
     }
 
+    /** Records why the results are not those of the resource's current spec. */
+    public void setSpecProblem(Problem cause) {
+        specProblem = cause;
+    }
+
+    @Nullable
+    Problem specProblem() {
+        return specProblem;
+    }
+
     public Instant now() {
         return now;
     }
@@ -61,6 +73,11 @@ public final class StepScope {
     /** Returns null if the step has not run. */
     public @Nullable StepResult resultOf(String method) {
         return results.get(method);
+    }
+
+    /** Returns what a step's result permits, which is nothing until the step has run. */
+    public Permit permitOf(Step step) {
+        return results.get(step.name()) instanceof StepResult result ? result.permit() : Permit.NOTHING;
     }
 
     public void put(Step step, StepResult result) {

@@ -5,6 +5,7 @@ import io.davit.operator.runtime.reconcile.call.CallFailure;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepResult;
@@ -152,14 +153,14 @@ public final class TaskTransitions {
     /** @param value the result if the task has succeeded */
     public Outcome outcome(Transition current, Facts facts, @Nullable Object value) {
         if (isUnrequested(current.record(), facts)) {
-            return Outcome.of(new StepResult.Value(value, true));
+            return Outcome.of(new StepResult.Value(value, Permit.DELETE));
         }
         TaskRecord record = orInitial(current.record(), facts);
         if (isSuperseded(record, facts)) {
             return new Outcome(inProgress, Report.of(inProgress.cause())).and(Requeue.IMMEDIATELY);
         }
         Outcome outcome = switch (record.state()) {
-            case SUCCEEDED -> Outcome.of(new StepResult.Value(value, true));
+            case SUCCEEDED -> Outcome.of(new StepResult.Value(value, Permit.DELETE));
             case FAILED -> Outcome.unavailable(stalled(record.reason(), "failed: " + record.message()));
             case PENDING, RUNNING -> {
                 CallFailure failure = current.phase().history().lastFailure();

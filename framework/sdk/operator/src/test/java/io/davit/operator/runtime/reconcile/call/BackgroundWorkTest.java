@@ -14,6 +14,7 @@ import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.time.InstantSource;
@@ -54,7 +55,7 @@ class BackgroundWorkTest {
                 .withName("garden")
                 .endMetadata()
                 .build();
-        Arguments arguments = new Arguments(water, List.of(garden, new Input.Progress()), true);
+        Arguments arguments = new Arguments(water, List.of(garden, new Input.Progress()), Permit.DELETE);
         Call.Body body = (call, given) ->
                 methods.callForValue(given.with(Input.Progress.class, (Progress<Object>) call::reportProgress));
         BackgroundWork work = new BackgroundWork(InstantSource.system());

@@ -8,6 +8,7 @@ import io.davit.operator.Progress;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.CallStates;
 import io.davit.operator.runtime.Item;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.workqueue.Backoff;
 import java.time.Duration;
@@ -73,7 +74,7 @@ class ExternalTransitionsTest {
         var next = transitions.next(
                 phase(phase),
                 new ExternalTransitions.Facts(
-                        inputs, CallStates.named(call), new StepResult.Value("value", true), Instant.EPOCH));
+                        inputs, CallStates.named(call), new StepResult.Value("value", Permit.DELETE), Instant.EPOCH));
 
         assertThat(next.command()).isEqualTo(command);
         assertThat(next.outcome().result().getClass().getSimpleName()).isEqualTo(result);

@@ -19,6 +19,7 @@ import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.ReadinessRules;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
@@ -154,19 +155,19 @@ final class DependentsModel extends Model<DependentsModel.Event> {
         if (name.equals("login")) {
             return Outcome.of(
                     secret
-                            ? new StepResult.Objects(List.of(SECRET), true)
+                            ? new StepResult.Objects(List.of(SECRET), Permit.DELETE)
                             : new StepResult.Absent(FAILURE.problem(), List.of()));
         }
         if (name.equals("url")) {
             urlInMemory |= !outage;
-            return outage ? FAILURE.outcome() : Outcome.of(new StepResult.Value("url", true));
+            return outage ? FAILURE.outcome() : Outcome.of(new StepResult.Value("url", Permit.DELETE));
         }
         boolean returned = !arguments.values().get(1).equals(Optional.empty()) && (feature || !name.equals("mirror"));
         if (returned) {
             live.add(name);
         }
         return Outcome.of(new StepResult.Objects(
-                returned ? List.of(Objects.requireNonNull(OBJECTS.get(name))) : List.of(), arguments.complete()));
+                returned ? List.of(Objects.requireNonNull(OBJECTS.get(name))) : List.of(), arguments.permit()));
     }
 
     @Override

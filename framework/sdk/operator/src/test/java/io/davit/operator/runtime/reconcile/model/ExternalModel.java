@@ -18,6 +18,7 @@ import io.davit.operator.runtime.reconcile.finalization.CleanupRules;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepResult;
@@ -475,7 +476,7 @@ final class ExternalModel extends Model<ExternalModel.Event> {
                             null,
                             term),
                     state,
-                    new StepResult.Value(Done.INSTANCE, true),
+                    new StepResult.Value(Done.INSTANCE, Permit.DELETE),
                     now);
         }
 

@@ -1,0 +1,32 @@
+package io.davit.operator.runtime.reconcile.step;
+
+/**
+ * What the operator may do with a result. Each constant includes those before it. The {@link ArgumentResolver} gives a
+ * call the weakest permit of its inputs, and the result inherits it.
+ */
+public enum Permit {
+
+    /** The result is unknown. */
+    NOTHING,
+
+    /** Missing objects may be created. A required input is unknown, and the method has received what exists instead. */
+    CREATE,
+
+    /** Objects may also be updated. The result is a guess, because an optional input is unknown or the spec was rejected. */
+    UPDATE,
+
+    /**
+     * Every input is known. Whatever can lose data or leave it behind requires this: a deletion, a recreation, a
+     * scale-down of pods with volumes, the restart of a ready member, a cleanup, and the removal of a finalizer.
+     */
+    DELETE;
+
+    public boolean allows(Permit required) {
+        return compareTo(required) >= 0;
+    }
+
+    /** Returns the weaker of the two. */
+    public Permit and(Permit other) {
+        return allows(other) ? other : this;
+    }
+}
