@@ -56,12 +56,32 @@ final class ClusterEffects implements ProcedureEffects {
 
     @Override
     public boolean isCurrent() {
+        return groups.values().stream().allMatch(MemberGroup::isCurrent) && isResourceCurrent();
+    }
+
+    /** A member that was down is deleted only if it is unchanged. */
+    @Override
+    public boolean isStillPermitted(Offer offer) {
+        return (!offer.lowersAvailability()
+                        || groups.values().stream().allMatch(group -> haveOthersKeptTheirHealth(group, offer.member())))
+                && isResourceCurrent();
+    }
+
+    private boolean haveOthersKeptTheirHealth(MemberGroup group, Member disrupted) {
+        return client.haveKeptTheirHealth(
+                group.labelSelector(),
+                group.members().stream()
+                        .filter(each -> each.health() == Member.Health.READY
+                                && !each.id().equals(disrupted.id()))
+                        .<HasMetadata>flatMap(each -> group.find(each).stream())
+                        .toList());
+    }
+
+    private boolean isResourceCurrent() {
         ObjectMeta own = resource.get().getMetadata();
-        return groups.values().stream().allMatch(MemberGroup::isCurrent)
-                && UncachedMetadataReader.fetch(
-                                client.api(), Kind.of(resource.get()), own.getNamespace(), own.getName())
-                        .filter(live -> live.getResourceVersion().equals(own.getResourceVersion()))
-                        .isPresent();
+        return UncachedMetadataReader.fetch(client.api(), Kind.of(resource.get()), own.getNamespace(), own.getName())
+                .filter(live -> live.getResourceVersion().equals(own.getResourceVersion()))
+                .isPresent();
     }
 
     @Override

@@ -97,7 +97,7 @@ final class Deferrals {
         return names + more + (offers.size() == 1 ? " waits to " : " wait to ") + step + ": " + cause;
     }
 
-    private static String adviseBypass(Offer offer, String annotateCommand) {
+    static String adviseBypass(Offer offer, String annotateCommand) {
         String risk = offer.type() == Offer.Type.JOIN
                 ? "it then counts as a member without having joined"
                 : "this can cause an outage or lose data";

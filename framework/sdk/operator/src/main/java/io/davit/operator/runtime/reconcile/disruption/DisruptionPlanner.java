@@ -1,11 +1,12 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
-import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.disruption.Member.Health;
 import io.davit.operator.runtime.reconcile.disruption.Member.Trait;
 import io.davit.operator.runtime.reconcile.disruption.Roster.Entry;
 import io.davit.operator.runtime.reconcile.disruption.Roster.Phase;
 import io.davit.operator.runtime.reconcile.disruption.Roster.Request;
+import io.davit.operator.runtime.reconcile.step.Permit;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,13 +14,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which steps a resource's members need, and which of them are safe now. All methods are pure. */
 final class DisruptionPlanner {
 
-    /** A step that must wait, and what for. */
-    record Blocked(Offer step, String cause) {}
+    /**
+     * A step that must wait, and what for.
+     *
+     * @param needsDecision whether only an edit or a bypass may end the wait
+     */
+    record Blocked(Offer step, String cause, boolean needsDecision) {}
 
     /** @param offers in the order in which they are tried */
     record Plan(List<Offer> offers, List<Blocked> blocked) {}
@@ -62,7 +68,9 @@ final class DisruptionPlanner {
         return switch (entry.phase()) {
             case JOINING -> entry.withPhase(firstPhase(member));
             case DEFERRED ->
-                member.is(Trait.DESIRED) && member.permit() != Permit.NOTHING && !roster.isRequested(Request.REPLACE, member)
+                member.is(Trait.DESIRED)
+                                && member.permit() != Permit.NOTHING
+                                && !roster.isRequested(Request.REPLACE, member)
                         ? entry.withPhase(firstPhase(member))
                         : entry;
             case REMOVED ->
@@ -140,7 +148,9 @@ final class DisruptionPlanner {
     Map<String, String> findSettled(Map<String, String> revisions) {
         Map<String, String> settled = new HashMap<>(revisions);
         for (Member member : members) {
-            if (!isUpToDate(roster, member) || member.health() != Health.READY || !member.permit().allows(Permit.DELETE)) {
+            if (!isUpToDate(roster, member)
+                    || member.health() != Health.READY
+                    || !member.permit().allows(Permit.DELETE)) {
                 settled.remove(member.id().group());
             }
         }
@@ -154,12 +164,19 @@ final class DisruptionPlanner {
             for (Offer.Type type : neededSteps(roster, member)) {
                 Offer step = new Offer(type, member, roster.isRequested(Request.BYPASS, member));
                 if (isPossible(step)) {
-                    Optional<String> obstacle = step.bypass() ? Optional.empty() : findObstacle(step, circumstances);
-                    obstacle.ifPresentOrElse(cause -> blocked.add(new Blocked(step, cause)), () -> offers.add(step));
+                    Optional<Blocked> obstacle = step.bypass()
+                            ? Optional.empty()
+                            : findObstacle(step, circumstances)
+                                    .map(cause -> new Blocked(step, cause, false))
+                                    .or(() -> findUnprovenRevision(step, circumstances));
+                    obstacle.ifPresentOrElse(blocked::add, () -> offers.add(step));
                 }
             }
         }
-        offers.sort(Comparator.comparingInt(this::rank).thenComparing(Offer::type));
+        offers.sort(Comparator.comparingInt(this::rank)
+                .thenComparing(Offer::type)
+                .thenComparing(offer -> !isBroken(offer.member())));
+        blocked.sort(Comparator.comparing(each -> !each.needsDecision()));
         return new Plan(offers, blocked);
     }
 
@@ -194,10 +211,72 @@ final class DisruptionPlanner {
         if (step.type() == Offer.Type.JOIN || (step.type() == Offer.Type.RESTART && member.isDown())) {
             return Optional.empty();
         }
-        if (step.type() != Offer.Type.ADMIT && !begun && !rollback && circumstances.busy()) {
+        if (member.health() == Health.READY && !begun && circumstances.busy()) {
             return Optional.of("a task or an external call is running");
         }
         return findOtherMember(step, begun, circumstances.deadlocks());
+    }
+
+    /**
+     * Keeps a second member from moving to a revision with which none is ready. A member that is down may come back with
+     * the revision that it has.
+     */
+    private Optional<Blocked> findUnprovenRevision(Offer step, Circumstances circumstances) {
+        Member member = step.member();
+        boolean moves = member.is(Trait.OUTDATED)
+                && (step.type() == Offer.Type.RESTART
+                        || (step.type() == Offer.Type.REPLACE
+                                && !roster.entryOf(member).phase().hasBegun()));
+        if (!moves
+                || isBroken(member)
+                || roster.isSettledAt(member.id().group(), circumstances.revisionOf(member))
+                || correctsOutage(member)) {
+            return Optional.empty();
+        }
+        // A member that is being recreated comes back with the desired revision.
+        List<Member> moved = groupOf(member)
+                .filter(each -> each.is(Trait.DESIRED) && !(each.isRunnable() && each.is(Trait.OUTDATED)))
+                .toList();
+        return moved.isEmpty() || moved.stream().anyMatch(each -> each.health() == Health.READY)
+                ? Optional.empty()
+                : Optional.of(
+                        new Blocked(step, moved.getFirst().id().name() + " is not ready with the new revision", true));
+    }
+
+    /** Returns whether a member has not come back from the last disruption, so that it has nothing to lose. */
+    private boolean isBroken(Member member) {
+        return member.health() != Health.READY
+                && roster.last() instanceof Roster.LastDisruption last
+                && last.member().equals(member.id());
+    }
+
+    /** Returns whether no member was ready before the change either. None may be until a quorum has the correction. */
+    private boolean correctsOutage(Member member) {
+        return isInOutage(member)
+                && (!roster.settled().containsKey(member.id().group())
+                        || (roster.last() instanceof Roster.LastDisruption last && last.duringOutage()));
+    }
+
+    private boolean isInOutage(Member member) {
+        return groupOf(member).allMatch(each -> each.health() != Health.READY);
+    }
+
+    private Stream<Member> groupOf(Member member) {
+        return members.stream()
+                .filter(each -> each.id().group().equals(member.id().group()) && roster.phaseOf(each.id()) != null);
+    }
+
+    /** Returns the roster with a disruption that begins now. The repair of a member does not end that of another. */
+    Roster withDisruption(Offer offer, Instant now) {
+        Member member = offer.member();
+        boolean outage = member.is(Trait.OUTDATED) && !offer.bypass() && isInOutage(member);
+        if (offer.lowersAvailability()) {
+            return roster.withLast(new Roster.LastDisruption(member.id(), now, outage));
+        }
+        return roster.withLast(
+                roster.last() instanceof Roster.LastDisruption last && !hasRecovered()
+                        ? new Roster.LastDisruption(last.member(), last.slotSince(), outage || last.duringOutage())
+                        : new Roster.LastDisruption(member.id(), null, outage));
     }
 
     /** Returns whether a step must wait because it may be unwanted. The repair of a member that is down never is. */
@@ -206,7 +285,9 @@ final class DisruptionPlanner {
         return switch (step.type()) {
             case ADMIT, JOIN -> false;
             case REMOVE -> !member.permit().allows(Permit.DELETE);
-            case RESTART, REPLACE -> member.is(Trait.NOT_RECREATABLE) || !(member.isDown() || member.permit().allows(Permit.DELETE));
+            case RESTART, REPLACE ->
+                member.is(Trait.NOT_RECREATABLE)
+                        || !(member.isDown() || member.permit().allows(Permit.DELETE));
         };
     }
 

@@ -13,6 +13,7 @@ import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.status.Readiness;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
@@ -21,11 +22,12 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The requests that act on members. None of them shortens a pod's grace period. */
 public record MemberClient(String operatorName, ApiClient api, DeletionLog log) {
@@ -115,21 +117,40 @@ public record MemberClient(String operatorName, ApiClient api, DeletionLog log) 
 
     /** Returns whether the API server has these versions of the objects, and none of those that are empty. */
     boolean areCurrent(Kind<?> kind, String labelSelector, Map<Key, Optional<? extends HasMetadata>> objects) {
-        Map<Key, String> versions = new HashMap<>();
-        objects.keySet().stream()
-                .map(Key::namespace)
-                .distinct()
-                .forEach(namespace -> api.list(
-                                kind.path(namespace) + "?labelSelector="
-                                        + URLEncoder.encode(labelSelector, StandardCharsets.UTF_8),
-                                PartialObjectMetadata.class)
-                        .items()
-                        .forEach(each ->
-                                versions.put(Key.of(each), each.getMetadata().getResourceVersion())));
+        Map<Key, String> versions = list(kind, PartialObjectMetadata.class, labelSelector, objects.keySet().stream())
+                .collect(Collectors.toMap(Key::of, each -> each.getMetadata().getResourceVersion()));
         return objects.entrySet().stream()
                 .allMatch(each -> each.getValue()
                         .map(object -> object.getMetadata().getResourceVersion())
                         .equals(Optional.ofNullable(versions.get(each.getKey()))));
+    }
+
+    /**
+     * Returns whether the API server has the same instances of these objects, in the same health. Their versions are not
+     * compared, because a guard or the system itself may label them.
+     */
+    boolean haveKeptTheirHealth(String labelSelector, List<HasMetadata> objects) {
+        if (objects.isEmpty()) {
+            return true;
+        }
+        Kind<HasMetadata> kind = Kind.of(objects.getFirst());
+        Map<String, Member.Health> healthByUid = list(
+                        kind, kind.type(), labelSelector, objects.stream().map(Key::of))
+                .collect(Collectors.toMap(each -> each.getMetadata().getUid(), MemberClient::healthOf));
+        return objects.stream()
+                .allMatch(each -> healthByUid.get(each.getMetadata().getUid()) == healthOf(each));
+    }
+
+    private static Member.Health healthOf(HasMetadata object) {
+        return MemberHealth.of(object, Readiness.notReadyReason(object).isEmpty());
+    }
+
+    private <T extends HasMetadata> Stream<T> list(
+            Kind<?> kind, Class<T> type, String labelSelector, Stream<Key> keys) {
+        String query = "?labelSelector=" + URLEncoder.encode(labelSelector, StandardCharsets.UTF_8);
+        return keys.map(Key::namespace)
+                .distinct()
+                .flatMap(namespace -> api.list(kind.path(namespace) + query, type).items().stream());
     }
 
     /** Returns what a guard receives for a member that does not exist. */

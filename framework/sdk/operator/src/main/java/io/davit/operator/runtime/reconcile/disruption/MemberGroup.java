@@ -14,6 +14,9 @@ interface MemberGroup {
     /** See {@link ProcedureEffects#isCurrent}. */
     boolean isCurrent();
 
+    /** Returns a selector that matches at least the members. */
+    String labelSelector();
+
     Optional<? extends HasMetadata> find(Member member);
 
     /** @throws KubernetesClientException if the member could not be created again after a restart */

@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
-import io.davit.operator.runtime.reconcile.step.Permit;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
@@ -11,6 +10,7 @@ import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
 import io.davit.operator.runtime.reconcile.dependent.ObjectId;
 import io.davit.operator.runtime.reconcile.dependent.ObjectUsage;
 import io.davit.operator.runtime.reconcile.disruption.Member.Trait;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -80,7 +80,13 @@ final class ObjectGroup implements MemberGroup {
             return new Member(id, Member.Health.MISSING, query.desired().permit(), traits, "", Storage.UNKNOWN);
         }
         boolean ready = form.readiness().isReady(query.scope(), query.step(), live);
-        return new Member(id, MemberHealth.of(live, ready), query.desired().permit(), traits, incarnationOf(live), storageOf(live));
+        return new Member(
+                id,
+                MemberHealth.of(live, ready),
+                query.desired().permit(),
+                traits,
+                incarnationOf(live),
+                storageOf(live));
     }
 
     /** Only the resource's own PVCs are known. */
@@ -109,7 +115,12 @@ final class ObjectGroup implements MemberGroup {
 
     @Override
     public boolean isCurrent() {
-        return client.areCurrent(cache.scope().kind(), cache.scope().labelSelector(), cached);
+        return client.areCurrent(cache.scope().kind(), labelSelector(), cached);
+    }
+
+    @Override
+    public String labelSelector() {
+        return cache.scope().labelSelector();
     }
 
     @Override

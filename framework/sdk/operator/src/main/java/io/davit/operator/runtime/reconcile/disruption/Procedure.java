@@ -34,7 +34,7 @@ public final class Procedure {
     private final Deferrals deferrals = new Deferrals();
     private Roster roster;
 
-    /** @param annotateCommand such as {@code kubectl annotate -n shop etcdclusters.example.com main} */
+    /** @param annotateCommand the start of a command that annotates the resource */
     public Procedure(
             Roster roster, List<Member> members, ProcedureEffects effects, String annotateCommand, Instant now) {
         this.roster = roster;
@@ -170,7 +170,9 @@ public final class Procedure {
             return new Attempt(
                     false,
                     blocked(new DisruptionPlanner.Blocked(
-                            offer, "other resources are being disrupted (davit.operator.max-concurrent-disruptions)")));
+                            offer,
+                            "other resources are being disrupted (davit.operator.max-concurrent-disruptions)",
+                            false)));
         }
         Report rehearsal = effects.rehearse(offer);
         if (rehearsal.hasProblems()) {
@@ -189,6 +191,9 @@ public final class Procedure {
         Verdict verdict = consult(offer, othersEligible);
         if (verdict.type() != Verdict.Type.PERMITTED) {
             return declined(offer, verdict);
+        }
+        if (!effects.isStillPermitted(offer)) {
+            return new Attempt(true, STALE);
         }
         Member member = offer.member();
         Entry entry = roster.entryOf(member);
@@ -225,6 +230,9 @@ public final class Procedure {
                     !begun || verdict.type() == Verdict.Type.HUNG,
                     declined(offer, verdict).report());
         }
+        if (!effects.isStillPermitted(offer)) {
+            return new Attempt(true, STALE);
+        }
         deferrals.clear();
         Report report = effects.disrupt(offer);
         Entry released = roster.entryOf(member)
@@ -238,12 +246,7 @@ public final class Procedure {
     }
 
     private Roster withDisruption(Offer offer) {
-        if (offer.lowersAvailability()) {
-            return roster.withLast(new Roster.LastDisruption(offer.member().id(), now));
-        }
-        return roster.last() == null
-                ? roster.withLast(new Roster.LastDisruption(offer.member().id(), null))
-                : roster;
+        return new DisruptionPlanner(roster, members).withDisruption(offer, now);
     }
 
     private Verdict consult(Offer offer, boolean othersEligible) {
@@ -256,7 +259,12 @@ public final class Procedure {
     }
 
     private Report blocked(DisruptionPlanner.Blocked blocked) {
-        return Report.of(problem(Problem.PROGRESSING, Deferrals.describe(List.of(blocked.step()), blocked.cause())))
+        String advice = blocked.needsDecision()
+                        && Deadlocks.endOfGracePeriod(roster, now).isEmpty()
+                ? Deferrals.adviseBypass(blocked.step(), annotateCommand)
+                : "";
+        return Report.of(problem(
+                        Problem.PROGRESSING, Deferrals.describe(List.of(blocked.step()), blocked.cause()) + advice))
                 .and(Requeue.after(Duration.ofSeconds(5)));
     }
 

@@ -27,6 +27,9 @@ public interface ProcedureEffects {
     /** Returns whether the API server confirms the snapshot of the members, which came from caches. */
     boolean isCurrent();
 
+    /** Returns whether the API server confirms, after the guard has returned, the facts on which a step was offered. */
+    boolean isStillPermitted(Offer offer);
+
     /** Stores the roster, unless the resource has changed since it was read. */
     void store(Roster roster);
 

@@ -89,8 +89,11 @@ public record Roster(
         }
     }
 
-    /** @param slotSince when a ready member was disrupted; null for the repair of one that was down */
-    public record LastDisruption(Member.Id member, @Nullable Instant slotSince) {}
+    /**
+     * @param slotSince when a ready member was disrupted; null for the repair of one that was down
+     * @param duringOutage whether a member has been restarted while none of its group was ready
+     */
+    public record LastDisruption(Member.Id member, @Nullable Instant slotSince, boolean duringOutage) {}
 
     /** Returns null unless the member has been admitted. */
     public @Nullable Phase phaseOf(Member.Id member) {

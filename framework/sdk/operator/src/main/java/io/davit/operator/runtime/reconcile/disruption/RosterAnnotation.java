@@ -77,7 +77,8 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
                                     readId(last, resource),
                                     last.has("since")
                                             ? Instant.parse(last.path("since").asText())
-                                            : null)
+                                            : null,
+                                    last.path("duringOutage").asBoolean())
                             : null,
                     requestsOf(resource),
                     readStrings(json.path("settled")));
@@ -138,6 +139,9 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
             ObjectNode node = writeId(last.member(), json.putObject("last"));
             if (last.slotSince() instanceof Instant since) {
                 node.put("since", since.toString());
+            }
+            if (last.duringOutage()) {
+                node.put("duringOutage", true);
             }
         }
         return json.toString();

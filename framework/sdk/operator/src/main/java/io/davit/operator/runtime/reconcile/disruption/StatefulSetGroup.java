@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
-import io.davit.operator.runtime.reconcile.step.Permit;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
@@ -13,6 +12,7 @@ import io.davit.operator.runtime.reconcile.dependent.FinishedPods;
 import io.davit.operator.runtime.reconcile.dependent.ObjectUsage;
 import io.davit.operator.runtime.reconcile.disruption.Member.Health;
 import io.davit.operator.runtime.reconcile.disruption.Member.Trait;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.status.Readiness;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -67,7 +67,8 @@ final class StatefulSetGroup implements MemberGroup {
     private void readMembersOf(Key set, InformerCache<Pod> pods) {
         int size = Math.max(StatefulSetMembers.size(query.roster(), query.group(), set, true), replicasOf(set));
         int desiredSize = query.desired().isKnown() ? desiredReplicasOf(set) : size;
-        int count = query.desired().permit().allows(Permit.UPDATE) ? Math.max(size, desiredSize) : size; for (int ordinal = count - 1; ordinal >= 0; ordinal--) {
+        int count = query.desired().permit().allows(Permit.UPDATE) ? Math.max(size, desiredSize) : size;
+        for (int ordinal = count - 1; ordinal >= 0; ordinal--) {
             Key key = new Key(set.namespace(), set.name() + "-" + ordinal);
             Optional<Pod> pod = pods.get(key);
             Set<Trait> traits = EnumSet.of(Trait.REPLACEABLE);
@@ -93,7 +94,7 @@ final class StatefulSetGroup implements MemberGroup {
                         set.getStatus().getObservedGeneration(),
                         set.getMetadata().getGeneration());
         // Until the controller has seen the template, it is unknown which pods have it.
-Permit permit = query.desired().permit().and(set == null || observed ? Permit.DELETE : Permit.UPDATE);
+        Permit permit = query.desired().permit().and(set == null || observed ? Permit.DELETE : Permit.UPDATE);
         Trait.OUTDATED.addIf(
                 set != null
                         && observed
@@ -157,7 +158,12 @@ Permit permit = query.desired().permit().and(set == null || observed ? Permit.DE
                         Kind.of(StatefulSet.class),
                         dependents.cacheFor(StatefulSet.class).scope().labelSelector(),
                         cachedSets)
-                && client.areCurrent(Kind.of(Pod.class), StatefulSetMembers.POD_SELECTOR, cachedPods);
+                && client.areCurrent(Kind.of(Pod.class), labelSelector(), cachedPods);
+    }
+
+    @Override
+    public String labelSelector() {
+        return StatefulSetMembers.POD_SELECTOR;
     }
 
     @Override
