@@ -6,7 +6,10 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** Finds an object's writers in its managed fields. */
-final class FieldManagers {
+public final class FieldManagers {
+
+    /** For the kubectl commands that users are told to run. Flux reverts what the default managers of kubectl write. */
+    public static final String ADMINISTRATOR_OPTION = "--field-manager=davit-admin";
 
     private FieldManagers() {}
 

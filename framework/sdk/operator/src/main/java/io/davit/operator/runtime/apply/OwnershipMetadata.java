@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.apply;
 
-import io.davit.model.internal.Sha256;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,11 +8,13 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,7 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
     }
 
     /**
-     * The annotation {@code <operator>/owner-digest}: the SHA-256 of {@code <resource UID>/<namespace>/<name>}, on an object
+     * The annotation {@code <operator>/owner-digest}: a hash of {@code <resource UID>/<namespace>/<name>}, on an object
      * in another namespace. Whoever can read one such object cannot derive the value for another.
      */
     private String ownerDigestAnnotationKey() {
@@ -82,7 +83,8 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
     }
 
     private static String ownerDigest(Key object, HasMetadata resource) {
-        return Sha256.hex(resource.getMetadata().getUid() + "/" + object);
+        return UUID.nameUUIDFromBytes((resource.getMetadata().getUid() + "/" + object).getBytes(StandardCharsets.UTF_8))
+                .toString();
     }
 
     /** Returns the resource that an object's metadata names; see {@link #isTrusted}. */
@@ -134,13 +136,14 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         Kind<?> kind = Kind.of(object);
         String group = parseGroup(kind.apiVersion());
         Key key = Key.of(object);
-        String command = "kubectl label %s %s%s --overwrite %s=%s"
+        String command = "kubectl label %s %s%s --overwrite %s=%s %s"
                 .formatted(
                         group.isEmpty() ? kind.plural() : kind.plural() + "." + group,
                         key.name(),
                         key.namespace() == null ? "" : " -n " + key.namespace(),
                         componentLabelKey(),
-                        settings.name());
+                        settings.name(),
+                        FieldManagers.ADMINISTRATOR_OPTION);
         return annotationValue(object, originAnnotationKey()) == null
                 ? "choose another name, or have it adopted: " + command
                 : "choose another name, or remove its annotation %s and have it adopted: %s"
@@ -208,8 +211,12 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         annotations.put(
                 originAnnotationKey(),
                 unchanged ? null : formatOrigin(Resources.name(primary), object, settings.isOwned()));
-annotations.put(ownerDigestAnnotationKey(), !settings.isOwned() && isInOtherNamespace(object, Key.of(primary)) ? ownerDigest(object, primary) : null);
-return annotations;
+        annotations.put(
+                ownerDigestAnnotationKey(),
+                !settings.isOwned() && isInOtherNamespace(object, Key.of(primary))
+                        ? ownerDigest(object, primary)
+                        : null);
+        return annotations;
     }
 
     ObjectNode ownerReferenceTo(HasMetadata owner) {

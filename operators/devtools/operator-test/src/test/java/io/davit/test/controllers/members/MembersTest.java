@@ -142,7 +142,7 @@ class MembersTest extends QuorumTests {
         cluster.advance(Duration.ofMinutes(15));
         awaitMessage(
                 quorum,
-                "kubectl annotate -n %s %s a davit.io/bypass-guard=a-0; this can cause an outage"
+                "kubectl annotate --overwrite --field-manager=davit-admin -n %s %s a davit.io/bypass-guard=a-0; this can cause an outage"
                         .formatted(cluster.namespace(), quorum.getFullResourceName()));
         assertThat(uids(Pod.class)).isEqualTo(before);
 

@@ -343,8 +343,9 @@ class PacedRolloutTest {
     private void awaitHalt(String waiting, String failed) {
         eventually(() -> assertThat(condition(waiting, "UpdatePending"))
                 .startsWith("True RolloutHalted")
-                .endsWith("kubectl annotate -n %s quorums.members.example.com %s davit.io/rollout=skip"
-                        .formatted(namespace, failed)));
+                .endsWith(
+                        "kubectl annotate --overwrite --field-manager=davit-admin -n %s quorums.members.example.com %s davit.io/rollout=skip"
+                                .formatted(namespace, failed)));
     }
 
     /** Returns the status, reason and message, or an empty string if the current generation has no such condition. */

@@ -181,7 +181,7 @@ class ProblemCausesTest extends QuorumTests {
         advanceUntilMessage(
                 quorum,
                 Duration.ofSeconds(30),
-                "which deletes its PVCs: kubectl annotate -n %s %s a davit.io/replace=a-1"
+                "which deletes its PVCs: kubectl annotate --overwrite --field-manager=davit-admin -n %s %s a davit.io/replace=a-1"
                         .formatted(cluster.namespace(), quorum.getFullResourceName()));
     }
 

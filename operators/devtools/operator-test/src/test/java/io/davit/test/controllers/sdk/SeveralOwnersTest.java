@@ -123,8 +123,9 @@ class SeveralOwnersTest {
 
         assertThat(cluster.awaitReason(card, "Exists").getMessage())
                 .doesNotContain("delete")
-                .endsWith("kubectl label configmaps unknown -n %s --overwrite cards.owners.example.com/part="
-                        .formatted(cluster.namespace()));
+                .endsWith(
+                        "kubectl label configmaps unknown -n %s --overwrite cards.owners.example.com/part= --field-manager=davit-admin"
+                                .formatted(cluster.namespace()));
         client.resource(before)
                 .edit(it -> it.edit()
                         .editMetadata()

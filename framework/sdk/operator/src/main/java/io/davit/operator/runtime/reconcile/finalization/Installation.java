@@ -67,8 +67,9 @@ public final class Installation {
                 null,
                 Problem.Severity.STALLED,
                 "NotManaged",
-                "not cleaned up, because it is outside the selector '%s' and may belong to another installation; otherwise restart the operator after: kubectl annotate --overwrite %s '%s=%s'"
-                        .formatted(mark.selector(), Commands.target(resource), mark.annotationKey(), mark.selector()));
+                "not cleaned up, because it is outside the selector '%s' and may belong to another installation; otherwise restart the operator after: %s '%s=%s'"
+                        .formatted(
+                                mark.selector(), Commands.annotate(resource), mark.annotationKey(), mark.selector()));
     }
 
     private void write(CurrentResource resource, String value) {

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.step;
 
 import io.davit.operator.Resources;
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.apply.FieldManagers;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /** Builds the commands that conditions and Events recommend. */
@@ -16,13 +17,14 @@ public final class Commands {
                 + (namespace == null ? "" : " -n " + namespace);
     }
 
-    /** Returns the start of a command, such as {@code kubectl annotate -n shop etcdclusters.example.com main}. */
+    /** Returns a command that lacks only the annotation. */
     public static String annotate(HasMetadata resource) {
         return annotate(resource.getFullResourceName(), Key.of(resource));
     }
 
     public static String annotate(String type, Key resource) {
-        return "kubectl annotate " + (resource.namespace() == null ? "" : "-n " + resource.namespace() + " ") + type
-                + " " + resource.name();
+        return "kubectl annotate --overwrite " + FieldManagers.ADMINISTRATOR_OPTION + " "
+                + (resource.namespace() == null ? "" : "-n " + resource.namespace() + " ") + type + " "
+                + resource.name();
     }
 }

@@ -33,7 +33,7 @@ final class TaskRemedy {
     private static String command(OperatorPlan plan, Step task, HasMetadata resource) {
         String request = task.taskAnnotation().on();
         if (request.contains("/")) {
-            return "kubectl annotate --overwrite %s %s=$(date +%%s)".formatted(Commands.target(resource), request);
+            return "%s %s=$(date +%%s)".formatted(Commands.annotate(resource), request);
         }
         return "davit state forget %s %s%s"
                 .formatted(
