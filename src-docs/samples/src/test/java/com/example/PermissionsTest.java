@@ -73,7 +73,7 @@ class PermissionsTest {
             ---
             apiVersion: v1
             kind: Namespace
-            metadata: {name: visitor, labels: {example.com/wants: badge}}
+            metadata: {name: visitor, labels: {wants.example.com/badge: %s}}
             """;
     static final String BADGE = """
             apiVersion: v1
@@ -96,7 +96,7 @@ class PermissionsTest {
     @Test
     void everyPermissionIsNeeded(TestCluster cluster, KubernetesClient client) throws Exception {
         cluster.apply(Issuer.named("ca"));
-        cluster.apply(RESOURCES);
+        cluster.apply(RESOURCES.formatted(cluster.namespace()));
         cluster.apply(BADGE);
         cluster.advance(Duration.ofMinutes(5));
         cluster.awaitIdle();

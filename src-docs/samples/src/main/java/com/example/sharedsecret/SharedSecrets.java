@@ -13,14 +13,14 @@ import java.util.List;
 
 /**
  * Copies a Secret labelled {@code example.com/share=yes} to every namespace labelled
- * {@code example.com/wants=<its name>}.
+ * {@code wants.example.com/<its name>=<its namespace>}. Without the namespace, any tenant could supply that Secret.
  */
 @Operator(name = "shared-secrets", selector = "example.com/share=yes")
 class SharedSecrets {
 
     @Related
     Selection<Namespace> namespaces(Secret secret) {
-        return Selection.labelled("example.com/wants", name(secret));
+        return Selection.labelled("wants.example.com/" + name(secret), secret.getMetadata().getNamespace());
     }
 
     @Desired(anyNamespace = true)

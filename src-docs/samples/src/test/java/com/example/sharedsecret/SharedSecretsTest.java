@@ -24,20 +24,20 @@ class SharedSecretsTest {
     static final String GUEST = """
             apiVersion: v1
             kind: Namespace
-            metadata: {name: guest, labels: {example.com/wants: registry}}
+            metadata: {name: guest, labels: {wants.example.com/registry: %s}}
             """;
 
     @Test
     void copiesTheSecretToTheSelectedNamespaces(TestCluster cluster) {
         Secret registry = cluster.apply(REGISTRY);
-        cluster.apply(GUEST);
+        cluster.apply(GUEST.formatted(cluster.namespace()));
         Secret copy = cluster.in("guest").await(Secret.class, "registry");
         assertThat(copy.getData()).isEqualTo(registry.getData());
 
         Secret edited = cluster.apply(REGISTRY.replace("alice", "bob"));
         cluster.in("guest").await(Secret.class, "registry", it -> it.getData().equals(edited.getData()));
 
-        cluster.apply(GUEST.replace("example.com/wants: registry", ""));
+        cluster.apply(GUEST.replace("wants.example.com/registry: %s", ""));
         cluster.awaitDeleted(copy);
         cluster.awaitIdle();
     }
@@ -45,7 +45,7 @@ class SharedSecretsTest {
     @ExploreFaults
     @Tag("slow")
     void copiesTheSecretDespiteFaults(TestCluster cluster) {
-        cluster.apply(GUEST);
+        cluster.apply(GUEST.formatted(cluster.namespace()));
         Secret registry = cluster.apply(REGISTRY);
         Secret copy = cluster.in("guest").await(Secret.class, "registry");
         cluster.delete(registry);
@@ -55,7 +55,7 @@ class SharedSecretsTest {
     @ExploreFaults(atWrites = false, include = {UNREADABLE_NEIGHBOR, RESTORED_DEPENDENTS, RESTART_BETWEEN_CHANGES})
     @Tag("slow")
     void deletesTheCopyThroughRestoresAndRestarts(TestCluster cluster) {
-        cluster.apply(GUEST);
+        cluster.apply(GUEST.formatted(cluster.namespace()));
         cluster.apply(REGISTRY);
         cluster.in("guest").await(Secret.class, "registry");
         Secret edited = cluster.apply(REGISTRY.replace("alice", "bob"));
@@ -66,7 +66,7 @@ class SharedSecretsTest {
 
     @Test
     void deletesTheCopies(TestCluster cluster) {
-        cluster.apply(GUEST);
+        cluster.apply(GUEST.formatted(cluster.namespace()));
         Secret registry = cluster.apply(REGISTRY);
         Secret copy = cluster.in("guest").await(Secret.class, "registry");
 
@@ -81,8 +81,17 @@ class SharedSecretsTest {
     }
 
     @Test
+    void ignoresASecretOfTheSameNameFromAnotherNamespace(TestCluster cluster) {
+        cluster.apply(GUEST.replace("registry", "token").formatted("platform"));
+
+        cluster.apply(REGISTRY.replace("registry", "token"));
+        cluster.awaitIdle();
+        assertThat(cluster.in("guest").find(Secret.class, "token")).isEmpty();
+    }
+
+    @Test
     void doesNotOverwriteAForeignSecret(TestCluster cluster) {
-        cluster.apply(GUEST.replace("registry", "login"));
+        cluster.apply(GUEST.replace("registry", "login").formatted(cluster.namespace()));
         Secret own = cluster.in("guest").apply(REGISTRY.replace("registry", "login").replace("yes", "no"));
 
         cluster.apply(REGISTRY.replace("registry", "login").replace("alice", "bob"));
