@@ -53,6 +53,23 @@ class FeatureInteractionsTest extends QuorumTests {
         assertThat(uids(PersistentVolumeClaim.class)).hasSize(2).isEqualTo(volumes);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, db:2", "1, db:1"})
+    void permissionEndsWhenAnotherMemberFailsDuringTheGuard(int replicas, String image) {
+        cluster.awaitReady(apply("compacted", 2, "db:1"));
+        String offered = uids(Pod.class).getLast();
+        script.guard = () -> {
+            script.guard = () -> {
+                throw new Waiting("AskedAgain", "the guard was called again");
+            };
+            cluster.delete(cluster.get(Pod.class, "a-0"));
+        };
+
+        cluster.awaitReason(apply("compacted", replicas, image), "AskedAgain");
+
+        assertThat(uids(Pod.class)).contains(offered);
+    }
+
     @Test
     void rollbackRepairsTheMemberBeforeTheTaskThatPrecedesIt() {
         cluster.awaitReady(apply("backed-up", 2, "db:1"));
