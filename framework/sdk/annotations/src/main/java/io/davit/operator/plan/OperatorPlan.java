@@ -97,6 +97,13 @@ public record OperatorPlan(
         return has(Role.GUARD) || has(Role.OBSERVED);
     }
 
+    /** Returns whether the operator stores each accepted spec, to keep the system running if it rejects the next one. */
+    public boolean storesAcceptedSpec() {
+        return managesRunningSystem()
+                && CustomResource.class.isAssignableFrom(resource)
+                && (has(Role.DEFAULTS) || steps(Role.CHECK).anyMatch(step -> !step.isForAdmissionOnly()));
+    }
+
     /**
      * Returns whether a method keeps up with the running system, as for a failover. A workload's method is excluded,
      * because it rolls out the spec, which must wait for its inputs.

@@ -8,6 +8,7 @@ import io.davit.operator.plan.Step;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -22,6 +23,7 @@ final class OperatorPermissions {
     private static final String[] WATCH_VERBS = {"list", "watch"};
 
     private static final String FOR_ROLLOUTS = ", paced rollouts";
+    private static final String FOR_ACCEPTED_SPECS = ", last accepted spec";
     private static final String FOR_POD_CAUSES = ", why pods are not ready";
     private static final String FOR_EVICTION_CAUSES = ", rejected evictions";
 
@@ -45,7 +47,8 @@ final class OperatorPermissions {
     }
 
     static boolean isRuntimeReason(String reason) {
-        return Stream.of(FOR_ROLLOUTS, FOR_POD_CAUSES, FOR_EVICTION_CAUSES).anyMatch(reason::endsWith);
+        return Stream.of(FOR_ROLLOUTS, FOR_ACCEPTED_SPECS, FOR_POD_CAUSES, FOR_EVICTION_CAUSES)
+                .anyMatch(reason::endsWith);
     }
 
     private void addPrimaryResourceRules() {
@@ -59,6 +62,11 @@ final class OperatorPermissions {
             add(Permission.forKind(resource, "", operatorName() + ", finalizer", "patch"));
         } else if (new ExternalPlan(plan).marksResources()) {
             add(Permission.forKind(resource, "", operatorName() + ", selector", "patch"));
+        }
+        if (plan.storesAcceptedSpec()) {
+            Permission revisions = Permission.forKind(
+                    ControllerRevision.class, "", operatorName() + FOR_ACCEPTED_SPECS, "list", "create", "delete");
+            permissions.add(plan.namespaced() ? revisions : revisions.withScope(PermissionScope.OWN));
         }
         if (plan.canBePaced()) {
             add(Permission.forKind(resource, "", operatorName() + FOR_ROLLOUTS, "patch"));

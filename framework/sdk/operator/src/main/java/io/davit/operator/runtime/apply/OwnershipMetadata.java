@@ -219,7 +219,7 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         return annotations;
     }
 
-    ObjectNode ownerReferenceTo(HasMetadata owner) {
+    public ObjectNode ownerReferenceTo(HasMetadata owner) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("apiVersion", resourceKind.apiVersion())

@@ -393,12 +393,12 @@ final class OperatorFactory {
     private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff) {
         ExternalStates external = newExternalStates(backoff);
         TaskCalls taskCalls = new TaskCalls(plan, invoker, calls, api, statusWriter, caches.resources());
-        Map<Step, TaskTransitions> transitions = new LinkedHashMap<>();
+        SpecRevisions revisions = plan.storesAcceptedSpec() ? new SpecRevisions(api, metadata) : null; Map<Step, TaskTransitions> transitions = new LinkedHashMap<>();
         plan.steps(Role.TASK).forEach(step -> transitions.put(step, new TaskTransitions(step, backoff)));
         return resource -> {
             Map<String, TaskMethod> tasks = new LinkedHashMap<>();
             transitions.forEach((step, each) -> tasks.put(step.name(), new TaskMethod(step, each, taskCalls)));
-            return new MethodStates(external.create(resource), tasks, new MemberMemory(), new LastAcceptedSpec());
+            return new MethodStates(external.create(resource), tasks, new MemberMemory(), new LastAcceptedSpec(revisions));
         };
     }
 

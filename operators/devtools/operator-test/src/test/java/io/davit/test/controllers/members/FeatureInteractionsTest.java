@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
+import io.davit.operator.runtime.Operators;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -157,6 +159,22 @@ class FeatureInteractionsTest extends QuorumTests {
         cluster.await(ConfigMap.class, "a", it -> "a-1".equals(it.getData().get("primary")));
         cluster.awaitReason(edited, reason);
         assertThat(uids(Pod.class)).hasSize(2).isEqualTo(pods);
+    }
+
+    @Test
+    void rejectedSpecStopsNoFailoverAfterRestart(@Autowired Operators operators) throws InterruptedException {
+        cluster.awaitReady(apply("failover", 1, "db:1"));
+        cluster.awaitReady(apply("failover", 2, "db:1"));
+        cluster.awaitReason(apply("failover", 1, "forbidden"), "ForbiddenImage");
+
+        operators.reconnect(() -> script.primaryUp = false);
+
+        cluster.await(ConfigMap.class, "a", it -> "a-1".equals(it.getData().get("primary")));
+        assertThat(images()).containsExactly("db:1", "db:1");
+        assertThat(cluster.list(ControllerRevision.class))
+                .filteredOn(it -> it.hasOwnerReferenceFor(cluster.get(Quorum.class, "a")))
+                .map(ControllerRevision::getRevision)
+                .containsExactly(2L);
     }
 
     @Test
