@@ -12,7 +12,7 @@ tests:
   - {series: 'leader_election_master_status{instance="a"}', values: 1x40}
   - {series: 'leader_election_master_status{instance="b"}', values: 0x40}
   - {series: 'davit_webhook_registered{instance="a"}', values: 1x40}
-  - {series: 'davit_operator_rollout_halted{instance="a", controller="pages"}', values: 0x40}
+  - {series: 'davit_operator_rollout_halted_by{instance="a", controller="pages", kind="Page", resource_namespace="web", resource_name="home"}', values: 0x40}
   - {series: 'workqueue_depth{instance="b", name="pages"}', values: 5000x40}
   - {series: 'workqueue_queue_duration_seconds_sum{instance="b", name="pages"}', values: 0x40}
   - {series: 'workqueue_queue_duration_seconds_count{instance="b", name="pages"}', values: 0x40}
@@ -21,7 +21,7 @@ tests:
   - {series: 'davit_operator_resource_not_ready_seconds{instance="w", kind="Page", resource_name="x", state="stalled"}', values: 9000x40}
   - {series: 'davit_operator_resource_not_ready_seconds{instance="w", kind="Page", resource_name="y", state="reconciling"}', values: 9000x40}
   - {series: 'davit_operator_resource_deleting_seconds{instance="w", kind="Page", resource_name="z"}', values: 9000x40}
-  - {series: 'davit_operator_rollout_halted{instance="w", controller="pages"}', values: 1x40}
+  - {series: 'davit_operator_rollout_halted_by{instance="w", controller="pages", kind="Page", resource_namespace="web", resource_name="home"}', values: 1x40}
   - {series: 'workqueue_longest_running_processor_seconds{instance="w", name="pages"}', values: 9000x40}
   - {series: 'workqueue_queue_duration_seconds_sum{instance="w", name="pages"}', values: 0+900x40}
   - {series: 'workqueue_queue_duration_seconds_count{instance="w", name="pages"}', values: 0+1x40}
@@ -88,7 +88,7 @@ tests:
   input_series:
   - {series: 'davit_operator_info{instance="a", installation="east/shop"}', values: 1x40}
   - {series: 'davit_operator_resource_deleting_seconds{instance="a", kind="Page", resource_namespace="web", resource_name="old"}', values: 0+60x40}
-  - {series: 'davit_operator_rollout_halted{instance="a", controller="pages"}', values: 0 0 1x38}
+  - {series: 'davit_operator_rollout_halted_by{instance="a", controller="pages", kind="Page", resource_namespace="web", resource_name="home"}', values: 0 0 1x38}
   - {series: 'workqueue_queue_duration_seconds_sum{instance="a", name="pages"}', values: 0+1205x40}
   - {series: 'workqueue_queue_duration_seconds_count{instance="a", name="pages"}', values: 0+10x40}
   - {series: 'workqueue_longest_running_processor_seconds{instance="a", name="pages"}', values: 0+60x40}
@@ -106,10 +106,10 @@ tests:
   - alertname: OperatorRolloutHalted
     eval_time: 2m
     exp_alerts:
-    - exp_labels: {severity: warning, namespace: east, installation: east/shop, controller: pages}
+    - exp_labels: {severity: warning, namespace: east, installation: east/shop, controller: pages, kind: Page, resource_namespace: web, resource_name: home}
       exp_annotations:
         summary: The rollout of pages has halted.
-        description: A resource did not become ready after its update, so the others are not updated.
+        description: The Page web/home did not become ready after its update, so the others are not updated. Run davit explain page/home -n web
         runbook_url: https://example.com/guide/paced-rollouts.md#when-a-rollout-halts
   - {alertname: OperatorQueueLagging, eval_time: 15m}
   - alertname: OperatorQueueLagging

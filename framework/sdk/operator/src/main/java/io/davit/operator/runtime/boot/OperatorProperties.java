@@ -38,7 +38,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param leaderElection Leader election among replicas.
  * @param sharding Distribution of resources among replicas.
  * @param state Stored state of external resources.
- * @param rollout Pacing of the updates that restart pods and that no edit has asked for.
+ * @param rollout Pacing of the updates that restart pods because of a release or a shared object.
  */
 @ConfigurationProperties("davit.operator")
 public record OperatorProperties(
@@ -93,7 +93,7 @@ public record OperatorProperties(
     }
 
     /**
-     * Pacing of the updates that restart pods and that no edit has asked for.
+     * Pacing of the updates that restart pods because of a release or a shared object.
      *
      * @param paced Whether such updates reach a few resources at a time, and halt if one does not become ready again.
      * @param minReadyTime Time for which an updated resource must be ready before the next one starts.

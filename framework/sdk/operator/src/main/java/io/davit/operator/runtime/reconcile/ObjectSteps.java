@@ -23,6 +23,7 @@ import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Runs the steps that determine Kubernetes objects. A reconciliation and an upgrade preview share them. */
 record ObjectSteps(
@@ -85,8 +86,11 @@ record ObjectSteps(
         return step.role() == Role.DESIRED ? desired.liveObjects(owner, step) : List.of();
     }
 
-    Report prune(HasMetadata owner, StepScope scope, Round round) {
-        return pruner.prune(owner, scope, dependents -> round.membership().retention(owner, dependents));
+    Report prune(HasMetadata owner, StepScope scope, Round round, Predicate<HasMetadata> held) {
+        return pruner.prune(
+                owner,
+                scope,
+                dependents -> round.membership().retention(owner, dependents).or(held));
     }
 
     /** Discards what is cached for a resource. */

@@ -205,7 +205,7 @@ final class OperatorFactory {
                 new MethodTimer(plan.name(), observations));
     }
 
-    RunningOperator newOperator(SharedRuntime shared, Pacing pacing) {
+    RunningOperator newOperator(SharedRuntime shared, Object bean, Pacing pacing) {
         ObjectSteps objects = newObjectSteps();
         ResourceStates states = new ResourceStates();
         ResultReporter reporter = new ResultReporter(
@@ -221,7 +221,7 @@ final class OperatorFactory {
                         shared.leaderGuard()::isLeading));
         DisruptionSlots slots = newSlots(pacing);
         RolloutCoordinator coordinator = new RolloutCoordinator(
-                plan.name(), pacing, slots, caches.resources(), api, shared.selectedNamespaces(), shared.clock());
+                plan, bean, pacing, caches.resources(), api, shared.selectedNamespaces(), shared.clock());
         Reconciliation reconciliation = new Reconciliation(
                 plan,
                 new Preparation(plan, checks, finalizer, calls),
@@ -230,7 +230,7 @@ final class OperatorFactory {
                 objects,
                 newObserver(),
                 newProcedures(slots),
-                newRollouts(shared, pacing, objects, slots, coordinator),
+                newRollouts(pacing, objects, slots, coordinator),
                 readiness,
                 new Diagnosis(plan, new PodCauses(plan, dependents, api, events), statusWriter),
                 calls,
@@ -356,11 +356,7 @@ final class OperatorFactory {
     }
 
     private Rollouts newRollouts(
-            SharedRuntime shared,
-            Pacing pacing,
-            ObjectSteps objects,
-            DisruptionSlots slots,
-            RolloutCoordinator coordinator) {
+            Pacing pacing, ObjectSteps objects, DisruptionSlots slots, RolloutCoordinator coordinator) {
         Forecaster forecaster = new Forecaster(
                 plan,
                 resolver,
@@ -377,7 +373,6 @@ final class OperatorFactory {
                         caches.resources(),
                         dependents,
                         related,
-                        shared.shards(),
                         statusWriter,
                         events,
                         slots,
@@ -393,12 +388,14 @@ final class OperatorFactory {
     private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff) {
         ExternalStates external = newExternalStates(backoff);
         TaskCalls taskCalls = new TaskCalls(plan, invoker, calls, api, statusWriter, caches.resources());
-        SpecRevisions revisions = plan.storesAcceptedSpec() ? new SpecRevisions(api, metadata) : null; Map<Step, TaskTransitions> transitions = new LinkedHashMap<>();
+        SpecRevisions revisions = plan.storesAcceptedSpec() ? new SpecRevisions(api, metadata) : null;
+        Map<Step, TaskTransitions> transitions = new LinkedHashMap<>();
         plan.steps(Role.TASK).forEach(step -> transitions.put(step, new TaskTransitions(step, backoff)));
         return resource -> {
             Map<String, TaskMethod> tasks = new LinkedHashMap<>();
             transitions.forEach((step, each) -> tasks.put(step.name(), new TaskMethod(step, each, taskCalls)));
-            return new MethodStates(external.create(resource), tasks, new MemberMemory(), new LastAcceptedSpec(revisions));
+            return new MethodStates(
+                    external.create(resource), tasks, new MemberMemory(), new LastAcceptedSpec(revisions));
         };
     }
 

@@ -81,7 +81,7 @@ record Reconciliation(
         private final boolean reportConflicts;
         private final Tasks tasks;
         private final Map<String, String> observedArguments = new LinkedHashMap<>();
-        private final ObjectSteps.Round round;
+        private ObjectSteps.Round round;
         private RolloutPass rollout = RolloutPass.NONE;
         private Report report = Report.EMPTY;
 
@@ -90,7 +90,7 @@ record Reconciliation(
             this.states = states;
             this.now = now;
             this.reportConflicts = reportConflicts;
-            this.round = objects.begin(states.members(), (step, result) -> rollout.admit(step, result));
+            this.round = objects.begin(states.members(), rollout);
             this.tasks =
                     new Tasks(states.tasks(), resource.get(), states.external().guard()::requireNewWorkPermitted);
         }
@@ -137,10 +137,12 @@ record Reconciliation(
         }
 
         private Report prune(StepScope scope) {
-            return rollout.permitsPruning(() ->
-                            !objects.pruner().undesired(resource.get(), scope).isEmpty())
-                    ? objects.prune(resource.get(), scope, round)
-                    : Report.EMPTY;
+            return objects.prune(
+                    resource.get(),
+                    scope,
+                    round,
+                    rollout.retention(() ->
+                            !objects.pruner().undesired(resource.get(), scope).isEmpty()));
         }
 
         private void runMethods(StepScope scope, Observations observations) {
@@ -176,7 +178,7 @@ record Reconciliation(
 
         private Outcome runObjectStep(Step step, StepScope scope) {
             Outcome outcome = runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), round));
-            StepResult result = rollout.adjust(step, outcome.result());
+            StepResult result = rollout.qualify(step, outcome.result());
             Report rollback = plan.isGuarded(step) && result instanceof StepResult.Unknown
                     ? catching(step.name(), () -> round.membership().rollBack(step, scope, resource.get()))
                     : Report.EMPTY;
@@ -261,7 +263,7 @@ record Reconciliation(
                 add(tasks.validateStatus(reported.status()));
             }
             attempt("rollout", () -> rollout.finish(presumedReady ? Optional.empty() : Optional.of(report.problems())));
-            if (presumedReady && !reported.complete()) {
+            if (presumedReady && !reported.complete() && !report.hasProblems()) {
                 return new Result(Optional.empty(), observedArguments, report);
             }
             report = explanation.apply(report);
@@ -291,6 +293,7 @@ record Reconciliation(
         private StepScope begin(HasMetadata defaulted, boolean currentSpec) {
             StepScope scope = newScope(defaulted, currentSpec);
             rollout = rollouts.begin(resource, scope);
+            round = objects.begin(states.members(), rollout);
             return scope;
         }
 

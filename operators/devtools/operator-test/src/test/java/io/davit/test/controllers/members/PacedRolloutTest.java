@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.await.Await;
 import io.davit.generator.crd.CrdGenerator;
 import io.davit.operator.Resources;
@@ -34,14 +35,19 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -155,16 +161,19 @@ class PacedRolloutTest {
     }
 
     @Test
-    void editsRepairsFailoversAndRequestsDoNotWait() {
-        install("edited", "repaired", "rotated", "requested", "waiting");
+    void editTakesTheNextTurnButOnlyRepairsAndRequestsExceedTheBudget() {
+        install("edited", "late", "repaired", "requested", "waiting");
         properties.add("davit.operator.rollout.min-ready-time=1h");
         Tenants.Release release = Tenants.Release.of("2", "app:2");
         upgrade(release);
-        Stream.of("edited", "repaired", "rotated", "requested", "waiting").forEach(this::awaitPending);
+        Stream.of("edited", "late", "repaired", "requested", "waiting").forEach(this::awaitPending);
 
-        quorum("edited").patch(MERGE, "{\"spec\": {\"storage\": \"3Gi\"}}");
+        edit("edited", "storage", "3Gi");
+        awaitUpdates("edited app:2");
+        edit("late", "storage", "3Gi");
+        awaitBlocked("late", "the edit waits");
         client.configMaps().withName("repaired").delete();
-        setSecret("rotated", "2");
+        awaitUpdates("edited app:2", "repaired app:2");
         annotate("requested", "davit.io/rollout", "now");
         annotate("waiting", "example.com/stamp", "1");
         client.services().withName("waiting").delete();
@@ -172,21 +181,103 @@ class PacedRolloutTest {
         release.primary().set("1");
         create("new");
 
-        awaitSettled("edited", "repaired", "rotated", "requested", "new");
-        assertThat(updates)
-                .containsExactlyInAnyOrder("edited app:2", "repaired app:2", "rotated app:2", "requested app:2");
-        assertThat(client.configMaps().withName("edited").require().getData()).containsEntry("release", "2");
-        assertThat(quorum("requested").get().getMetadata().getAnnotations()).doesNotContainKey("davit.io/rollout");
-        eventually(() -> assertThat(client.services()
-                        .withName("waiting")
-                        .require()
-                        .getSpec()
-                        .getSelector())
-                .containsEntry("member", "1"));
+        awaitSettled("new");
+        eventually(() -> assertThat(selectorOf("waiting")).containsEntry("member", "1"));
         eventually(() ->
                 assertThat(client.configMaps().withName("waiting-banner").get()).isNotNull());
+        awaitUpdates("edited app:2", "repaired app:2", "requested app:2");
+        assertThat(quorum("requested").get().getMetadata().getAnnotations()).doesNotContainKey("davit.io/rollout");
+        assertThat(client.configMaps().withName("edited").require().getData()).containsEntry("release", "2");
         assertThat(client.configMaps().withName("waiting").require().getData()).containsEntry("release", "1");
         awaitPending("waiting");
+    }
+
+    @Test
+    void haltHoldsWhileResourcesAreScaledEditedRenewedAndFailedOver() {
+        install("a", "b", "c");
+        edit("b", "replicas", 2);
+        awaitSettled("b");
+        properties.add("davit.operator.rollout.progress-deadline=2s");
+        Tenants.Release bad = Tenants.Release.of("bad", BAD.image()).withExtras();
+        upgrade(bad);
+        awaitHalt("b", "a");
+
+        edit("b", "replicas", 3);
+        eventually(() -> assertThat(condition("b", "Ready")).startsWith("True"));
+        assertThat(client.apps()
+                        .deployments()
+                        .withName("b")
+                        .require()
+                        .getStatus()
+                        .getReadyReplicas())
+                .isEqualTo(3);
+        setSecret("b", "2");
+        eventually(() -> assertThat(condition("b", "UpdatePending"))
+                .contains("certificate, waits with it", "b davit.io/rollout=now"));
+        bad.primary().set("1");
+        eventually(() -> assertThat(selectorOf("b")).isEqualTo(Map.of("member", "1")));
+
+        edit("c", "storage", "3Gi");
+        awaitBlocked("c", "the edit waits");
+        edit("c", "storage", "2Gi");
+        eventually(() -> assertThat(condition("c", "Ready")).startsWith("True"));
+        client.configMaps().withName("c").delete();
+        awaitBlocked("c", "a repair or a failover is impossible");
+        awaitUpdates("a " + BAD.image());
+        assertThat(replicas.getFirst()
+                        .getBean(MeterRegistry.class)
+                        .get("davit.operator.rollout.halted.by")
+                        .tag("resource_name", "a")
+                        .gauge()
+                        .value())
+                .isEqualTo(1);
+
+        upgrade(FIRST);
+        awaitSettled("a", "b", "c");
+        assertThat(updates).containsExactlyInAnyOrder("a app:1", "b app:1");
+    }
+
+    @Test
+    void editDuringRestartWaitsOnlyIfThereIsAnotherRelease() {
+        install("a");
+        annotate("a", "davit.io/rollout", "skip");
+        replicas.getFirst().close();
+        edit("a", "storage", "3Gi");
+        upgrade(FIRST);
+        awaitUpdates("a app:1");
+        awaitSettled("a");
+
+        replicas.getFirst().close();
+        edit("a", "storage", "4Gi");
+        upgrade(GOOD);
+        awaitBlocked("a", "the edit waits");
+        assertThat(updates).isEmpty();
+    }
+
+    @Test
+    void rolloutThatReleaseC958256bHaltedStaysHalted() throws IOException {
+        load("halted");
+
+        upgrade(BAD);
+        edit("b", "storage", "3Gi");
+        awaitBlocked("b", "the edit waits");
+        eventually(() -> assertThat(gauge("davit.operator.rollout.halted")).isEqualTo(1));
+        awaitHalt("c", "a");
+        assertThat(updates).isEmpty();
+
+        upgrade(FIRST);
+        awaitSettled("a", "b", "c");
+        assertThat(updates).containsExactly("a app:1", "b app:1");
+    }
+
+    @Test
+    void rolloutThatReleaseC958256bBeganGoesOn() throws IOException {
+        load("begun");
+
+        upgrade(GOOD);
+
+        awaitSettled("a", "b", "c");
+        assertThat(updates).containsExactly("c app:2");
     }
 
     @Test
@@ -271,6 +362,37 @@ class PacedRolloutTest {
             assertThat(preview.predictRolloutOrder())
                     .containsExactly(namespace + "/b", namespace + "/c", namespace + "/a (last)");
         }
+    }
+
+    /** Stores what the release has left in one namespace, in this test's namespace. */
+    private void load(String fixture) throws IOException {
+        client.secrets().withName("shared").delete();
+        try (InputStream file = new GZIPInputStream(
+                Objects.requireNonNull(getClass().getResourceAsStream("/releases/c958256b/" + fixture + ".json.gz")))) {
+            JsonNode objects = new ObjectMapper()
+                    .readTree(new String(file.readAllBytes(), UTF_8).replaceAll("old-[01]", namespace));
+            // Owners come first, or the garbage collector would delete their dependents.
+            for (String kind : List.of("Secret", "Quorum", "ConfigMap", "Service", "Deployment")) {
+                objects.propertyStream()
+                        .filter(each -> each.getValue().path("kind").asText().equals(kind))
+                        .forEach(each -> STORE.compareAndSet(
+                                each.getKey(), 0, each.getValue().toString().getBytes(UTF_8)));
+            }
+        }
+    }
+
+    private void edit(String name, String field, Object value) {
+        quorum(name).patch(MERGE, client.getKubernetesSerialization().asJson(Map.of("spec", Map.of(field, value))));
+    }
+
+    private Map<String, String> selectorOf(String service) {
+        return client.services().withName(service).require().getSpec().getSelector();
+    }
+
+    private void awaitBlocked(String name, String cause) {
+        eventually(() -> assertThat(condition(name, "Ready"))
+                .startsWith("False UpdatePending")
+                .contains(cause, name + " davit.io/rollout=now"));
     }
 
     private void install(String... names) {

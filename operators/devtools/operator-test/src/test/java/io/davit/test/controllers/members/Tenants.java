@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,7 +29,7 @@ record Tenants(Release release) {
 
     /**
      * @param name the content of the ConfigMap
-     * @param extras whether it has a migration Job in place of the first release's banner
+     * @param extras whether it has a migration Job in place of the first release's banner, and a longer selector
      */
     record Release(String name, String image, boolean extras, AtomicReference<String> primary) {
 
@@ -78,6 +79,7 @@ record Tenants(Release release) {
             @Ready Optional<Job> migration) {
         return Template.of("""
                 spec:
+                  replicas: ${replicas}
                   selector: {matchLabels: "${labels}"}
                   template:
                     metadata: {labels: "${labels}", annotations: {edit: "${edit}"}}
@@ -89,6 +91,11 @@ record Tenants(Release release) {
                 .with("edit", quorum.getSpec().storage())
                 .with("image", release.image())
                 .with("settings", Resources.name(settings))
+                .with(
+                        "replicas",
+                        quorum.getSpec().replicas() == 1
+                                ? null
+                                : quorum.getSpec().replicas())
                 .as(Deployment.class);
     }
 
@@ -107,6 +114,7 @@ record Tenants(Release release) {
         return new ServiceBuilder()
                 .withNewSpec()
                 .withClusterIP("None")
+                .addToSelector(release.extras() ? Map.of("pool", "main") : Map.of())
                 .addToSelector("member", primary.orElse("0"))
                 .endSpec()
                 .build();

@@ -81,7 +81,7 @@ public record ChangePlanner(
             }
             claim(Kind.of(object), key, method, round.claims());
         }
-        return round.gate().admit(step, List.copyOf(desired.values()));
+        return round.gate().admit(arguments, List.copyOf(desired.values()));
     }
 
     public Change plan(DesiredObject<?> desired) {

@@ -15,6 +15,6 @@ public record DesiredRound(Map<String, String> claims, UpdateGate gate) {
     }
 
     public static DesiredRound ungated() {
-        return new DesiredRound((step, result) -> result);
+        return new DesiredRound((arguments, result) -> result);
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
  * holds across a restart.
  *
  * <p>A resource has a slot while one of its guarded members is disrupted. That slot expires, so that a stuck resource does
- * not hold up the others forever. In a paced rollout, a resource has a slot for its whole update, and keeps it if that fails.
+ * not hold up the others forever. Paced rollouts have their own budgets instead.
  */
 public final class DisruptionSlots {
     private static final Duration EXPIRY = Duration.ofMinutes(10);
@@ -44,17 +44,12 @@ public final class DisruptionSlots {
         resources.addIndex(INDEX, resource -> slotSince(resource).isPresent() ? List.of(INDEX) : List.of());
     }
 
-    /** @param updating the resources that have a slot for a rollout */
-    public int countFree(Set<Key> updating, List<? extends HasMetadata> all, Instant now) {
-        return limit - findHolders(updating, all, now).size();
-    }
-
     /** Reserves a slot for the disruption of a member. */
     synchronized boolean tryReserve(Key resource, Instant now) {
         if (pacesRollouts) {
             return true;
         }
-        Set<Key> holders = findHolders(reserved, resources.find(INDEX, INDEX), now);
+        Set<Key> holders = findHolders(now);
         if (!holders.contains(resource) && holders.size() >= limit) {
             return false;
         }
@@ -62,9 +57,9 @@ public final class DisruptionSlots {
         return true;
     }
 
-    private Set<Key> findHolders(Set<Key> known, List<? extends HasMetadata> candidates, Instant now) {
-        Set<Key> holders = new HashSet<>(known);
-        for (HasMetadata each : candidates) {
+    private Set<Key> findHolders(Instant now) {
+        Set<Key> holders = new HashSet<>(reserved);
+        for (HasMetadata each : resources.find(INDEX, INDEX)) {
             // A time in the future would let a tenant hold a slot for good.
             if (slotSince(each)
                     .filter(since -> Duration.between(since, now).abs().compareTo(EXPIRY) < 0)

@@ -39,7 +39,7 @@ public record GuardedObjects(
         MemberForm form = formOf(arguments.step());
         Map<Key, DesiredMembers.Item> items = new LinkedHashMap<>();
         desired.forEach(each -> items.put(each.key(), new DesiredMembers.Item(each, form.stamp(each))));
-        return new DesiredMembers(arguments.permit(), items);
+        return new DesiredMembers(arguments.permit().and(round.gate().permitOf(arguments.step())), items);
     }
 
     Outcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {

@@ -8,6 +8,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.ConditionalPatch;
 import io.davit.operator.runtime.apply.DeletionLog;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.explain.Explanation.Action;
@@ -106,13 +107,7 @@ public record MemberClient(String operatorName, ApiClient api, DeletionLog log) 
 
     /** Sends a merge patch for exactly this version of an object. */
     <T extends HasMetadata> T patch(T live, ObjectNode patch, InformerCache<T> cache) {
-        patch.withObjectProperty("metadata")
-                .put("resourceVersion", live.getMetadata().getResourceVersion());
-        try {
-            return cache.write(Key.of(live), () -> api.merge(Kind.of(live), live.getMetadata(), patch, operatorName));
-        } catch (KubernetesClientException e) {
-            throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(live)) : e;
-        }
+        return ConditionalPatch.merge(api, operatorName, live, patch, cache);
     }
 
     /** Returns whether the API server has these versions of the objects, and none of those that are empty. */

@@ -12,13 +12,12 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.apply.ConditionalPatch;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -106,19 +105,13 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
     /** Stores the roster and removes the requests that it does not have, in one write. */
     HasMetadata write(HasMetadata resource, Roster roster) {
         ObjectNode patch = MAPPER.createObjectNode();
-        ObjectNode annotations = patch.putObject("metadata")
-                .put("resourceVersion", resource.getMetadata().getResourceVersion())
-                .putObject("annotations")
-                .put(key(), toJson(resource, roster));
+        ObjectNode annotations =
+                patch.putObject("metadata").putObject("annotations").put(key(), toJson(resource, roster));
+
         Stream.of(Roster.Request.values())
                 .filter(request -> !roster.requests().containsKey(request))
                 .forEach(request -> annotations.putNull(request.annotation));
-        try {
-            return resources.write(
-                    Key.of(resource), () -> api.merge(Kind.of(resource), resource.getMetadata(), patch, plan.name()));
-        } catch (KubernetesClientException e) {
-            throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(resource)) : e;
-        }
+        return ConditionalPatch.merge(api, plan.name(), resource, patch, resources);
     }
 
     private String toJson(HasMetadata resource, Roster roster) {

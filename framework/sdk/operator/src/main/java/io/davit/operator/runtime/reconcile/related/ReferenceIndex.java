@@ -61,16 +61,6 @@ final class ReferenceIndex {
         return affected;
     }
 
-    /** Returns whether more than one resource may reference an object. */
-    synchronized boolean isShared(HasMetadata object) {
-        return Stream.concat(Stream.of(MATCH_ALL_INDEX_KEY, "=" + Key.of(object)), labelIndexKeys(object))
-                        .flatMap(indexKey -> resourcesByIndexKey.getOrDefault(indexKey, Set.of()).stream()
-                                .limit(2))
-                        .distinct()
-                        .count()
-                > 1;
-    }
-
     /** Returns the resources that reference an object by its name. */
     synchronized Set<Key> resourcesReferencing(Key object) {
         return Set.copyOf(resourcesByIndexKey.getOrDefault("=" + object, Set.of()));

@@ -243,9 +243,8 @@ public final class RelatedObjects {
                 .toList();
     }
 
-    /** Returns whether a method may reference an object for more than one resource. */
-    public boolean isShared(Step step, HasMetadata object) {
-        return sourceFor(step).referenceIndex().isShared(object);
+    public List<Reference> referencesOf(Key resource, Step step) {
+        return sourceFor(step).referencesOf(resource).toList();
     }
 
     public void releaseReferences(Key resource) {

@@ -14,6 +14,7 @@ import io.davit.operator.runtime.reconcile.observation.Observer;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Gates;
+import io.davit.operator.runtime.reconcile.step.MethodWalk;
 import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
@@ -22,9 +23,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -55,8 +57,8 @@ public record Forecaster(
         DISRUPTIVE
     }
 
-    /** @param unchanged the names of the objects that are as desired */
-    record Forecast(Verdict verdict, ObjectDigests digests, Set<String> unchanged) {}
+    /** @param unchanged the digests of the objects that are as desired, by name */
+    record Forecast(Verdict verdict, String revision, Map<String, String> unchanged) {}
 
     /** @param returned what the methods have returned so far in this reconciliation */
     Forecast forecast(HasMetadata owner, StepScope scope, ObjectDigests returned) {
@@ -70,7 +72,7 @@ public record Forecaster(
         private final StepScope live;
 
         private final ObjectDigests digests;
-        private final Set<String> unchanged = new HashSet<>();
+        private final Map<String, String> unchanged = new HashMap<>();
         private final Set<ApplyForecast.Effect> effects = EnumSet.noneOf(ApplyForecast.Effect.class);
         private final DesiredRound round = DesiredRound.ungated();
         private boolean workloadUnknown;
@@ -84,23 +86,28 @@ public record Forecaster(
 
         Forecast run() {
             Observations observations = observer.begin(live);
-            for (Step step : plan.steps()) {
-                StepResult actual = planned.resultOf(step.name());
-                if (step.role() == Role.DESIRED && !(actual instanceof StepResult.Objects)) {
-                    runDesired(step);
-                } else if (actual == null && (step.role() == Role.RELATED || step.role() == Role.DERIVED)) {
-                    StepResult result = resolver.withArguments(
-                                    step, planned, Gates.WAIVED, arguments -> valueSteps.run(arguments, planned))
-                            .result();
-                    planned.put(step, result);
-                    live.put(step, result);
-                } else if (actual == null && step.role() == Role.OBSERVED && feedsWorkload(step)) {
-                    observations.observe(step);
-                    planned.put(step, Objects.requireNonNull(live.resultOf(step.name())));
-                }
+            MethodWalk.ofAll(plan).run(planned, step -> visit(step, observations));
+            return new Forecast(verdict(pruner.undesired(owner, planned)), digests.revision(), unchanged);
+        }
+
+        private Optional<Outcome> visit(Step step, Observations observations) {
+            StepResult actual = planned.resultOf(step.name());
+            if (step.role() == Role.DESIRED && !(actual instanceof StepResult.Objects)) {
+                Outcome outcome = resolver.withArguments(step, planned, Gates.WAIVED, this::dryRun);
+                workloadUnknown |=
+                        step.canDisrupt() && !outcome.result().permit().allows(Permit.DELETE);
+                return Optional.of(outcome);
             }
-            List<HasMetadata> undesired = pruner.undesired(owner, planned);
-            return new Forecast(verdict(undesired), digests, unchanged);
+            if (actual == null && (step.role() == Role.RELATED || step.role() == Role.DERIVED)) {
+                live.put(
+                        step,
+                        resolver.withArguments(
+                                        step, planned, Gates.WAIVED, arguments -> valueSteps.run(arguments, planned))
+                                .result());
+            } else if (actual == null && step.role() == Role.OBSERVED && feedsWorkload(step)) {
+                observations.observe(step);
+            }
+            return Optional.ofNullable(live.resultOf(step.name())).map(Outcome::of);
         }
 
         private Verdict verdict(List<HasMetadata> undesired) {
@@ -115,13 +122,6 @@ public record Forecaster(
                     : Verdict.HARMLESS;
         }
 
-        private void runDesired(Step step) {
-            StepResult result = resolver.withArguments(step, planned, Gates.WAIVED, this::dryRun)
-                    .result();
-            planned.put(step, result);
-            workloadUnknown |= step.canDisrupt() && !result.permit().allows(Permit.DELETE);
-        }
-
         private Outcome dryRun(Arguments arguments) throws Exception {
             List<HasMetadata> objects = new ArrayList<>();
             for (DesiredObject<?> desired : planner.call(arguments, planned, owner, round)) {
@@ -134,7 +134,7 @@ public record Forecaster(
                 digests.add(desired);
                 effects.add(forecast.effect());
                 if (forecast.effect() == ApplyForecast.Effect.NONE) {
-                    unchanged.add(ObjectDigests.nameOf(desired));
+                    unchanged.put(ObjectDigests.nameOf(desired), digests.compute(desired));
                 }
                 objects.add(forecast.object());
             }

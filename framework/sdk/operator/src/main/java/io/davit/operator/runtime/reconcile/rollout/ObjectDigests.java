@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
@@ -7,6 +8,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Digest;
 import io.davit.operator.runtime.apply.DesiredObject;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.HashMap;
@@ -14,7 +16,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /** The digests of what the methods have returned for a resource. They must stay the same across releases of Davit. */
 final class ObjectDigests {
@@ -25,7 +26,6 @@ final class ObjectDigests {
     private final ApiClient api;
     private final Map<String, DesiredObject<?>> objectsByName = new HashMap<>();
 
-    /** Computed on demand, because the reconciliations that carry out an edit need none. */
     private final Map<String, String> digestsByName = new HashMap<>();
 
     ObjectDigests(ApiClient api) {
@@ -63,8 +63,26 @@ final class ObjectDigests {
         return digestsByName.computeIfAbsent(name, any -> compute(Objects.requireNonNull(objectsByName.get(name))));
     }
 
-    Map<String, String> asMap() {
-        return objectsByName.keySet().stream().collect(Collectors.toUnmodifiableMap(name -> name, this::get));
+    boolean contains(String name) {
+        return objectsByName.containsKey(name);
+    }
+
+    /**
+     * Returns the record with these objects, apart from those that have never existed.
+     *
+     * @param exhaustive whether all methods have returned, so that there are no others
+     */
+    Applied recordIn(Applied before, boolean exhaustive) {
+        Map<String, String> digests = new HashMap<>(exhaustive ? Map.of() : before.objects());
+        Map<String, Integer> replicas = new HashMap<>(exhaustive ? Map.of() : before.replicas());
+        objectsByName.forEach((name, desired) -> {
+            if (before.objects().containsKey(name)
+                    || desired.cache().get(desired.key()).isPresent()) {
+                digests.put(name, desired.object() instanceof Secret ? compute(desired) : get(name));
+                replicas.compute(name, (any, old) -> LiveFields.replicasOf(desired.object()));
+            }
+        });
+        return new Applied(before.inputs(), digests, replicas, exhaustive ? revision() : before.revision());
     }
 
     /** Returns a digest of the objects whose update can restart pods or recreate them. */
@@ -76,14 +94,19 @@ final class ObjectDigests {
                 content.put(name, get(name));
             }
         });
+        return of(content);
+    }
+
+    static String of(JsonNode content) {
         return HexFormat.of().toHexDigits(Digest.compute(content));
     }
 
+    String compute(DesiredObject<?> desired) {
+        return desired.isPreviousResult() ? UNCHANGED : of(contentOf(desired));
+    }
+
     /** A Secret's UID is the salt, so that those who can read only the resource cannot test guesses of its data. */
-    private String compute(DesiredObject<?> desired) {
-        if (desired.isPreviousResult()) {
-            return UNCHANGED;
-        }
+    ObjectNode contentOf(DesiredObject<?> desired) {
         ObjectNode content = api.tree(desired.object()).without(List.of("apiVersion", "kind", "status"));
         ObjectNode metadata = content.withObjectProperty("metadata").retain("labels", "annotations");
         if (desired.object() instanceof Secret) {
@@ -94,6 +117,6 @@ final class ObjectDigests {
                             .map(live -> live.getMetadata().getUid())
                             .orElseGet(api.platform()::randomUuid));
         }
-        return HexFormat.of().toHexDigits(Digest.compute(content));
+        return content;
     }
 }

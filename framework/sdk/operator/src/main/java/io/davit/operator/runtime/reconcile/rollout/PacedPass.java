@@ -1,15 +1,19 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.DesiredObject;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Held;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
-import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Decision;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Wait;
 import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Facts;
+import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Grant;
 import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Health;
 import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Returned;
-import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Turn;
+import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepResult;
@@ -20,9 +24,9 @@ import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the {@link RolloutTransitions} of one resource in one reconciliation. */
@@ -34,126 +38,133 @@ final class PacedPass implements RolloutPass {
     private final CurrentResource resource;
     private final StepScope scope;
     private final Key key;
-    private final long generation;
-    private final boolean storedReady;
-    private final boolean edited;
-    private final @Nullable LastPass last;
     private final RolloutGate gate;
     private RolloutState state;
 
-    PacedPass(Rollouts rollouts, CurrentResource resource, StepScope scope, @Nullable LastPass last) {
-        HasMetadata stored = resource.get();
+    PacedPass(Rollouts rollouts, CurrentResource resource, StepScope scope) {
         this.rollouts = rollouts;
         this.parts = rollouts.parts();
         this.transitions = new RolloutTransitions(rollouts.pacing());
         this.resource = resource;
         this.scope = scope;
-        this.last = last;
-        this.key = Key.of(stored);
-        this.generation = Objects.requireNonNullElse(stored.getMetadata().getGeneration(), 0L);
-        this.storedReady = parts.statusWriter().isReady(stored);
-        this.state = readState(stored);
-        // With the last accepted spec, the methods would bring the new release without the edit.
-        this.edited = state.generation() != generation && scope.hasCurrentSpec();
-        boolean open = edited || state.phase().isUpdating() || state.phase() == Phase.UNPACED;
-        this.gate = new RolloutGate(rollouts, stored, scope, state, last, open);
-    }
-
-    /** A record is out of date if the resource became ready with another generation while pacing was off. */
-    private RolloutState readState(HasMetadata stored) {
-        return rollouts.annotation()
-                .read(stored)
-                .filter(it -> it.generation() == generation
-                        || it.phase().isUpdating()
-                        || !storedReady
-                        || !rollouts.plan().writesStandardConditions())
-                .orElseGet(() -> RolloutState.unrecorded(storedReady ? generation : 0));
+        this.key = Key.of(resource.get());
+        this.state = rollouts.read(resource.get());
+        this.gate = new RolloutGate(rollouts, resource.get(), scope, state);
     }
 
     @Override
-    public List<DesiredObject<?>> admit(Step step, List<DesiredObject<?>> result) {
-        return gate.admit(step, result);
+    public List<DesiredObject<?>> admit(Arguments arguments, List<DesiredObject<?>> result) {
+        List<DesiredObject<?>> admitted = gate.admit(arguments, result);
+        if (gate.hold().isPresent() && isEditPending()) {
+            scope.setSpecProblem(RolloutMessages.editWaits(resource.get()));
+        }
+        return admitted;
     }
 
     @Override
-    public StepResult adjust(Step step, StepResult result) {
-        return gate.adjust(step, result);
+    public Permit permitOf(Step step) {
+        return gate.hold().map(hold -> hold.permitOf(step)).orElse(Permit.DELETE);
     }
 
     @Override
-    public boolean permitsPruning(BooleanSupplier undesired) {
-        return gate.permitsPruning(undesired);
+    public StepResult qualify(Step step, StepResult result) {
+        return gate.hold().map(hold -> hold.qualify(step, result)).orElse(result);
+    }
+
+    @Override
+    public Predicate<HasMetadata> retention(BooleanSupplier undesired) {
+        return gate.retention(undesired);
     }
 
     @Override
     public Report finish(Optional<List<Problem>> problems) {
-        Health health = problems.map(PacedPass::healthOf).orElse(Health.UNKNOWN);
-        Returned returned = gate.conclude(health);
+        Health health = problems.map(this::healthOf).orElse(Health.UNKNOWN);
+        Returned returned = gate.conclude();
         Request request = Request.of(resource.get());
         RolloutState before = state;
         RolloutState next = transitions.next(
                 before,
                 new Facts(
-                        scope.hasCurrentSpec() ? generation : before.generation(),
-                        edited,
                         returned,
                         health,
-                        readyBefore(health),
+                        parts.statusWriter().isReady(resource.get()),
                         request,
-                        returned.decision() == Decision.HELD ? findTurn() : Turn.NONE,
-                        parts.slots().slotSince(resource.get()),
+                        findGrant(returned.held(), health == Health.READY),
+                        parts.coordinator().isReleaseProven(),
+                        before.turns().isEmpty()
+                                ? Optional.empty()
+                                : parts.slots().slotSince(resource.get()),
                         scope.now()));
         boolean answered = request == Request.NOW
-                ? !next.phase().isWaiting() && health != Health.UNKNOWN
-                : request == Request.SKIP && before.phase().isUpdating();
-        if (!next.equals(before) || answered || needsFirstRecord()) {
+                ? next.waiting() == null && returned.conclusive()
+                : request == Request.SKIP && !before.turns().isEmpty();
+        if (!next.equals(before) || answered) {
             rollouts.store(resource, next, answered);
             state = next;
         }
-        gate.toLastPass(resource.get(), health)
-                .ifPresentOrElse(pass -> rollouts.remember(key, pass), () -> rollouts.forget(key));
-        if (next.phase() != before.phase()) {
-            RolloutMessages.recordEvent(parts.events(), resource.get(), before.phase(), next.phase());
-        }
-        parts.coordinator().onReconciled(key, before.phase(), next.phase());
-        boolean proceeds = next.phase() != before.phase()
-                && (next.phase() == Phase.STARTING || next.phase() == Phase.UPDATING || next.phase() == Phase.UNPACED);
+        RolloutMessages.recordEvent(parts.events(), resource.get(), before, next);
+        parts.coordinator().onReconciled(key, before, next);
         // A deadline that has passed while the health was unknown takes effect when the calls return.
-        return Report.of(
-                proceeds
-                        ? Requeue.IMMEDIATELY
-                        : Requeue.at(transitions
-                                .dueAt(next)
-                                .filter(scope.now()::isBefore)
-                                .orElse(null)));
+        Requeue requeue = next.turns().values().stream()
+                .flatMap(turn -> transitions.dueAt(turn).stream())
+                .filter(scope.now()::isBefore)
+                .map(Requeue::at)
+                .reduce(
+                        returned.held() != null && proceeds(before, next) ? Requeue.IMMEDIATELY : Requeue.NEVER,
+                        Requeue::and);
+        return Report.of(requeue).withProblems(findProblem(returned).stream().toList());
     }
 
-    /** Without a {@code Ready} condition, any status would make a new resource seem to have been ready. */
-    private boolean needsFirstRecord() {
-        return !rollouts.plan().writesStandardConditions()
-                && rollouts.annotation().read(resource.get()).isEmpty();
+    /** Returns whether the stored state lets the next reconciliation get further. */
+    private static boolean proceeds(RolloutState before, RolloutState next) {
+        return !(next.waiting() instanceof Wait wait)
+                || wait.claimed()
+                || !next.applied().replicas().equals(before.applied().replicas())
+                || !next.applied().inputs().equals(before.applied().inputs())
+                || (before.waiting() instanceof Wait earlier
+                        && !earlier.held().inputs().equals(wait.held().inputs()));
     }
 
-    private Turn findTurn() {
-        if (state.phase() == Phase.STARTING) {
-            return parts.coordinator().confirm(key) ? Turn.CONFIRMED : Turn.NONE;
+    private Optional<Problem> findProblem(Returned returned) {
+        if (!(returned.held() instanceof Held held)) {
+            return Optional.empty();
         }
-        return parts.coordinator().isTurnOf(key) ? Turn.OFFERED : Turn.NONE;
-    }
-
-    /**
-     * If a resource has not been ready in this process, the release itself may be the reason. It then counts as it was
-     * before, or such a release would make all resources seem to have been broken anyway.
-     */
-    private Optional<Boolean> readyBefore(Health health) {
-        if (health == Health.READY || (health != Health.UNKNOWN && last != null && last.hasBeenReady())) {
-            return Optional.of(health == Health.READY);
+        OperatorPlan plan = rollouts.plan();
+        if (held.need().impairs()
+                || plan.steps().stream()
+                        .anyMatch(step ->
+                                plan.actsOnObservation(step) && Hold.needsNewObject(scope.resultOf(step.name())))) {
+            return Optional.of(RolloutMessages.failoverWaits(resource.get()));
         }
-        return state.phase().isWaiting() ? Optional.empty() : Optional.of(storedReady);
+        if (held.edit()) {
+            return Optional.of(RolloutMessages.editWaits(resource.get()));
+        }
+        return gate.inputs().isEditOf(returned.applied().inputs())
+                ? Optional.of(new Problem(null, Severity.WAITING, Problem.PROGRESSING, "the edit is being applied"))
+                : Optional.empty();
     }
 
-    private static Health healthOf(List<Problem> problems) {
-        if (problems.isEmpty()) {
+    private boolean isEditPending() {
+        return gate.inputs().isEditOf(state.applied().inputs());
+    }
+
+    /** The coordinator has decided from the stored causes and readiness, which must still hold. */
+    private Grant findGrant(@Nullable Held held, boolean ready) {
+        if (held == null
+                || !(state.waiting() instanceof Wait wait)
+                || !wait.held().causes().equals(held.causes())
+                || (wait.ready() && !ready && !held.need().impairs())) {
+            return Grant.NONE;
+        }
+        if (wait.claimed()) {
+            return parts.coordinator().confirm(key) ? Grant.CONFIRMED : Grant.NONE;
+        }
+        return parts.coordinator().isTurnOf(key) ? Grant.OFFERED : Grant.NONE;
+    }
+
+    private Health healthOf(List<Problem> problems) {
+        if (problems.isEmpty()
+                || (gate.hold().isPresent() && problems.equals(List.of(RolloutMessages.editWaits(resource.get()))))) {
             return Health.READY;
         }
         return problems.stream().anyMatch(problem -> problem.severity() == Severity.STALLED)
@@ -164,21 +175,18 @@ final class PacedPass implements RolloutPass {
     @Override
     public Optional<Condition> condition() {
         HasMetadata stored = resource.get();
-        if (state.phase() == Phase.FAILED) {
-            return Optional.of(RolloutMessages.failed(stored));
-        }
-        if (!state.phase().isWaiting()) {
-            return Optional.empty();
-        }
-        if (parts.coordinator().hasLooked()) {
-            return Optional.of(
-                    RolloutMessages.pending(stored, parts.coordinator().failure()));
+        if (!(state.waiting() instanceof Wait wait)) {
+            return state.phase() == Phase.FAILED ? Optional.of(RolloutMessages.failed(stored)) : Optional.empty();
         }
         // After a restart, a halt stays visible until the coordinator has seen it again.
         return parts.statusWriter().storedConditions(stored).stream()
-                .filter(each ->
-                        StatusWriter.UPDATE_PENDING_TYPE.equals(each.getType()) && "True".equals(each.getStatus()))
+                .filter(each -> !parts.coordinator().hasLooked()
+                        && StatusWriter.UPDATE_PENDING_TYPE.equals(each.getType())
+                        && "True".equals(each.getStatus()))
                 .findFirst()
-                .or(() -> Optional.of(RolloutMessages.pending(stored, Optional.empty())));
+                .or(() -> Optional.of(RolloutMessages.pending(
+                        stored,
+                        wait,
+                        parts.coordinator().findFailure(wait.held().causes()))));
     }
 }

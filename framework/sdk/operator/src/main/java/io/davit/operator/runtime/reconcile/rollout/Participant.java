@@ -1,28 +1,43 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Held;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Need;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Wait;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
-/** A resource that waits for its turn in a rollout, or has it. */
-record Participant(Key key, Stage stage, Phase phase, boolean wasReady, Instant since) {
+/** A resource that waits for its turn in the rollout of one cause, or has it. */
+record Participant(Key key, String cause, Stage stage, Phase phase, boolean wasReady, Instant since) {
 
     static final String ORDER_LABEL = "davit.io/rollout-order";
 
     /** A group starts when the one before it is done. */
     enum Stage {
+        /** A repair or a failover needs the update, which then waits only during a halt. */
+        URGENT,
+        /** An edit needs the update, which then waits only for the budget. */
+        FRONT,
         FIRST,
         DEFAULT,
         LAST,
         /** The resource has not taken its turn. */
         OVERDUE;
+
+        static Stage of(HasMetadata resource, Held held) {
+            if (held.need() == Need.REPAIR_OR_FAILOVER) {
+                return URGENT;
+            }
+            return held.edit() || held.need().impairs() ? FRONT : of(resource);
+        }
 
         static Stage of(HasMetadata resource) {
             Map<String, String> labels =
@@ -36,27 +51,41 @@ record Participant(Key key, Stage stage, Phase phase, boolean wasReady, Instant 
     }
 
     /** The update of a resource that is not ready proves nothing, so those go after all others. */
-    static final Comparator<Participant> BY_GROUP =
-            Comparator.comparing((Participant each) -> !each.wasReady()).thenComparing(Participant::stage);
+    static final Comparator<Participant> BY_GROUP = Comparator.comparing(
+                    (Participant each) -> !each.wasReady() && !each.isNeeded())
+            .thenComparing(Participant::stage);
 
     static final Comparator<Participant> IN_ORDER =
             BY_GROUP.thenComparing(each -> each.key().toString());
 
-    /** A paused resource keeps its slot, because it may have been paused to find out why its update has failed. */
-    static Optional<Participant> of(HasMetadata resource, RolloutState state) {
-        boolean takesPart =
-                state.phase().hasSlot() || (state.phase() == Phase.PENDING && !Annotations.isPaused(resource));
-        return takesPart && !resource.isMarkedForDeletion() && Request.of(resource) != Request.SKIP
-                ? Optional.of(new Participant(
-                        Key.of(resource), Stage.of(resource), state.phase(), state.wasReady(), state.since()))
-                : Optional.empty();
+    /** A paused resource keeps its turn, because it may have been paused to find out why its update has failed. */
+    static List<Participant> of(HasMetadata resource, RolloutState state) {
+        List<Participant> all = new ArrayList<>();
+        if (resource.isMarkedForDeletion() || Request.of(resource) == Request.SKIP) {
+            return all;
+        }
+        Key key = Key.of(resource);
+        state.turns()
+                .forEach((cause, turn) -> all.add(
+                        new Participant(key, cause, Stage.of(resource), turn.phase(), turn.wasReady(), turn.since())));
+        if (state.waiting() instanceof Wait wait && !Annotations.isPaused(resource)) {
+            wait.held()
+                    .causes()
+                    .forEach(cause -> all.add(new Participant(
+                            key, cause, Stage.of(resource, wait.held()), wait.phase(), wait.ready(), wait.since())));
+        }
+        return all;
+    }
+
+    boolean isNeeded() {
+        return stage == Stage.URGENT || stage == Stage.FRONT;
     }
 
     Participant asPending() {
-        return new Participant(key, stage, Phase.PENDING, wasReady, since);
+        return new Participant(key, cause, stage, Phase.PENDING, wasReady, since);
     }
 
     Participant asLastInLine() {
-        return new Participant(key, Stage.OVERDUE, phase, false, since);
+        return new Participant(key, cause, Stage.OVERDUE, phase, false, since);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Locale;
 /** What an administrator asks of a rollout for one resource, in the annotation {@code davit.io/rollout}. */
 enum Request {
     NONE,
-    /** The resource is updated without waiting for its turn. The operator then removes the annotation. */
+    /** The resource takes its turn at once. The operator then removes the annotation. */
     NOW,
     /** The rollout does not wait for the resource. If its update has begun, the operator removes the annotation. */
     SKIP;

@@ -5,17 +5,26 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Held;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Need;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Turn;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Version;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Wait;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,17 +55,79 @@ record RolloutAnnotation(String operatorName) {
     }
 
     private static RolloutState parse(JsonNode json) {
-        Map<String, String> digests = new HashMap<>();
-        json.path("objects").forEachEntry((name, digest) -> digests.put(name, digest.asText()));
+        Applied applied = new Applied(
+                parseInputs(json),
+                parseMap(json.path("objects"), JsonNode::asText),
+                parseMap(json.path("replicas"), JsonNode::asInt),
+                json.path("revision").asText());
+        Version previous = new Version(
+                json.path("previousRelease").asText(),
+                json.path("previousRevision").asText());
+        if (!json.has("release")) {
+            return parseWithoutCauses(json, applied, previous);
+        }
         return new RolloutState(
-                Phase.valueOf(json.path("phase").asText()),
+                applied,
+                previous,
+                json.path("provenRelease").asText(),
+                parseMap(json.path("turns"), RolloutAnnotation::parseTurn),
+                json.has("waiting") ? parseWait(json.path("waiting"), parseSet(json.at("/waiting/causes"))) : null);
+    }
+
+    /** Release c958256b had a single rollout, and kept the former revision until an update had ended. */
+    private static RolloutState parseWithoutCauses(JsonNode json, Applied applied, Version previous) {
+        Version before = new Version("", applied.revision());
+        return switch (json.path("phase").asText()) {
+            case "SETTLED" -> new RolloutState(applied, previous, "", Map.of(), null);
+            case "UNPACED" -> new RolloutState(applied, before, "", Map.of(), null);
+            case "UPDATING", "FAILED" ->
+                new RolloutState(applied, before, "", Map.of(RolloutState.RELEASE, parseTurn(json)), null);
+            case "PENDING", "STARTING" ->
+                new RolloutState(applied, previous, "", Map.of(), parseWait(json, Set.of(RolloutState.RELEASE)));
+            default -> throw new IllegalArgumentException("unknown phase");
+        };
+    }
+
+    private static Inputs parseInputs(JsonNode json) {
+        return new Inputs(
+                json.path("release").asText(),
                 json.path("generation").asLong(),
-                digests,
-                json.path("revision").asText(),
-                json.path("previousRevision").asText(),
-                json.has("since") ? parseTime(json.path("since")) : Instant.EPOCH,
-                json.path("wasReady").asBoolean(true),
-                json.has("readySince") ? parseTime(json.path("readySince")) : null);
+                json.path("spec").asText(),
+                json.path("metadata").asText(),
+                parseMap(json.path("related"), JsonNode::asText));
+    }
+
+    private static Turn parseTurn(JsonNode json) {
+        return new Turn(
+                parseTime(json.path("since")),
+                json.path("wasReady").asBoolean(),
+                json.has("readySince") ? parseTime(json.path("readySince")) : null,
+                Phase.valueOf(json.path("phase").asText()) == Phase.FAILED);
+    }
+
+    private static Wait parseWait(JsonNode json, Set<String> causes) {
+        Held held = new Held(
+                causes,
+                parseInputs(json),
+                parseSet(json.path("methods")),
+                parseMap(json.path("held"), JsonNode::asText),
+                json.path("edit").asBoolean(),
+                Need.valueOf(json.path("need").asText("NONE")));
+        return new Wait(
+                held,
+                parseTime(json.path("since")),
+                json.path("wasReady").asBoolean(),
+                Phase.valueOf(json.path("phase").asText()) == Phase.STARTING);
+    }
+
+    private static <V> Map<String, V> parseMap(JsonNode json, Function<JsonNode, V> parser) {
+        Map<String, V> values = new TreeMap<>();
+        json.forEachEntry((name, value) -> values.put(name, parser.apply(value)));
+        return values;
+    }
+
+    private static Set<String> parseSet(JsonNode json) {
+        return json.valueStream().map(JsonNode::asText).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Rejects the extreme years, for which adding a duration would throw in the reconciliations of other resources. */
@@ -64,33 +135,60 @@ record RolloutAnnotation(String operatorName) {
         return OffsetDateTime.parse(text.asText()).toInstant();
     }
 
-    /** Returns the merge patch that stores the state, unless the resource has changed since it was read. */
+    /** Returns the merge patch that stores the state. */
     ObjectNode toPatch(HasMetadata resource, RolloutState state, boolean removesRequest) {
         ObjectNode patch = MAPPER.createObjectNode();
-        ObjectNode annotations = patch.putObject("metadata")
-                .put("resourceVersion", resource.getMetadata().getResourceVersion())
-                .putObject("annotations")
-                .put(key(), toJson(resource, state));
+        ObjectNode annotations =
+                patch.putObject("metadata").putObject("annotations").put(key(), toJson(resource, state));
+
         if (removesRequest) {
             annotations.putNull(Request.ANNOTATION);
         }
         return patch;
     }
 
+    /** The top level also has what release c958256b needs to continue after a rollback. */
     private static String toJson(HasMetadata resource, RolloutState state) {
         ObjectNode json = MAPPER.createObjectNode()
                 .put("uid", resource.getMetadata().getUid())
-                .put("phase", state.phase().name())
-                .put("generation", state.generation());
-        if (state.phase() != Phase.SETTLED) {
-            json.put("since", state.since().toString()).put("wasReady", state.wasReady());
+                .put("phase", state.phase().name());
+        write(state.applied().inputs(), json);
+        json.put("revision", state.applied().revision())
+                .put("previousRelease", state.previous().release())
+                .put("previousRevision", state.previous().revision())
+                .put("provenRelease", state.provenRelease());
+        state.applied().objects().forEach(json.putObject("objects")::put);
+        state.applied().replicas().forEach(json.putObject("replicas")::put);
+        state.turns().forEach((cause, turn) -> {
+            ObjectNode node = json.withObjectProperty("turns").putObject(cause);
+            write(turn.phase(), turn.since(), turn.wasReady(), node);
+            write(state.phase(), turn.since(), turn.wasReady(), json);
+            Optional.ofNullable(turn.readySince()).ifPresent(time -> node.put("readySince", time.toString()));
+        });
+        if (state.waiting() instanceof Wait wait) {
+            Held held = wait.held();
+            ObjectNode node = json.putObject("waiting")
+                    .put("edit", held.edit())
+                    .put("need", held.need().name());
+            write(wait.phase(), wait.since(), wait.ready(), node);
+            write(held.inputs(), node);
+            held.causes().forEach(node.putArray("causes")::add);
+            held.methods().forEach(node.putArray("methods")::add);
+            held.objects().forEach(node.putObject("held")::put);
         }
-        if (state.readySince() instanceof Instant readySince) {
-            json.put("readySince", readySince.toString());
-        }
-        json.put("revision", state.revision()).put("previousRevision", state.previousRevision());
-        new TreeMap<>(state.digests()).forEach(json.putObject("objects")::put);
         return json.toString();
+    }
+
+    private static void write(Phase phase, Instant since, boolean ready, ObjectNode json) {
+        json.put("phase", phase.name()).put("since", since.toString()).put("wasReady", ready);
+    }
+
+    private static void write(Inputs inputs, ObjectNode json) {
+        json.put("release", inputs.release())
+                .put("generation", inputs.generation())
+                .put("spec", inputs.spec())
+                .put("metadata", inputs.metadata());
+        inputs.related().forEach(json.putObject("related")::put);
     }
 
     private String key() {

@@ -1,24 +1,27 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.informer.WatchScope;
-import io.davit.operator.runtime.metrics.Gauges;
 import io.davit.operator.runtime.metrics.Telemetry;
-import io.davit.operator.runtime.reconcile.disruption.DisruptionSlots;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Wait;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.micrometer.core.instrument.Tags;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,13 +50,20 @@ public final class RolloutCoordinator {
     private record Queue(Consumer<Instant> schedulePoll, BiConsumer<Key, String> enqueue) {}
 
     /** @param local the participants that this replica reconciles */
-    private record View(List<Participant> local, Set<Key> turns, Optional<Key> failure) {}
+    private record View(List<Participant> local, Set<Key> turns, Map<String, Key> failures, boolean releaseProven) {}
 
-    private record Listing(List<PartialObjectMetadata> resources, List<Participant> participants) {}
+    /** @param users the resources that have each reference */
+    private record Listing(
+            int size,
+            List<Participant> participants,
+            boolean releaseProven,
+            Map<String, Set<Key>> users,
+            Instant time) {}
 
     private final RolloutAnnotation annotation;
     private final Pacing pacing;
-    private final DisruptionSlots slots;
+    private final String release;
+    private final boolean sharesAcrossNamespaces;
     private final InformerCache<HasMetadata> resources;
     private final ApiClient api;
     private final SelectedNamespaces namespaces;
@@ -66,20 +76,25 @@ public final class RolloutCoordinator {
 
     private volatile @Nullable View view;
     private volatile @Nullable Queue queue;
-    private volatile @Nullable Gauges meters;
+    private volatile @Nullable RolloutMeters meters;
+    private volatile @Nullable Listing lastListing;
     private @Nullable Instant nextPoll;
 
     public RolloutCoordinator(
-            String operatorName,
+            OperatorPlan plan,
+            Object bean,
             Pacing pacing,
-            DisruptionSlots slots,
             InformerCache<HasMetadata> resources,
             ApiClient api,
             SelectedNamespaces namespaces,
             InstantSource clock) {
-        this.annotation = new RolloutAnnotation(operatorName);
+        this.annotation = new RolloutAnnotation(plan.name());
         this.pacing = pacing;
-        this.slots = slots;
+        this.release = pacing.appliesTo(plan) ? Release.idOf(bean) : "";
+        this.sharesAcrossNamespaces = !plan.namespaced()
+                || plan.steps(Role.RELATED)
+                        .anyMatch(step -> step.relatedAnnotation().anyNamespace()
+                                || !OperatorPlan.isNamespaced(step.resultShape().type()));
         this.resources = resources;
         this.api = api;
         this.namespaces = namespaces;
@@ -93,46 +108,43 @@ public final class RolloutCoordinator {
         queue = new Queue(schedulePoll, enqueue);
     }
 
-    /** @param leading whether this replica reconciles, because what a former leader knows is out of date */
     public void registerMeters(Telemetry telemetry, BooleanSupplier leading) {
-        Gauges gauges = new Gauges(telemetry);
-        meters = gauges;
-        Tags controller = Tags.of("controller", annotation.operatorName());
-        Map<String, Set<Phase>> phasesByState = Map.of(
-                "pending",
-                Set.of(Phase.PENDING, Phase.STARTING),
-                "updating",
-                Set.of(Phase.UPDATING),
-                "failed",
-                Set.of(Phase.FAILED));
-        phasesByState.forEach((state, phases) -> gauges.register(
-                "davit.operator.rollout.resources",
-                "The number of resources in a paced rollout, by state (pending, updating or failed)",
-                controller.and("state", state),
-                this,
-                self -> leading.getAsBoolean() && self.view instanceof View latest
-                        ? latest.local().stream()
-                                .filter(each -> phases.contains(each.phase()))
-                                .count()
-                        : 0));
-        gauges.register(
-                "davit.operator.rollout.halted",
-                "Whether a paced rollout has halted, because a resource is not ready after its update",
-                controller,
-                this,
-                self -> leading.getAsBoolean() && self.failure().isPresent() ? 1 : 0);
+        meters = new RolloutMeters(
+                annotation.operatorName(), resources.scope().kind().name(), telemetry, leading);
     }
 
     public void close() {
-        Optional.ofNullable(meters).ifPresent(Gauges::close);
+        Optional.ofNullable(meters).ifPresent(RolloutMeters::close);
     }
 
     boolean hasLooked() {
         return view != null;
     }
 
-    Optional<Key> failure() {
-        return Optional.ofNullable(view).flatMap(View::failure);
+    String release() {
+        return release;
+    }
+
+    boolean isReleaseProven() {
+        return view instanceof View latest && latest.releaseProven();
+    }
+
+    Optional<Key> findFailure(Set<String> causes) {
+        return view instanceof View latest
+                ? causes.stream()
+                        .map(latest.failures()::get)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** Returns whether another resource has recorded a reference. */
+    boolean isShared(String reference, Key resource) {
+        Listing listing = lastListing instanceof Listing last
+                        && clock.instant().isBefore(last.time().plus(delayAfter(last, interval)))
+                ? last
+                : list();
+        return listing.users().getOrDefault(reference, Set.of()).stream().anyMatch(user -> !user.equals(resource));
     }
 
     boolean isTurnOf(Key resource) {
@@ -145,22 +157,33 @@ public final class RolloutCoordinator {
      */
     boolean confirm(Key resource) {
         Listing listing = list();
-        RolloutOrder order = toOrder(
-                listing.participants().stream().map(each -> each.key().equals(resource) ? each.asPending() : each));
-        boolean confirmed = next(order, listing).contains(resource);
+        boolean confirmed = toOrder(
+                        listing,
+                        listing.participants().stream()
+                                .map(each -> each.key().equals(resource)
+                                                && each.phase().isWaiting()
+                                        ? each.asPending()
+                                        : each))
+                .next()
+                .contains(resource);
         if (!confirmed && view instanceof View latest) {
-            view = new View(latest.local(), Set.of(), latest.failure());
+            view = new View(latest.local(), Set.of(), latest.failures(), latest.releaseProven());
         }
         return confirmed;
     }
 
-    void onReconciled(Key resource, Phase before, Phase after) {
-        boolean slotChanged = before != after && before.isUpdating();
-        if (slotChanged) {
+    void onReconciled(Key resource, RolloutState before, RolloutState after) {
+        boolean changed = !before.equals(after);
+        if (!before.turns().keySet().equals(after.turns().keySet())
+                || (after.phase() == Phase.FAILED && before.phase() != Phase.FAILED)) {
             offeredSince.remove(resource);
             schedule(clock.instant());
-        } else if (before.isWaiting() || after.isWaiting() || after.hasSlot()) {
-            schedule(clock.instant().plus(before != after || view == null ? interval : haltedInterval));
+        } else if (changed
+                && after.waiting() instanceof Wait wait
+                && wait.held().need().impairs()) {
+            schedule(clock.instant());
+        } else if (before.phase() != Phase.SETTLED || after.phase() != Phase.SETTLED) {
+            schedule(clock.instant().plus(changed || view == null ? interval : haltedInterval));
         }
     }
 
@@ -173,10 +196,9 @@ public final class RolloutCoordinator {
             Listing listing = list();
             View latest = update(listing);
             if (!latest.local().isEmpty()) {
-                Duration delay = Collections.max(List.of(
-                        latest.failure().isPresent() ? haltedInterval : interval,
-                        INTERVAL_PER_RESOURCE.multipliedBy(listing.resources().size())));
-                schedule(clock.instant().plus(delay));
+                boolean halted = latest.local().stream()
+                        .allMatch(each -> latest.failures().containsKey(each.cause()));
+                schedule(clock.instant().plus(delayAfter(listing, halted ? haltedInterval : interval)));
             }
         } catch (KubernetesClientException e) {
             LOG.warn(
@@ -187,21 +209,30 @@ public final class RolloutCoordinator {
         }
     }
 
+    private static Duration delayAfter(Listing listing, Duration minimum) {
+        return Collections.max(List.of(minimum, INTERVAL_PER_RESOURCE.multipliedBy(listing.size())));
+    }
+
     private View update(Listing listing) {
-        RolloutOrder order = toOrder(listing.participants().stream());
+        RolloutOrder order = toOrder(listing, listing.participants().stream());
         List<Participant> local = listing.participants().stream()
                 .filter(each -> resources.get(each.key()).isPresent())
                 .toList();
         View latest = new View(
-                local, Set.copyOf(next(order, listing)), local.isEmpty() ? Optional.empty() : order.findFailure());
-        boolean haltChanged = view == null || !failure().equals(latest.failure());
+                local, order.next(), local.isEmpty() ? Map.of() : order.findFailures(), listing.releaseProven());
+        View earlier = view;
         view = latest;
+        Optional.ofNullable(meters).ifPresent(each -> each.publish(local, latest.failures()));
         trackOffers(listing, latest);
         Queue workQueue = Objects.requireNonNull(queue);
         for (Participant each : local) {
             if (latest.turns().contains(each.key())) {
                 workQueue.enqueue().accept(each.key(), "it is its turn in the rollout");
-            } else if (haltChanged && each.phase().isWaiting()) {
+            } else if (earlier == null
+                    || !Objects.equals(
+                            earlier.failures().get(each.cause()),
+                            latest.failures().get(each.cause()))
+                    || (earlier.releaseProven() != latest.releaseProven() && !each.wasReady())) {
                 workQueue.enqueue().accept(each.key(), "the state of the rollout changed");
             }
         }
@@ -220,13 +251,14 @@ public final class RolloutCoordinator {
     }
 
     /** A resource that does not take its turn, as when it cannot be updated at all, goes to the end of the line. */
-    private RolloutOrder toOrder(Stream<Participant> participants) {
+    private RolloutOrder toOrder(Listing listing, Stream<Participant> participants) {
         return new RolloutOrder(
                 participants
                         .map(each -> each.phase() == Phase.PENDING && hasMissedItsTurn(each.key())
                                 ? each.asLastInLine()
                                 : each)
                         .toList(),
+                listing.releaseProven(),
                 pacing,
                 clock.instant());
     }
@@ -234,10 +266,6 @@ public final class RolloutCoordinator {
     private boolean hasMissedItsTurn(Key resource) {
         return offeredSince.get(resource) instanceof Instant since
                 && clock.instant().isAfter(since.plus(pacing.progressDeadline()));
-    }
-
-    private List<Key> next(RolloutOrder order, Listing listing) {
-        return order.next(slots.countFree(order.slotHolders(), listing.resources(), order.now()));
     }
 
     private Listing list() {
@@ -256,12 +284,36 @@ public final class RolloutCoordinator {
                         .stream())
                 .filter(resource -> namespaces.contains(resource.getMetadata().getNamespace()))
                 .toList();
-        return new Listing(
-                all,
-                all.stream()
-                        .flatMap(resource ->
-                                annotation.read(resource).flatMap(state -> Participant.of(resource, state)).stream())
-                        .toList());
+        Listing listing = summarize(all);
+        lastListing = listing;
+        return listing;
+    }
+
+    private Listing summarize(List<PartialObjectMetadata> all) {
+        List<Participant> participants = new ArrayList<>();
+        Map<String, Set<Key>> users = new HashMap<>();
+        boolean releaseProven = false;
+        for (HasMetadata resource : all) {
+            if (annotation.read(resource).orElse(null) instanceof RolloutState state) {
+                Key key = Key.of(resource);
+                Participant.of(resource, state).stream()
+                        .filter(each -> canHave(key, each.cause()))
+                        .forEach(participants::add);
+                state.applied().inputs().related().keySet().stream()
+                        .filter(reference -> canHave(key, reference))
+                        .forEach(reference -> users.computeIfAbsent(reference, any -> new HashSet<>())
+                                .add(key));
+                releaseProven |= state.provenRelease().equals(release);
+            }
+        }
+        return new Listing(all.size(), participants, releaseProven, users, clock.instant());
+    }
+
+    /** A tenant can write the annotation, and must not take part in the rollout of another tenant's Secret. */
+    private boolean canHave(Key resource, String cause) {
+        return sharesAcrossNamespaces
+                || cause.equals(RolloutState.RELEASE)
+                || cause.startsWith("/" + resource.namespace() + "/", cause.indexOf('/'));
     }
 
     private static PartialObjectMetadata withoutUnusedParts(PartialObjectMetadata resource) {

@@ -6,24 +6,33 @@ import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** The part that a rollout takes in one reconciliation. */
 public interface RolloutPass extends UpdateGate {
 
     /** For an operator whose rollouts are not paced. */
-    RolloutPass NONE = (step, result) -> result;
+    RolloutPass NONE = (arguments, result) -> result;
 
-    /** Returns a step's result as the later steps must see it. */
-    default StepResult adjust(Step step, StepResult result) {
+    /**
+     * Adds what later steps must know about a result whose writes were held: that its object does not exist yet, or is not
+     * ready with an edit. A method that needs such a new object keeps its own.
+     */
+    default StepResult qualify(Step step, StepResult result) {
         return result;
     }
 
-    /** @param undesired finds whether there is anything to prune */
-    default boolean permitsPruning(BooleanSupplier undesired) {
-        return true;
+    /**
+     * Selects the undesired objects that must stay.
+     *
+     * @param undesired finds whether there are any
+     */
+    default Predicate<HasMetadata> retention(BooleanSupplier undesired) {
+        return object -> false;
     }
 
     /**

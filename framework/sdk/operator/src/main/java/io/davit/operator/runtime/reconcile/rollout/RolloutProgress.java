@@ -2,9 +2,12 @@ package io.davit.operator.runtime.reconcile.rollout;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
+import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +47,8 @@ public final class RolloutProgress {
         int leftOut = 0;
         for (HasMetadata resource : resources) {
             if (annotation.read(resource).orElse(null) instanceof RolloutState state) {
-                Optional<Participant> participant = Participant.of(resource, state);
+                Optional<Participant> participant =
+                        Participant.of(resource, state).stream().max(Comparator.comparing(Participant::phase));
                 participant.ifPresent(participants::add);
                 total++;
                 leftOut += participant.isEmpty() && state.phase().isWaiting() ? 1 : 0;
@@ -80,10 +84,16 @@ public final class RolloutProgress {
     /** Returns a line for each resource, in the order in which a rollout would update them. */
     public static List<String> predictOrder(List<HasMetadata> resources, Predicate<HasMetadata> isReady) {
         return resources.stream()
-                .flatMap(resource -> Participant.of(
-                        resource,
-                        RolloutState.unrecorded(0).withPhase(Phase.PENDING).withWasReady(isReady.test(resource)))
-                        .stream())
+                .filter(resource -> !resource.isMarkedForDeletion()
+                        && !Annotations.isPaused(resource)
+                        && Request.of(resource) != Request.SKIP)
+                .map(resource -> new Participant(
+                        Key.of(resource),
+                        RolloutState.RELEASE,
+                        Participant.Stage.of(resource),
+                        Phase.PENDING,
+                        isReady.test(resource),
+                        Instant.EPOCH))
                 .sorted(Participant.IN_ORDER)
                 .map(each -> each.key()
                         + (each.stage() == Participant.Stage.DEFAULT

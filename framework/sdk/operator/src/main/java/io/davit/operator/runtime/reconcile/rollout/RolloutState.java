@@ -1,93 +1,149 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable record of what a resource was last ready with, and of its place in a rollout.
+ * The durable record of what a resource has received, and of its place in the rollouts. Each rollout has a <em>cause</em>:
+ * {@link #RELEASE}, or a reference in the {@link Inputs} that several resources share.
  *
- * @param generation the one that the resource was last ready with; any other is an edit
- * @param digests of the objects that the methods returned then, by name; empty for an object whose digest is unknown
- * @param revision a digest of those among them whose update can disrupt; empty if it is unknown
- * @param previousRevision the one before the last rollout, to which a rollback returns; or empty
- * @param since when the resource began to wait, or last made progress with its update
- * @param wasReady whether it was ready before its update
- * @param readySince null unless it is ready again
+ * @param previous what the resource had before its last turn, to which a rollback returns
+ * @param provenRelease the release whose turn it has completed, or empty
+ * @param turns by cause
  */
 record RolloutState(
-        Phase phase,
-        long generation,
-        Map<String, String> digests,
-        String revision,
-        String previousRevision,
-        Instant since,
-        boolean wasReady,
-        @Nullable Instant readySince) {
+        Applied applied,
+        Version previous,
+        String provenRelease,
+        Map<String, Turn> turns,
+        @Nullable Wait waiting) {
 
-    /** So many fit into an annotation. The others are compared with the live objects in every reconciliation. */
-    private static final int MAX_DIGESTS = 1000;
+    static final String RELEASE = "release";
 
+    /** So many fit into an annotation. The others never change while the resource waits. */
+    static final int MAX_OBJECTS = 1000;
+
+    /** A summary of the state. */
     enum Phase {
         SETTLED,
-        /** An update waits for its turn. */
         PENDING,
-        /** The resource has claimed a slot, and must check that no other replica has claimed it too. */
+        /** The resource has claimed a turn, and must check that no other replica has claimed it too. */
         STARTING,
         UPDATING,
         /** The update has not made the resource ready, which halts the rollout. */
-        FAILED,
-        /** The resource gets every update at once and has no slot, until it is ready. */
-        UNPACED;
+        FAILED;
 
         boolean isWaiting() {
             return this == PENDING || this == STARTING;
         }
+    }
 
-        boolean isUpdating() {
-            return this == UPDATING || this == FAILED;
+    /**
+     * @param objects the digests of what the methods have returned, by name; empty for an object whose digest is unknown
+     * @param replicas the desired number of each workload
+     * @param revision a digest of the objects whose update can disrupt; empty until all methods have returned
+     */
+    record Applied(Inputs inputs, Map<String, String> objects, Map<String, Integer> replicas, String revision) {
+
+        Applied {
+            objects = sorted(objects, MAX_OBJECTS);
+            replicas = sorted(replicas, MAX_OBJECTS);
         }
 
-        boolean hasSlot() {
-            return this == STARTING || isUpdating();
+        Applied withInputs(Inputs others) {
+            return new Applied(others, objects, replicas, revision);
         }
     }
 
-    RolloutState {
-        digests = digests.size() <= MAX_DIGESTS
-                ? digests
-                : digests.entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey())
-                        .limit(MAX_DIGESTS)
-                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    /** Either part is empty if it is unknown. */
+    record Version(String release, String revision) {
+        static final Version NONE = new Version("", "");
     }
 
-    /** Returns the state of a resource about which nothing is known, but that it was ready with this generation. */
-    static RolloutState unrecorded(long generation) {
-        return settled(generation, Map.of(), "", "");
+    /**
+     * @param since when the update began, or last made progress
+     * @param wasReady whether the resource was ready before, so that a failure is the update's
+     * @param readySince null unless it is ready again
+     */
+    record Turn(Instant since, boolean wasReady, @Nullable Instant readySince, boolean failed) {
+
+        Phase phase() {
+            return failed ? Phase.FAILED : Phase.UPDATING;
+        }
     }
 
-    static RolloutState settled(
-            long generation, Map<String, String> digests, String revision, String previousRevision) {
+    /** @param claimed see {@link Phase#STARTING} */
+    record Wait(Held held, Instant since, boolean ready, boolean claimed) {
+
+        Phase phase() {
+            return claimed ? Phase.STARTING : Phase.PENDING;
+        }
+    }
+
+    /**
+     * What is held back.
+     *
+     * @param inputs those of the last reconciliation
+     * @param methods those that have returned with this release, so that a further change is not the release's
+     * @param objects the digests that they would have, by name
+     * @param edit whether an edit of the spec is among the changes
+     */
+    record Held(
+            Set<String> causes,
+            Inputs inputs,
+            Set<String> methods,
+            Map<String, String> objects,
+            boolean edit,
+            Need need) {}
+
+    /** What else waits because it changes a held object, in increasing urgency. */
+    enum Need {
+        NONE,
+        /** A change such as a new label or certificate. */
+        CHANGE,
+        /** A change of a workload that may follow from a failover. */
+        POSSIBLE_FAILOVER,
+        REPAIR_OR_FAILOVER;
+
+        boolean impairs() {
+            return compareTo(CHANGE) > 0;
+        }
+
+        Need or(Need other) {
+            return compareTo(other) > 0 ? this : other;
+        }
+    }
+
+    static RolloutState unrecorded(String release, long generation) {
         return new RolloutState(
-                Phase.SETTLED, generation, digests, revision, previousRevision, Instant.EPOCH, true, null);
+                new Applied(new Inputs(release, generation, "", "", Map.of()), Map.of(), Map.of(), ""),
+                Version.NONE,
+                "",
+                Map.of(),
+                null);
     }
 
-    RolloutState withPhase(Phase next) {
-        return new RolloutState(next, generation, digests, revision, previousRevision, since, wasReady, readySince);
+    Phase phase() {
+        return turns.values().stream()
+                .map(Turn::phase)
+                .max(Comparator.naturalOrder())
+                .orElse(waiting == null ? Phase.SETTLED : waiting.phase());
     }
 
-    RolloutState withDigests(Map<String, String> others) {
-        return new RolloutState(phase, generation, others, revision, previousRevision, since, wasReady, readySince);
+    RolloutState with(Applied other, @Nullable Wait wait) {
+        return new RolloutState(other, previous, provenRelease, turns, wait);
     }
 
-    RolloutState withTimes(Instant newSince, @Nullable Instant newReadySince) {
-        return new RolloutState(
-                phase, generation, digests, revision, previousRevision, newSince, wasReady, newReadySince);
-    }
-
-    RolloutState withWasReady(boolean ready) {
-        return new RolloutState(phase, generation, digests, revision, previousRevision, since, ready, readySince);
+    /** Returns a sorted copy with the first entries. */
+    static <V> Map<String, V> sorted(Map<String, V> entries, int limit) {
+        TreeMap<String, V> sorted = new TreeMap<>(entries);
+        while (sorted.size() > limit) {
+            sorted.pollLastEntry();
+        }
+        return sorted;
     }
 }

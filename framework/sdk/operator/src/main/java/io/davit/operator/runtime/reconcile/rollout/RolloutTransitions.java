@@ -1,22 +1,19 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
-import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Held;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Turn;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Version;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Wait;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** The state machine of one resource in a rollout. All methods are pure. */
+/** The state machine of one resource in the rollouts. All methods are pure. */
 record RolloutTransitions(Pacing pacing) {
-
-    /** What a reconciliation has done with the changes that it found. */
-    enum Decision {
-        /** There were none that must wait. */
-        APPLIED,
-        HELD,
-        /** They would have to wait, but there is a reason why they must not. */
-        UNPACED
-    }
 
     enum Health {
         READY,
@@ -26,132 +23,127 @@ record RolloutTransitions(Pacing pacing) {
         UNKNOWN
     }
 
-    enum Turn {
+    enum Grant {
         NONE,
         OFFERED,
-        /** The API server shows that the claimed slot is free. */
+        /** The API server shows that the claimed turn is free. */
         CONFIRMED
     }
 
     /**
-     * What the methods have returned in one reconciliation.
+     * What has become of the methods' results in one reconciliation.
      *
-     * @param digests those that must be recorded
-     * @param revision empty unless all methods have returned
+     * @param conclusive false if a method that has not returned may still have something to hold
      */
-    record Returned(Decision decision, Map<String, String> digests, Optional<String> revision) {}
+    record Returned(Applied applied, @Nullable Held held, boolean conclusive) {}
 
     /**
-     * @param edited whether the methods have received a spec with which the resource has not been ready yet
-     * @param readyBefore whether the resource counts as ready before its update; empty to keep what is recorded
+     * @param wasReady what the stored status says
+     * @param releaseProven whether any resource has been ready with the release
      * @param lastDisruption when a guarded member was last taken out of service
      */
     record Facts(
-            long generation,
-            boolean edited,
             Returned returned,
             Health health,
-            Optional<Boolean> readyBefore,
+            boolean wasReady,
             Request request,
-            Turn turn,
+            Grant grant,
+            boolean releaseProven,
             Optional<Instant> lastDisruption,
             Instant now) {}
 
-    RolloutState next(RolloutState state, Facts facts) {
-        if (state.phase().isUpdating()) {
-            return facts.request() == Request.SKIP ? state.withPhase(Phase.UNPACED) : watch(state, facts);
+    RolloutState next(RolloutState before, Facts facts) {
+        RolloutState state = watchTurns(before, facts);
+        Wait earlier = state.waiting();
+        if (!(facts.returned().held() instanceof Held held)) {
+            return state.with(
+                    state.applied(),
+                    earlier == null || facts.returned().conclusive()
+                            ? null
+                            : new Wait(
+                                    earlier.held(), earlier.since(), isReady(earlier, earlier.held(), facts), false));
         }
-        Decision decision = facts.returned().decision();
-        if (decision == Decision.HELD) {
-            return await(state.withDigests(facts.returned().digests()), facts);
+        boolean ready = isReady(earlier, held, facts);
+        boolean release = held.causes().contains(RolloutState.RELEASE);
+        Grant grant = facts.request() == Request.SKIP ? Grant.NONE : facts.grant();
+        if (facts.request() == Request.NOW || grant == Grant.CONFIRMED) {
+            return startTurns(state, held, ready, facts.now());
         }
-        if (decision == Decision.UNPACED) {
-            return state.withPhase(Phase.UNPACED);
+        if (held.edit() && !release) {
+            return startTurns(state, held, false, facts.now()); // a failure may be the edit's
         }
-        if (facts.health() == Health.READY) {
-            return settle(state, facts);
-        }
-        if (facts.edited() || state.phase() == Phase.UNPACED) {
-            // The generation is the record of an edit.
-            return state.phase() == Phase.SETTLED ? state : state.withPhase(Phase.UNPACED);
-        }
-        if (facts.returned().revision().isPresent()) {
-            return settle(state, facts);
-        }
-        // A method has not returned, so a pending update may still be needed.
-        RolloutState unchanged = state.withDigests(facts.returned().digests());
-        return state.phase().isWaiting() ? pending(unchanged, facts) : unchanged;
+        Wait wait = new Wait(held, earlier == null ? facts.now() : earlier.since(), ready, grant == Grant.OFFERED);
+        return new RolloutState(
+                state.applied(), state.previous(), release ? "" : state.provenRelease(), state.turns(), wait);
     }
 
-    /** Returns when the state changes without any event. */
-    Optional<Instant> dueAt(RolloutState state) {
-        if (!state.phase().isUpdating()) {
-            return Optional.empty();
-        }
-        if (!state.wasReady()) {
-            return Optional.of(state.since().plus(pacing.minReadyTime()));
-        }
-        if (state.readySince() instanceof Instant readySince) {
+    /** Returns when a turn changes without any event. */
+    Optional<Instant> dueAt(Turn turn) {
+        if (turn.readySince() instanceof Instant readySince) {
             return Optional.of(readySince.plus(pacing.minReadyTime()));
         }
-        return state.phase() == Phase.FAILED
+        return turn.failed()
                 ? Optional.empty()
-                : Optional.of(state.since().plus(pacing.progressDeadline()));
+                : Optional.of(turn.since().plus(turn.wasReady() ? pacing.progressDeadline() : pacing.minReadyTime()));
     }
 
-    private static RolloutState await(RolloutState state, Facts facts) {
-        RolloutState pending = pending(state, facts);
-        return switch (facts.request() == Request.SKIP ? Turn.NONE : facts.turn()) {
-            case NONE -> pending;
-            case OFFERED -> pending.withPhase(Phase.STARTING);
-            case CONFIRMED -> pending.withPhase(Phase.UPDATING).withTimes(facts.now(), null);
-        };
-    }
-
-    private static RolloutState pending(RolloutState state, Facts facts) {
-        return state.withPhase(Phase.PENDING)
-                .withTimes(state.phase().isWaiting() ? state.since() : facts.now(), null)
-                .withWasReady(facts.readyBefore().orElse(state.wasReady()));
-    }
-
-    private RolloutState watch(RolloutState state, Facts facts) {
-        if (!state.wasReady()) {
-            return isDue(state, facts) ? state.withPhase(Phase.UNPACED) : state;
+    /** A resource that only the wait has impaired counts as it was before. */
+    private static boolean isReady(@Nullable Wait earlier, Held held, Facts facts) {
+        if (facts.health() == Health.UNKNOWN || held.need().impairs()) {
+            return earlier == null ? facts.wasReady() : earlier.ready();
         }
-        Instant progress =
-                facts.lastDisruption().filter(state.since()::isBefore).orElse(state.since());
-        return switch (facts.health()) {
-            case UNKNOWN -> state;
-            case READY -> {
-                RolloutState ready =
-                        state.withTimes(progress, Objects.requireNonNullElse(state.readySince(), facts.now()));
-                yield isDue(ready, facts) ? settle(state, facts) : ready;
+        return facts.health() == Health.READY;
+    }
+
+    private static RolloutState startTurns(RolloutState state, Held held, boolean ready, Instant now) {
+        Map<String, Turn> turns = new TreeMap<>(state.turns());
+        held.causes().forEach(cause -> turns.put(cause, new Turn(now, ready, null, false)));
+        Applied applied = state.applied();
+        String release = held.causes().contains(RolloutState.RELEASE)
+                ? applied.inputs().release()
+                : state.previous().release();
+        return new RolloutState(
+                new Applied(held.inputs(), applied.objects(), applied.replicas(), ""),
+                new Version(release, applied.revision()),
+                state.provenRelease(),
+                turns,
+                null);
+    }
+
+    private RolloutState watchTurns(RolloutState state, Facts facts) {
+        Applied applied = facts.returned().applied();
+        String provenRelease = state.provenRelease();
+        Map<String, Turn> turns = new TreeMap<>();
+        for (Map.Entry<String, Turn> each : state.turns().entrySet()) {
+            boolean release = each.getKey().equals(RolloutState.RELEASE);
+            Turn turn = observe(each.getValue(), facts);
+            boolean due = facts.health() != Health.UNKNOWN
+                    && dueAt(turn).filter(time -> !facts.now().isBefore(time)).isPresent();
+            // A resource that was not ready keeps its turn until the release is proven, so that no second one gets it.
+            boolean expired = due && !turn.wasReady() && (!release || facts.releaseProven());
+            if (due && turn.readySince() != null) {
+                provenRelease = release ? applied.inputs().release() : provenRelease;
+            } else if (!expired && facts.request() != Request.SKIP) {
+                boolean failed = turn.failed() || (turn.wasReady() && (due || facts.health() == Health.STALLED));
+                turns.put(each.getKey(), new Turn(turn.since(), turn.wasReady(), turn.readySince(), failed));
             }
-            case STALLED -> state.withPhase(Phase.FAILED).withTimes(progress, null);
-            case NOT_READY -> {
-                RolloutState unready = state.withTimes(progress, null);
-                yield isDue(unready, facts) ? unready.withPhase(Phase.FAILED) : unready;
-            }
-        };
-    }
-
-    private boolean isDue(RolloutState state, Facts facts) {
-        return dueAt(state).filter(time -> !facts.now().isBefore(time)).isPresent();
-    }
-
-    private static RolloutState settle(RolloutState state, Facts facts) {
-        String revision = facts.returned().revision().orElse("");
-        return RolloutState.settled(
-                facts.generation(), facts.returned().digests(), revision, previousRevision(state, revision, facts));
-    }
-
-    /** After a rollback there is none, so that the same release is paced again. */
-    private static String previousRevision(RolloutState state, String revision, Facts facts) {
-        if (facts.generation() != state.generation() || revision.equals(state.previousRevision())) {
-            return "";
         }
-        return state.phase() == Phase.SETTLED || revision.equals(state.revision())
-                ? state.previousRevision()
-                : state.revision();
+        // After a rollback there is no previous version, so that the same release is paced again.
+        Version previous = state.previous();
+        previous = new Version(
+                previous.release().equals(applied.inputs().release()) ? "" : previous.release(),
+                previous.revision().equals(applied.revision()) && turns.isEmpty() ? "" : previous.revision());
+        return new RolloutState(applied, previous, provenRelease, turns, state.waiting());
+    }
+
+    private static Turn observe(Turn turn, Facts facts) {
+        if (facts.health() == Health.UNKNOWN) {
+            return turn;
+        }
+        return new Turn(
+                facts.lastDisruption().filter(turn.since()::isBefore).orElse(turn.since()),
+                turn.wasReady(),
+                facts.health() == Health.READY ? Objects.requireNonNullElse(turn.readySince(), facts.now()) : null,
+                turn.failed());
     }
 }

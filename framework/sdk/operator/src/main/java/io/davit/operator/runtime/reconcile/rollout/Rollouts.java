@@ -4,21 +4,26 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Events;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.apply.ConditionalPatch;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
 import io.davit.operator.runtime.reconcile.disruption.DisruptionSlots;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
+import io.davit.operator.runtime.reconcile.step.MethodWalk;
 import io.davit.operator.runtime.reconcile.step.StepScope;
-import io.davit.operator.runtime.sharding.LocalShards;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** What the reconciliations of one operator share for its paced rollouts. It is thread-safe. */
 public final class Rollouts {
@@ -26,8 +31,18 @@ public final class Rollouts {
     private final OperatorPlan plan;
     private final Pacing pacing;
     private final Parts parts;
-    private final OwnInputs.Reader inputs;
-    private final Map<Key, LastPass> lastPasses = new ConcurrentHashMap<>();
+    private final List<Step> referencesOfObjects;
+    private final Map<Key, Memo> memos = new ConcurrentHashMap<>();
+
+    /** What this process has found out about its own code and one resource. Only its reconciliations use it. */
+    static final class Memo {
+
+        /** The methods whose results have been applied. */
+        final Set<String> admittedMethods = new HashSet<>();
+
+        /** Changes that are known to restart pods, so that they need no further dry run. */
+        RolloutState.@Nullable Held disruptive;
+    }
 
     /** The parts of the operator that a rollout uses. */
     public record Parts(
@@ -35,7 +50,7 @@ public final class Rollouts {
             InformerCache<HasMetadata> resources,
             DependentCaches dependents,
             RelatedObjects related,
-            LocalShards shards,
+
             StatusWriter<HasMetadata> statusWriter,
             Events events,
             DisruptionSlots slots,
@@ -46,40 +61,58 @@ public final class Rollouts {
         this.plan = plan;
         this.pacing = pacing;
         this.parts = parts;
-        this.inputs = new OwnInputs.Reader(plan, parts.api(), parts.related(), parts.shards());
+        this.referencesOfObjects = plan.steps(Role.DESIRED)
+                .flatMap(step -> MethodWalk.ofInputs(plan, step, each -> each.role() != Role.OBSERVED).steps().stream())
+                .filter(step -> step.role() == Role.RELATED)
+                .distinct()
+                .toList();
     }
 
     public RolloutPass begin(CurrentResource resource, StepScope scope) {
-        if (!pacing.appliesTo(plan)) {
-            return RolloutPass.NONE;
-        }
-        LastPass last = lastPasses.get(Key.of(resource.get()));
-        return new PacedPass(
-                this,
-                resource,
-                scope,
-                last != null && last.uid().equals(resource.get().getMetadata().getUid()) ? last : null);
+        return pacing.appliesTo(plan) ? new PacedPass(this, resource, scope) : RolloutPass.NONE;
     }
 
     public void forget(Key resource) {
-        lastPasses.remove(resource);
+        memos.remove(resource);
     }
 
-    void remember(Key resource, LastPass pass) {
-        lastPasses.put(resource, pass);
+    Memo memoOf(HasMetadata resource) {
+        return memos.computeIfAbsent(Key.of(resource), any -> new Memo());
+    }
+
+    /** Without a record, the objects that this process has not applied come from an unknown release. */
+    RolloutState read(HasMetadata resource) {
+        long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
+        return annotation()
+                .read(resource)
+                .filter(state ->
+                        state.applied().inputs().generation() == generation || !wasEditedWithoutPacing(resource, state))
+                .orElseGet(() -> {
+                    boolean isNew = plan.steps(Role.DESIRED)
+                            .filter(Step::canDisrupt)
+                            .allMatch(step -> memoOf(resource).admittedMethods.contains(step.name())
+                                    || parts.dependents()
+                                            .listDependents(resource, step)
+                                            .isEmpty());
+                    return RolloutState.unrecorded(
+                            isNew ? release() : "",
+                            !isNew && parts.statusWriter().isCurrentGenerationObserved(resource) ? generation : 0);
+                });
+    }
+
+    private boolean wasEditedWithoutPacing(HasMetadata resource, RolloutState state) {
+        return state.phase() == RolloutState.Phase.SETTLED
+                && plan.writesStandardConditions()
+                && parts.statusWriter().isReady(resource);
     }
 
     void store(CurrentResource resource, RolloutState state, boolean removesRequest) {
         HasMetadata stored = resource.get();
-        ObjectNode patch = annotation().toPatch(stored, state, removesRequest);
-        try {
-            resource.wrote(parts.resources()
-                    .write(
-                            Key.of(stored),
-                            () -> parts.api().merge(Kind.of(stored), stored.getMetadata(), patch, plan.name())));
-        } catch (KubernetesClientException e) {
-            throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(stored)) : e;
-        }
+        resource.wrote(patch(stored, annotation().toPatch(stored, state, removesRequest), parts.resources()));
+    }
+
+    HasMetadata patch(HasMetadata live, ObjectNode patch, InformerCache<HasMetadata> cache) {
+        return ConditionalPatch.merge(parts.api(), plan.name(), live, patch, cache);
     }
 
     OperatorPlan plan() {
@@ -94,8 +127,13 @@ public final class Rollouts {
         return parts;
     }
 
-    OwnInputs.Reader inputs() {
-        return inputs;
+    String release() {
+        return parts.coordinator().release();
+    }
+
+    /** Returns the {@code @Related} methods on which objects depend, other than through an observation. */
+    List<Step> referencesOfObjects() {
+        return referencesOfObjects;
     }
 
     RolloutAnnotation annotation() {

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
+import static io.davit.operator.runtime.reconcile.rollout.RolloutState.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.cache.Key;
@@ -23,7 +24,7 @@ class RolloutOrderTest {
     void laterStageWaitsForTheEarlierOneAlthoughASlotIsFree() {
         Participant production = waiting("a", Stage.LAST, 120);
 
-        assertThat(next(production, new Participant(key("b"), Stage.FIRST, Phase.UPDATING, true, NOW)))
+        assertThat(next(production, new Participant(key("b"), RELEASE, Stage.FIRST, Phase.UPDATING, true, NOW)))
                 .isEmpty();
         assertThat(next(production, waiting("b", Stage.FIRST, 120))).containsExactly("b");
     }
@@ -37,8 +38,50 @@ class RolloutOrderTest {
     }
 
     @Test
+    void editGoesFirstButOnlyRepairExceedsTheBudget() {
+        Participant updating = of("x", RELEASE, Phase.UPDATING, true);
+        Participant edited = waiting("b", Stage.FRONT, 0);
+
+        assertThat(next(updating, waiting("a", Stage.FIRST, 600), edited)).containsExactly("b");
+        assertThat(next(updating, of("y", RELEASE, Phase.STARTING, true), edited, waiting("c", Stage.URGENT, 0)))
+                .containsExactly("c");
+    }
+
+    @Test
+    void haltStopsEditsAndRepairsToo() {
+        assertThat(next(
+                        of("x", RELEASE, Phase.FAILED, true),
+                        waiting("a", Stage.FRONT, 120),
+                        waiting("b", Stage.URGENT, 120)))
+                .isEmpty();
+    }
+
+    @Test
+    void haltStopsOnlyTheResourcesThatHaveItsCause() {
+        assertThat(next(
+                        of("x", "Secret/shop/bad", Phase.FAILED, true),
+                        of("a", "Secret/shop/bad", Phase.PENDING, true),
+                        waiting("a", Stage.FIRST, 120),
+                        waiting("b", Stage.LAST, 120),
+                        of("c", "Secret/shop/good", Phase.PENDING, true)))
+                .containsExactly("b", "c");
+    }
+
+    @Test
+    void unprovenReleaseReachesOneUnreadyResource() {
+        Participant second = of("b", RELEASE, Phase.PENDING, false);
+        Participant updated = of("a", RELEASE, Phase.UPDATING, false);
+
+        assertThat(next(of("a", RELEASE, Phase.PENDING, false), second)).containsExactly("a");
+        assertThat(next(updated, second)).isEmpty();
+        assertThat(new RolloutOrder(List.of(updated, second), true, PACING, NOW).next())
+                .containsExactly(key("b"));
+    }
+
+    @Test
     void resourceThatWasNotReadyHoldsUpNoOther() {
-        Participant broken = new Participant(key("a"), Stage.FIRST, Phase.UPDATING, false, NOW.minusSeconds(3600));
+        Participant broken =
+                new Participant(key("a"), RELEASE, Stage.FIRST, Phase.UPDATING, false, NOW.minusSeconds(3600));
 
         assertThat(next(broken, waiting("b", Stage.LAST, 120))).containsExactly("b");
     }
@@ -46,9 +89,11 @@ class RolloutOrderTest {
     @ParameterizedTest
     @ValueSource(ints = {-3600, 3600})
     void slotWhoseTimeIsFarFromNowHaltsTheRollout(int seconds) {
-        Participant silent = new Participant(key("a"), Stage.DEFAULT, Phase.UPDATING, true, NOW.plusSeconds(seconds));
+        Participant silent =
+                new Participant(key("a"), RELEASE, Stage.DEFAULT, Phase.UPDATING, true, NOW.plusSeconds(seconds));
 
-        assertThat(new RolloutOrder(List.of(silent), PACING, NOW).findFailure()).contains(key("a"));
+        assertThat(new RolloutOrder(List.of(silent), false, PACING, NOW).findFailures())
+                .containsEntry(RELEASE, key("a"));
         assertThat(next(silent, waiting("b", Stage.DEFAULT, 120))).isEmpty();
     }
 
@@ -75,16 +120,16 @@ class RolloutOrderTest {
     }
 
     private static List<String> next(Participant... participants) {
-        RolloutOrder order = new RolloutOrder(List.of(participants), PACING, NOW);
-        return order
-                .next(PACING.maxConcurrentDisruptions() - order.slotHolders().size())
-                .stream()
-                .map(Key::name)
-                .toList();
+        return new RolloutOrder(List.of(participants), false, PACING, NOW)
+                .next().stream().map(Key::name).sorted().toList();
+    }
+
+    private static Participant of(String name, String cause, Phase phase, boolean ready) {
+        return new Participant(key(name), cause, Stage.DEFAULT, phase, ready, NOW.minusSeconds(120));
     }
 
     private static Participant waiting(String name, Stage stage, int seconds) {
-        return new Participant(key(name), stage, Phase.PENDING, true, NOW.minusSeconds(seconds));
+        return new Participant(key(name), RELEASE, stage, Phase.PENDING, true, NOW.minusSeconds(seconds));
     }
 
     private static Key key(String name) {
