@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.davit.e2e.Checkout;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,8 +28,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Upgrades the operator of {@code davit new} with Helm while it keeps being killed. Its pod template comes from two
- * properties, so that one image serves as several releases.
+ * Upgrades the operator of {@code davit new} with Helm while it keeps being killed. Each release is another build,
+ * with another pod template.
  */
 @Tag("e2e")
 class PacedRolloutIT {
@@ -37,6 +38,9 @@ class PacedRolloutIT {
     private static final int LIMIT = 3;
     private static final String GOOD_IMAGE = "nginx:1.29";
     private static final String BAD_IMAGE = "registry.invalid/nginx:2";
+    private static final String SOURCES = "src/main/java/com/example/webpages/";
+    private static final String OPERATOR = SOURCES + "WebPages.java";
+    private static final String SECRET = "io.fabric8.kubernetes.api.model.Secret";
     private static final String OPERATOR_PODS = "--namespace operators --selector app.kubernetes.io/instance=web-pages";
 
     private final Random random = new Random(Long.getLong("davit.rollout.seed", 1));
@@ -49,32 +53,27 @@ class PacedRolloutIT {
     void install(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path cluster, @TempDir Path temp) throws Exception {
         node = new Node(cluster);
         project = WebPagesProject.create(temp);
-        Path source = project.directory().resolve("src/main/java/com/example/webpages/WebPages.java");
-        Files.writeString(
-                source,
-                Files.readString(source)
-                        .replace("class WebPages {", """
-                        class WebPages {
-                            @org.springframework.beans.factory.annotation.Value("${site.image}") String image;
-                            @org.springframework.beans.factory.annotation.Value("${site.release}") String release;
-                        """)
-                        .replace(
-                                "\"" + GOOD_IMAGE + "\")",
-                                "image).addNewEnv().withName(\"RELEASE\").withValue(release).endEnv()")
-                        .replace(
-                                ".withNewSpec()\n                        .addNewContainer()",
-                                ".withNewSpec().withTerminationGracePeriodSeconds(1L).addNewContainer()"));
-        Files.writeString(
-                project.directory().resolve("src/main/resources/application.properties"),
-                "\nsite.image=none\nsite.release=none\n",
-                StandardOpenOption.APPEND);
+        project.terminal().run("rm -r src/test");
+        edit(SOURCES + "WebPage.java", "String html", "String html, int replicas");
+        edit(
+                OPERATOR,
+                "class WebPages \\{",
+                "$0 @io.davit.operator.Related io.davit.operator.Ref<%s> tls(WebPage page) { return io.davit.operator.Ref.to(name(page)); }"
+                        .formatted(SECRET));
+        edit(OPERATOR, ", ConfigMap html", "$0, @io.davit.operator.RestartOnChange " + SECRET + " tls");
+        edit(
+                OPERATOR,
+                "(new DeploymentBuilder\\(\\))(.withNewSpec\\(\\))",
+                "$1.withNewMetadata().withLabels(page.getMetadata().getLabels()).endMetadata()$2.withReplicas(page.getSpec().replicas())");
+        edit(OPERATOR, "\\.addNewContainer", ".withTerminationGracePeriodSeconds(1L)$0");
         node.start(System.getProperty("kubernetes.newest"));
-        project.buildFor(node);
+
         upgrade("1", GOOD_IMAGE);
         node.run("kubectl create namespace shop");
+        issueCertificates(PAGES, "first");
         node.apply(IntStream.rangeClosed(1, PAGES)
                 .mapToObj(
-                        "{apiVersion: example.com/v1, kind: WebPage, metadata: {name: page-%02d, namespace: shop}, spec: {html: Ahoy}}"
+                        "{apiVersion: example.com/v1, kind: WebPage, metadata: {name: page-%02d, namespace: shop}, spec: {html: Ahoy, replicas: 1}}"
                                 ::formatted)
                 .collect(Collectors.joining("\n---\n")));
         node.run("kubectl wait webpages --all --namespace shop --for condition=Ready --timeout 10m");
@@ -88,11 +87,11 @@ class PacedRolloutIT {
     @Test
     void badReleaseBreaksFewResourcesAndGoodOneReachesAll() throws Exception {
         node.run("kubectl label webpage page-20 page-19 page-18 --namespace shop davit.io/rollout-order=first");
-        Map<String, String> pods = podsByPage();
 
         upgrade("2", BAD_IMAGE);
         killOperatorUntil(
                 () -> assertThat(reasons("UpdatePending")).hasSize(PAGES).containsOnly("RolloutHalted"));
+        keepTheFleetBusy();
         int killsAtHalt = kills;
         killOperatorUntil(() -> assertThat(kills).isGreaterThan(killsAtHalt + 1));
         assertThat(changedDeployments()).containsExactly("page-18", "page-19", "page-20");
@@ -100,10 +99,13 @@ class PacedRolloutIT {
         assertThat(node.run(Checkout.DAVIT_COMMAND + " explain webpage/page-01 --namespace shop"))
                 .contains("0 of 20 resources are up to date", "17 waiting", "davit.io/rollout=skip");
 
+        Map<String, String> pods = podsByPage();
         node.run("helm rollback web-pages --namespace operators");
         killOperatorUntil(this::assertSettled);
-        assertThat(changedDeployments()).containsExactly("page-18", "page-19", "page-20");
-        assertThat(podsByPage()).isEqualTo(pods);
+        assertThat(changedDeployments())
+                .as("the renewed and the rolled back")
+                .containsExactly("page-01", "page-02", "page-18", "page-19", "page-20");
+        assertThat(podsByPage()).containsAllEntriesOf(new TreeMap<>(pods).subMap("page-03", "page-18"));
 
         upgrade("3", GOOD_IMAGE);
         killOperatorUntil(() -> {
@@ -120,17 +122,60 @@ class PacedRolloutIT {
         System.out.println("The operator was killed " + kills + " times.");
     }
 
+    /** Does what machines do all day: relabels, renews certificates, scales, and drains the pods of a node. */
+    private void keepTheFleetBusy() throws Exception {
+        node.run("kubectl label webpages --all --namespace shop helm.sh/chart=pages-1.0.1");
+        issueCertificates(2, "renewed");
+
+        killOperatorUntil(() -> assertThat(items("webpages").limit(PAGES - LIMIT))
+                .allMatch(page -> page.path("status").toString().contains("waits with it")));
+        node.run("kubectl patch webpage page-03 --namespace shop --type merge --patch 'spec: {replicas: 2}'");
+        String drained = podsByPage().get("page-04");
+        node.run("kubectl label pod --namespace shop " + drained + " drained=true");
+        node.run(
+                "kubectl drain $(kubectl get nodes -o name) --pod-selector drained=true && kubectl uncordon $(kubectl get nodes -o name)");
+        killOperatorUntil(() -> {
+            assertThat(node.get("deployment page-03 --namespace shop")
+                            .at("/status/readyReplicas")
+                            .asInt(0))
+                    .isEqualTo(2);
+            assertThat(podsByPage().get("page-04")).isNotNull().isNotEqualTo(drained);
+        });
+    }
+
+    private void issueCertificates(int pages, String value) throws Exception {
+        node.apply(IntStream.rangeClosed(1, pages)
+                .mapToObj(page ->
+                        "{apiVersion: v1, kind: Secret, metadata: {name: page-%02d, namespace: shop}, stringData: {tls.crt: %s-certificate}}"
+                                .formatted(page, value))
+                .collect(Collectors.joining("\n---\n")));
+    }
+
+    private void edit(String file, String regex, String replacement) throws IOException {
+        Path path = project.directory().resolve(file);
+        String text = Files.readString(path);
+        assertThat(text).containsPattern(regex);
+        Files.writeString(path, text.replaceFirst(regex, replacement));
+    }
+
     /** Pacing is left at the project's default. */
     private void upgrade(String release, String image) throws Exception {
+        edit(
+                OPERATOR,
+                "withImage.*",
+                "withImage(\"%s\").addNewEnv().withName(\"RELEASE\").withValue(\"%s\").endEnv()"
+                        .formatted(image, release));
+        edit("pom.xml", "(?m)^  <version>.*", "  <version>%s.0.0</version>".formatted(release));
+        project.terminal().run("rm -rf target");
+        project.buildFor(node);
         project.install(node, """
                 javaOptions: -XX:MaxRAMPercentage=50 -XX:TieredStopAtLevel=1
                 configuration:
-                  site: {release: "%s", image: "%s"}
                   davit.operator:
                     max-concurrent-disruptions: %d
                     rollout: {min-ready-time: 3s, progress-deadline: 60s}
                     leader-election: {lease-duration: 8s, renew-deadline: 6s, retry-period: 1s}
-                """.formatted(release, image, LIMIT));
+                """.formatted(LIMIT));
         nextKill = Instant.now().plusMillis(random.nextInt(8000));
     }
 
@@ -192,7 +237,10 @@ class PacedRolloutIT {
         return items("pods")
                 .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
                 .map(pod -> pod.at("/metadata/name").asString())
-                .collect(Collectors.toMap(name -> name.substring(0, "page-01".length()), name -> name));
+                .collect(Collectors.toMap(
+                        name -> name.substring(0, "page-01".length()),
+                        name -> name,
+                        (one, other) -> one + " " + other));
     }
 
     private Stream<JsonNode> items(String type) throws Exception {
