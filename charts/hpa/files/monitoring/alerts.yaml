@@ -40,13 +40,13 @@
     runbook_url: ${guide}/operator-monitoring.md#a-resource-cannot-be-deleted
 - alert: OperatorRolloutHalted
   expr: >-
-    max by (cluster, controller) (
-      davit_operator_rollout_halted and on (job, instance) ${replicas}
+    max by (cluster, controller, kind, resource_namespace, resource_name) (
+      davit_operator_rollout_halted_by and on (job, instance) ${replicas}
     ) == 1
   labels: {severity: warning}
   annotations:
     summary: The rollout of {{ $labels.controller }} has halted.
-    description: A resource did not become ready after its update, so the others are not updated.
+    description: ${resource} did not become ready after its update, so the others are not updated. Run ${explain}
     runbook_url: ${guide}/paced-rollouts.md#when-a-rollout-halts
 # The queue of a standby is always long, so this measures the wait of the items that are processed.
 - alert: OperatorQueueLagging
