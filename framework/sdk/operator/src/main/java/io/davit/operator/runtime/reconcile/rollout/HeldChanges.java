@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class HeldChanges {
     private final OperatorPlan plan;
     private final Held before;
     private final Supplier<Inputs> inputs;
+    private final Predicate<Step> provesRelease;
     private final Set<String> methods;
     private final Map<String, String> objects;
 
@@ -30,7 +32,9 @@ final class HeldChanges {
     private boolean touched;
     private Need need = Need.NONE;
 
-    HeldChanges(OperatorPlan plan, Held before, Supplier<Inputs> inputs) {
+    /** @param provesRelease selects the methods whose result can differ only because of another release */
+    HeldChanges(OperatorPlan plan, Held before, Supplier<Inputs> inputs, Predicate<Step> provesRelease) {
+        this.provesRelease = provesRelease;
         this.plan = plan;
         this.before = before;
         this.inputs = inputs;
@@ -45,7 +49,11 @@ final class HeldChanges {
      * @param likeHeldOnes whether it is a new workload beside held ones, which would have their new template
      */
     boolean admit(Step step, String name, @Nullable String digest, boolean likeHeldOnes) {
-        boolean compared = before.methods().contains(step.name());
+        boolean isNew = digest != null && !digest.equals(objects.get(name));
+        if (isNew && methods.contains(step.name()) && provesRelease.test(step)) {
+            methods.clear();
+        }
+        boolean compared = methods.contains(step.name());
         if (compared && !isHeld(name) && !likeHeldOnes) {
             // A failover cannot wait for the next reconciliation.
             boolean waits = plan.actsOnObservation(step)
@@ -56,7 +64,7 @@ final class HeldChanges {
             }
             return !waits;
         }
-        if (digest != null && !digest.equals(objects.get(name))) {
+        if (digest != null && isNew) {
             Need found = compared ? classify(step) : Need.NONE;
             touched = true;
             require(found);
@@ -83,7 +91,7 @@ final class HeldChanges {
 
     /** Returns whether the method has returned this digest for a held object before, with the same release. */
     boolean isHeldAs(Step step, String name, String digest) {
-        return before.methods().contains(step.name()) && digest.equals(objects.get(name));
+        return methods.contains(step.name()) && digest.equals(objects.get(name));
     }
 
     void onUnchanged(String name) {

@@ -48,7 +48,7 @@ final class RolloutGate {
     private final Set<String> admittedMethods = new TreeSet<>();
     private final List<Step> unreadReferences;
     private Inputs inputs;
-    private boolean releaseSeen;
+
     private @Nullable Forecast forecast;
     private @Nullable Hold hold;
 
@@ -70,15 +70,21 @@ final class RolloutGate {
     List<DesiredObject<?>> admit(Arguments arguments, List<DesiredObject<?>> result) {
         Step step = arguments.step();
         if (hold == null && forecast == null && !(state.waiting() == null && mayBeFailover(step))) {
-            boolean unexplained = isFirstCallWithRecordedInputs(arguments);
+            boolean unexplained = arguments.permit().allows(Permit.DELETE)
+                    && !state.applied().revision().isEmpty()
+                    && isFirstCallWith(recorded, step);
             if ((unexplained || changedCauses().findAny().isPresent()) && differs(step, result)) {
-                releaseSeen |= unexplained;
+                memo.releaseSeen |= unexplained;
                 decide();
+                memo.releaseSeen &= hold != null;
             }
         }
         if (hold != null) {
-            return hold.admit(arguments, result);
+            List<DesiredObject<?>> admitted = hold.admit(arguments, result);
+            memo.returnedMethods.add(step.name());
+            return admitted;
         }
+        memo.returnedMethods.add(step.name());
         result.forEach(written::add);
         admittedMethods.add(step.name());
         memo.admittedMethods.add(step.name());
@@ -103,12 +109,10 @@ final class RolloutGate {
     }
 
     /** Another result then proves a release, also one that the ID misses because the method reads its settings itself. */
-    private boolean isFirstCallWithRecordedInputs(Arguments arguments) {
-        Step step = arguments.step();
-        return !memo.admittedMethods.contains(step.name())
-                && arguments.permit().allows(Permit.DELETE)
-                && !state.applied().revision().isEmpty()
-                && !inputs().hasChangedSince(recorded, name -> true)
+    private boolean isFirstCallWith(Inputs earlier, Step step) {
+        return !memo.returnedMethods.contains(step.name())
+                && !inputs().isEditOf(recorded)
+                && !inputs().hasChangedSince(earlier, name -> true)
                 && written.recordIn(state.applied(), false).equals(state.applied())
                 && !plan.actsOnObservation(step)
                 && step.inputs().stream()
@@ -129,7 +133,7 @@ final class RolloutGate {
     private Stream<String> changedCauses() {
         String release = inputs.release();
         boolean pending = release.equals(recorded.release())
-                ? releaseSeen
+                ? memo.releaseSeen
                         || (waitsFor(RolloutState.RELEASE)
                                 && heldWithThisRelease().isPresent())
                 : !release.equals(state.previous().release());
@@ -180,7 +184,12 @@ final class RolloutGate {
                         false,
                         state.waiting() instanceof Wait wait ? wait.held().need() : Need.NONE));
         hold = new Hold(
-                rollouts, resource, state.applied(), unchanged, written, new HeldChanges(plan, before, this::inputs));
+                rollouts,
+                resource,
+                state.applied(),
+                unchanged,
+                written,
+                new HeldChanges(plan, before, this::inputs, step -> isFirstCallWith(before.inputs(), step)));
     }
 
     /** Returns the inputs with the references that have been resolved so far. */

@@ -37,6 +37,11 @@ public final class Rollouts {
     /** What this process has found out about its own code and one resource. Only its reconciliations use it. */
     static final class Memo {
 
+        final Set<String> returnedMethods = new HashSet<>();
+
+        /** Whether a result has proven a release that is not recorded yet. */
+        boolean releaseSeen;
+
         /** The methods whose results have been applied. */
         final Set<String> admittedMethods = new HashSet<>();
 
@@ -109,6 +114,7 @@ public final class Rollouts {
     void store(CurrentResource resource, RolloutState state, boolean removesRequest) {
         HasMetadata stored = resource.get();
         resource.wrote(patch(stored, annotation().toPatch(stored, state, removesRequest), parts.resources()));
+        memoOf(stored).releaseSeen = false;
     }
 
     HasMetadata patch(HasMetadata live, ObjectNode patch, InformerCache<HasMetadata> cache) {
