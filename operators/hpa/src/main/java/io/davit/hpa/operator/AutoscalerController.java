@@ -1,12 +1,23 @@
 package io.davit.hpa.operator;
 
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
+
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.trigger.TriggerReader;
 import io.davit.operator.ControllerFor;
 import io.davit.operator.RbacRule;
+import io.davit.operator.client.ApiResource;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.micrometer.core.instrument.Gauge;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Evaluates each Autoscaler at its polling interval and whenever it changes, and scales its target. */
 @ControllerFor(Autoscaler.class)
@@ -27,8 +38,12 @@ public final class AutoscalerController implements Controller {
 
     private final TriggerReader triggerReader;
     private final HpaSettings settings;
+    private final List<String> namespaces;
+    private final Set<Cluster> forbiddenClusters = ConcurrentHashMap.newKeySet();
 
-    public AutoscalerController(TriggerReader triggerReader, HpaSettings settings) {
+    /** @param namespaces the watched namespaces; none means all */
+    public AutoscalerController(TriggerReader triggerReader, HpaSettings settings, List<String> namespaces) {
+        this.namespaces = namespaces;
         this.triggerReader = triggerReader;
         this.settings = settings;
     }
@@ -42,6 +57,46 @@ public final class AutoscalerController implements Controller {
     public Reconciler start(Cluster cluster) {
         AutoscalerReconciler reconciler = new AutoscalerReconciler(cluster, triggerReader, settings);
         cluster.onStop(reconciler);
+        Gauge forbidden = Gauge.builder("davit.autoscaler.forbidden", () -> forbiddenClusters.contains(cluster) ? 1 : 0)
+                .description("Whether the operator waits for the permission to list Autoscalers")
+                .tags(cluster.meterTags())
+                .register(cluster.meters());
+        cluster.onStop(() -> {
+            cluster.meters().remove(forbidden);
+            forbiddenClusters.remove(cluster);
+        });
         return reconciler;
+    }
+
+    /** An installation without the CRD or its permissions keeps its HPA controller. */
+    @Override
+    public Optional<String> unavailableReason(Cluster cluster) {
+        ApiResource autoscalers = ApiResource.of(Autoscaler.class);
+        List<String> paths = namespaces.isEmpty()
+                ? List.of(autoscalers.path(null))
+                : namespaces.stream().map(autoscalers::path).toList();
+        for (String path : paths) {
+            int code = statusOfList(cluster, path);
+            if (code != HTTP_FORBIDDEN) {
+                forbiddenClusters.remove(cluster);
+                return code == HTTP_NOT_FOUND
+                        ? Optional.of("the CRD of Autoscalers is not installed")
+                        : Optional.empty();
+            }
+        }
+        forbiddenClusters.add(cluster);
+        return Optional.of("the operator has no permission to list Autoscalers");
+    }
+
+    private static int statusOfList(Cluster cluster, String path) {
+        try {
+            cluster.api().readBytes(path + "?limit=1");
+            return HTTP_OK;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HTTP_FORBIDDEN && e.getCode() != HTTP_NOT_FOUND) {
+                throw e; // the runtime asks again
+            }
+            return e.getCode();
+        }
     }
 }

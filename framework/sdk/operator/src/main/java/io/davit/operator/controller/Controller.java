@@ -22,6 +22,14 @@ public interface Controller {
      */
     Reconciler start(Cluster cluster);
 
+    /**
+     * Returns why this controller cannot run in a cluster yet, such as an optional CRD that is not installed. The
+     * application then starts without it, asks again every ten seconds, and starts its watches once the result is empty.
+     */
+    default Optional<String> unavailableReason(Cluster cluster) {
+        return Optional.empty();
+    }
+
     /** Reconciles keys on the leader, after the caches have synced. */
     @FunctionalInterface
     interface Reconciler {

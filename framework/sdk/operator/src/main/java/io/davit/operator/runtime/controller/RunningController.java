@@ -43,6 +43,9 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningController.class);
 
+    private static final Duration AVAILABILITY_POLL_INTERVAL = Duration.ofSeconds(10);
+
+    private final Controller controller;
     private final String name;
     private final KubernetesClient client;
     private final KubernetesClient sharedClient;
@@ -58,6 +61,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     private @Nullable ConditionPoller conditions;
     private volatile boolean registrationClosed;
     private volatile boolean started;
+    private volatile boolean closed;
 
     /**
      * Lets the controller register its watches, without starting them.
@@ -70,6 +74,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
             KubernetesClient client,
             KubernetesClient sharedClient,
             SharedRuntime sharedRuntime) {
+        this.controller = controller;
         this.name = controller.name();
         this.client = client;
         this.sharedClient = sharedClient;
@@ -85,8 +90,36 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
         return name;
     }
 
-    /** Starts the watches and enqueues the keys of all existing objects. */
+    /** Starts the controller now, or in the background once it is {@linkplain Controller#unavailableReason available}. */
     public void start(Duration timeout) {
+        Optional<String> reason = controller.unavailableReason(this);
+        if (reason.isEmpty()) {
+            startWatches(timeout);
+            return;
+        }
+        LOG.warn("{} waits, because {}", name, reason.get());
+        Thread poller = Thread.ofVirtual().name("start of " + name).start(() -> startWhenAvailable(timeout));
+        onStop(poller::interrupt);
+    }
+
+    private void startWhenAvailable(Duration timeout) {
+        while (!started && !closed) {
+            try {
+                Thread.sleep(AVAILABILITY_POLL_INTERVAL);
+                if (controller.unavailableReason(this).isEmpty() && !closed) {
+                    startWatches(timeout);
+                    LOG.info("{} has started", name);
+                }
+            } catch (InterruptedException e) {
+                return;
+            } catch (RuntimeException e) {
+                LOG.warn("{} has not started: {}", name, e.getMessage());
+            }
+        }
+    }
+
+    /** Starts the watches and enqueues the keys of all existing objects. */
+    private void startWatches(Duration timeout) {
         sharedRuntime.informerFactory().start(watchedCaches, timeout);
         synchronized (startupActions) {
             started = true;
@@ -105,7 +138,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
     }
 
     public boolean isHealthy() {
-        return watchedCaches.stream().allMatch(InformerCache::isHealthy);
+        return !started || watchedCaches.stream().allMatch(InformerCache::isHealthy);
     }
 
     /** Returns the descriptions of the {@linkplain #addStartupCheck startup checks} that do not pass. */
@@ -255,6 +288,7 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     @Override
     public void close() {
+        closed = true;
         loop.close();
         for (AutoCloseable resource : closeOnStop) {
             try {
