@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionPool<C extends ConnectionPool.Connection> implements AutoCloseable {
 
     static final int MAX_CONCURRENT_OPENS = 4;
-
-    /** With the sweep interval, less than the four minutes after which some load balancers drop a connection silently. */
-    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(3);
 
     private static final int SWEEP_INTERVAL_SECONDS = 30;
 
@@ -42,6 +41,11 @@ public final class ConnectionPool<C extends ConnectionPool.Connection> implement
         Endpoint endpoint();
 
         C open(InetAddress address, Duration timeout) throws IOException;
+
+        /** Returns for how long a connection is reused, however busy it is. */
+        default Duration maxAge() {
+            return Endpoint.MAX_CONNECTION_AGE;
+        }
     }
 
     /** Read-only requests, which are repeated if a reused connection turns out to be broken. */
@@ -49,10 +53,10 @@ public final class ConnectionPool<C extends ConnectionPool.Connection> implement
         R apply(C connection) throws IOException;
     }
 
-    private record Idle<C>(C connection, long sinceNanos) {}
+    private record Pooled<C>(C connection, long expiryNanos) {}
 
     private final class RouteState {
-        final Deque<Idle<C>> idle = new ArrayDeque<>();
+        final Deque<Pooled<C>> idle = new ArrayDeque<>();
         final Condition changed = lock.newCondition();
         int opening;
         int waiting;
@@ -62,12 +66,18 @@ public final class ConnectionPool<C extends ConnectionPool.Connection> implement
 
     private final EndpointAllowlist allowlist;
     private final Duration timeout;
+    private final LongSupplier nanoTime;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Route<C>, RouteState> states = new HashMap<>();
     private boolean isClosed;
 
     /** @param timeout the time after which a server counts as unavailable */
     public ConnectionPool(EndpointAllowlist allowlist, Duration timeout) {
+        this(allowlist, timeout, System::nanoTime);
+    }
+
+    ConnectionPool(EndpointAllowlist allowlist, Duration timeout, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.allowlist = allowlist;
         this.timeout = timeout;
     }
@@ -76,7 +86,7 @@ public final class ConnectionPool<C extends ConnectionPool.Connection> implement
     public <R> R exchange(String namespace, Route<C> route, Exchange<C, R> exchange)
             throws IOException, MissingException {
         allowlist.requireAllowed(route.endpoint(), namespace);
-        C reused = awaitIdleOrTurnToOpen(route, /* mayReuse= */ true);
+        Pooled<C> reused = awaitIdleOrTurnToOpen(route, /* mayReuse= */ true);
         if (reused != null) {
             try {
                 return use(route, reused, exchange);
@@ -89,11 +99,12 @@ public final class ConnectionPool<C extends ConnectionPool.Connection> implement
     }
 
     /** Returns null if the caller must open a connection. Waiters share a failure, so that timeouts do not add up. */
-    private @Nullable C awaitIdleOrTurnToOpen(Route<C> route, boolean mayReuse) throws IOException {
+    private @Nullable Pooled<C> awaitIdleOrTurnToOpen(Route<C> route, boolean mayReuse) throws IOException {
         lock.lock();
         RouteState state = stateOf(route);
         state.waiting++;
         try {
+            closeExpired(state);
             int failures = state.failures;
             while (!mayReuse || state.idle.isEmpty()) {
                 if (state.failures != failures) {
@@ -106,7 +117,7 @@ public final class ConnectionPool<C extends ConnectionPool.Connection> implement
                 }
                 state.changed.await();
             }
-            return state.idle.removeLast().connection();
+            return state.idle.removeLast();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -116,9 +127,10 @@ public final class ConnectionPool<C extends ConnectionPool.Connection> implement
         }
     }
 
-    private C open(Route<C> route) throws IOException {
+    private Pooled<C> open(Route<C> route) throws IOException {
         try {
-            return openAnyAddress(route);
+            return new Pooled<>(
+                    openAnyAddress(route), nanoTime.getAsLong() + route.maxAge().toNanos());
         } catch (IOException e) {
             update(route, state -> {
                 state.failures++;
@@ -142,16 +154,16 @@ public final class ConnectionPool<C extends ConnectionPool.Connection> implement
         throw Objects.requireNonNull(failure);
     }
 
-    private <R> R use(Route<C> route, C connection, Exchange<C, R> exchange) throws IOException {
+    private <R> R use(Route<C> route, Pooled<C> pooled, Exchange<C, R> exchange) throws IOException {
         R result;
         try {
-            result = exchange.apply(connection);
+            result = exchange.apply(pooled.connection());
         } catch (IOException | RuntimeException | Error e) {
-            connection.close();
+            pooled.connection().close();
             throw e;
         }
         update(route, state -> {
-            state.idle.addLast(new Idle<>(connection, System.nanoTime()));
+            state.idle.addLast(pooled);
             closeExpired(state);
         });
         return result;
@@ -190,9 +202,13 @@ public final class ConnectionPool<C extends ConnectionPool.Connection> implement
     }
 
     private void closeExpired(RouteState state) {
-        while (!state.idle.isEmpty()
-                && (isClosed || System.nanoTime() - state.idle.getFirst().sinceNanos() > IDLE_TIMEOUT.toNanos())) {
-            state.idle.removeFirst().connection().close();
+        long now = nanoTime.getAsLong();
+        for (Iterator<Pooled<C>> idle = state.idle.iterator(); idle.hasNext(); ) {
+            Pooled<C> pooled = idle.next();
+            if (isClosed || now - pooled.expiryNanos() >= 0) {
+                idle.remove();
+                pooled.connection().close();
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param url the URL, whose user information is sent as basic authentication
  */
 public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
+
+    /** An open connection stays with its server when a Service or a DNS name is pointed at another one. */
+    public static final Duration MAX_CONNECTION_AGE = Duration.ofMinutes(1);
 
     private static final Set<String> RESERVED_HEADERS = Set.of(
             "host", "connection", "content-length", "content-type", "expect", "te", "transfer-encoding", "upgrade");

@@ -23,6 +23,12 @@ public final class BrokerPool implements AutoCloseable {
         public BrokerConnection open(InetAddress address, Duration timeout) throws IOException {
             return BrokerConnection.open(broker, address, security, timeout);
         }
+
+        /** A login is expensive, and brokers report a moved partition themselves. Some load balancers drop a connection after four minutes. */
+        @Override
+        public Duration maxAge() {
+            return Duration.ofMinutes(3);
+        }
     }
 
     private final ConnectionPool<BrokerConnection> connections;

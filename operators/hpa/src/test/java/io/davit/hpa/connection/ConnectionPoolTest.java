@@ -22,13 +22,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ConnectionPoolTest {
 
+    private final AtomicLong nanoTime = new AtomicLong();
     private final ConnectionPool<StubConnection> pool = new ConnectionPool<>(
-            new EndpointAllowlist(List.of("redis://127.0.0.1/{namespace}"), List.of("127.0.0.1/32")), Duration.ZERO);
+            new EndpointAllowlist(List.of("redis://127.0.0.1/{namespace}"), List.of("127.0.0.1/32")),
+            Duration.ZERO,
+            nanoTime::get);
     private final StubRoute route = new StubRoute();
 
     private static final class StubConnection implements ConnectionPool.Connection {
@@ -95,6 +99,18 @@ class ConnectionPoolTest {
         assertThat(route.opened).hasSize(ConnectionPool.MAX_CONCURRENT_OPENS);
         route.isReachable = CompletableFuture.completedFuture(true);
         assertThat(borrow().isClosed).isFalse();
+    }
+
+    @Test
+    void replacesABusyConnectionAfterAMinute() throws Exception {
+        StubConnection first = borrow();
+        for (int i = 0; i < 4; i++) {
+            assertThat(borrow()).isSameAs(first);
+            nanoTime.addAndGet(Duration.ofSeconds(15).toNanos());
+        }
+
+        assertThat(borrow()).isNotSameAs(first);
+        assertThat(first.isClosed).isTrue();
     }
 
     @Test
