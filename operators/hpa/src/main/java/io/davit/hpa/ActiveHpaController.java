@@ -32,6 +32,8 @@ public enum ActiveHpaController {
         try {
             findings = api.list(HorizontalPodAutoscaler.class, null)
                     .filter(CanaryHpa::isCanary)
+                    // Any tenant can create a look-alike, but cannot give it the status that the operator writes.
+                    .filter(canary -> CanaryHpa.hasConditions(canary) && !CanaryHpa.isStatusOverwritten(canary))
                     .map(canary -> HpaControllerDetector.inspectCanary(canary, now))
                     .collect(Collectors.toSet());
         } catch (KubernetesClientException e) {

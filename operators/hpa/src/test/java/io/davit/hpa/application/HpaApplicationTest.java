@@ -376,6 +376,23 @@ class HpaApplicationTest {
     @Test
     @Order(5)
     void showsDecisionsAndReplaysOverHttp() throws Exception {
+        client.resource("""
+                apiVersion: autoscaling/v2
+                kind: HorizontalPodAutoscaler
+                metadata: {name: look-alike, namespace: default}
+                spec: {maxReplicas: 1, scaleTargetRef: {apiVersion: v1, kind: ReplicationController, name: look-alike-canary}}
+                """).create();
+        await(
+                "the status of a tenant's HPA that looks like the canary",
+                () -> !client.autoscaling()
+                        .v2()
+                        .horizontalPodAutoscalers()
+                        .withName("look-alike")
+                        .get()
+                        .getStatus()
+                        .getConditions()
+                        .isEmpty());
+
         assertThat(getAutoscalersEndpoint("default/web").body())
                 .startsWith("default/web scales Deployment web, which has 3 of 1 to 3 replicas.")
                 .contains("In charge: the Davit HPA operator.");
