@@ -176,8 +176,9 @@ final class AuthenticationConverter {
                     "the credentials must be copied to Secret %s, and again whenever they are rotated".formatted(name));
         }
         converted.putObject("secretRef").put("name", name);
-        context.kubectlCommands.add("%s label --overwrite secret %s hpa.davit.io/credentials=true"
-                .formatted(kubectlCommand(context.namespace), requireShellSafe(name)));
+        context.kubectlCommands.add(
+                "%s label --overwrite secret %s hpa.davit.io/credentials=true --field-manager=davit-admin"
+                        .formatted(kubectlCommand(context.namespace), requireShellSafe(name)));
     }
 
     private String createSecretCommand(String name) {

@@ -114,7 +114,8 @@ class ConversionTest {
         """));
         assertThat(conversion.endpoints()).containsExactly("https://thanos", "http://api/stats");
         assertThat(conversion.commands())
-                .containsExactly("kubectl -n shop label --overwrite secret login hpa.davit.io/credentials=true");
+                .containsExactly(
+                        "kubectl -n shop label --overwrite secret login hpa.davit.io/credentials=true --field-manager=davit-admin");
         assertThat(conversion.warnings()).contains("spec.fallback: never scales down");
     }
 
