@@ -1,5 +1,7 @@
 package io.davit.hpa;
 
+import static io.davit.hpa.decision.HpaSettings.SYNC_PERIOD;
+
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.metrics.MetricsApiClient;
 import io.davit.hpa.metrics.MetricsSource;
@@ -44,8 +46,6 @@ import org.jspecify.annotations.Nullable;
         resources = "events",
         verbs = {"create", "patch"})
 public final class HpaController implements Controller {
-
-    private static final Duration SYNC_PERIOD = Duration.ofSeconds(15);
 
     private final HpaSettings settings;
     private final MetricsSource metricsSource;

@@ -7,7 +7,7 @@ import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.LimitedReplicas;
 import io.davit.hpa.decision.MetricResult;
 import io.davit.hpa.decision.Metrics;
-import io.davit.hpa.decision.PodClassification;
+import io.davit.hpa.decision.Proposal;
 import io.davit.hpa.decision.Sample;
 import io.davit.hpa.decision.ScalingBehavior;
 import io.davit.hpa.decision.ScalingHistory;
@@ -15,7 +15,6 @@ import io.davit.hpa.decision.ScalingMode;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.recording.LoadSeries;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehavior;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +49,9 @@ final class AutoscalerDecider {
             Autoscaler.Spec spec, Workload workload, AutoscalerState previousState, HpaSettings settings, Instant now) {
         this.spec = spec;
         this.previousState = previousState;
-        this.history = previousState.history();
+        this.history = previousState.failingSince() instanceof Instant since
+                ? previousState.history().extendedBy(Duration.between(since, now), now)
+                : previousState.history();
         this.settings = settings;
         this.behavior = Objects.requireNonNullElseGet(spec.behavior(), HorizontalPodAutoscalerBehavior::new);
         this.now = now;
@@ -79,10 +80,15 @@ final class AutoscalerDecider {
             reason = measured.reason();
             history = measured.history();
         }
-        boolean hasUnmeasuredPods = results.stream().anyMatch(AutoscalerDecider::hasUnmeasuredPods);
-        preventScaleDownIf(hasUnmeasuredPods, "Some pods have no metrics");
-        preventScaleDownIf(
-                results.stream().anyMatch(AutoscalerDecider::exceedsValueTarget), "A metric is above its target");
+        String unmeasuredPods =
+                measured == null ? null : measured.describeUnmeasuredPods().orElse(null);
+        boolean isOverloaded = results.stream().anyMatch(AutoscalerDecider::exceedsTarget);
+        preventScaleDownIf(unmeasuredPods != null, "Some pods have no metrics");
+        preventScaleDownIf(isOverloaded, "A metric is above its target");
+        if ((isOverloaded || results.stream().anyMatch(this::awaitsPods))
+                && history.latestRecommendation() <= currentReplicas) {
+            recordRecommendation(currentReplicas);
+        }
         window.ifPresent(open -> raiseMinReplicas(
                 required, "the schedule '%s' to '%s' requires %d".formatted(open.start(), open.end(), required)));
         if (replicas < required) {
@@ -97,7 +103,7 @@ final class AutoscalerDecider {
                 .flatMap(result -> failureMessage(result).stream())
                 .findFirst()
                 .orElse(null);
-        boolean hasCompleteMetrics = failure == null && !hasUnmeasuredPods && results.size() == inputs.size();
+        boolean hasCompleteMetrics = failure == null && unmeasuredPods == null && results.size() == inputs.size();
         Instant inactiveSince = activity == null && hasCompleteMetrics
                 ? timestampOrNow(wasScaledUp ? null : previousState.inactiveSince())
                 : null;
@@ -109,6 +115,10 @@ final class AutoscalerDecider {
                 : null;
         boolean isFallback = failingSince != null && applyFallback(failingSince);
 
+        boolean couldScaleDown = replicas == currentReplicas
+                && replicas > required
+                && ((required == 0 && activity == null)
+                        || (replicas > 1 && results.stream().allMatch(this::needsFewerReplicas)));
         return new AutoscalerDecision(
                 currentReplicas,
                 replicas,
@@ -117,6 +127,7 @@ final class AutoscalerDecider {
                 adjustmentMessages,
                 activity,
                 failure,
+                couldScaleDown ? unmeasuredPods : null,
                 isFallback,
                 new AutoscalerState(
                         currentReplicas == 0 && replicas == 0 ? ScalingHistory.NONE : history,
@@ -193,15 +204,18 @@ final class AutoscalerDecider {
         return previous == null ? now.truncatedTo(ChronoUnit.SECONDS) : previous;
     }
 
-    private static boolean hasUnmeasuredPods(MetricResult result) {
+    /** Returns whether the metric would allow a scale-down if the pods without a value were like the others. */
+    private boolean needsFewerReplicas(MetricResult result) {
         return result instanceof MetricResult.Proposed proposed
-                && proposed.podClassifications().containsValue(PodClassification.UNMEASURED);
+                && (proposed.proposal().replicas() < currentReplicas
+                        || (!proposed.unmeasuredPods().isEmpty()
+                                && proposed.proposal().ratio() * currentReplicas <= currentReplicas - 1));
     }
 
-    /** The HPA algorithm multiplies such a ratio by the ready pods, so it would scale down an overloaded workload. */
-    private static boolean exceedsValueTarget(MetricResult result) {
+    /** The HPA algorithm multiplies the ratio by the ready pods, so it would scale down an overloaded workload. */
+    private static boolean exceedsTarget(MetricResult result) {
         return result instanceof MetricResult.Proposed proposed
-                && LoadSeries.metricTarget(proposed.spec()).getValue() != null
+                && proposed.proposal().rule() != Proposal.Rule.CAPPED
                 && proposed.proposal().ratio() > 1;
     }
 
@@ -244,10 +258,14 @@ final class AutoscalerDecider {
     }
 
     /** Pods that are still starting have no metrics, and more of them would not help. */
-    private boolean isFallbackFailure(MetricResult result) {
+    private boolean awaitsPods(MetricResult result) {
         return failureMessage(result).isPresent()
-                && (!new MetricInput(result.spec(), BigDecimal.ZERO).isPerPod()
-                        || workload.pods().stream().anyMatch(Readiness::isPodReady));
+                && new MetricInput(result.spec(), BigDecimal.ZERO).isPerPod()
+                && workload.warmedUpPodCount(now) == 0;
+    }
+
+    private boolean isFallbackFailure(MetricResult result) {
+        return failureMessage(result).isPresent() && !awaitsPods(result);
     }
 
     private void applyActivation(@Nullable String activity, @Nullable Instant inactiveSince) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param adjustments one sentence for each rule that applies beyond the HPA algorithm, in order
  * @param activeReason the reason why the workload is active; null if it is inactive or that is unknown
  * @param failureMessage the reason why metrics are unavailable or incomplete; null if they work
+ * @param scaleDownBlocker names the pods whose missing metrics prevent a scale-down; null if there are none
  * @param isFallback whether the fallback is in effect
  */
 public record AutoscalerDecision(
@@ -29,6 +30,7 @@ public record AutoscalerDecision(
         List<String> adjustments,
         @Nullable String activeReason,
         @Nullable String failureMessage,
+        @Nullable String scaleDownBlocker,
         boolean isFallback,
         AutoscalerState state) {
 
@@ -55,6 +57,7 @@ public record AutoscalerDecision(
                 "the Autoscaler is paused",
                 null,
                 List.of("The Autoscaler is paused: metrics are not evaluated."),
+                null,
                 null,
                 null,
                 false,

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -112,7 +113,13 @@ public record DesiredReplicas(
                 spec.getMetrics().stream().map(metricEvaluator::evaluate).toList());
         if (highest.isUnusable(current)) {
             return new DesiredReplicas(
-                    current, current, "", highest.invalidSelectorOutcome(), highest.metricResults(), List.of(), seeded);
+                    current,
+                    current,
+                    "",
+                    highest.invalidSelectorOutcome(),
+                    highest.metricResults(),
+                    List.of(),
+                    mode == ScalingMode.SAFE ? seeded.extendedBy(HpaSettings.SYNC_PERIOD, now) : seeded);
         }
         ScalingBehavior scalingBehavior = new ScalingBehavior(spec.getBehavior(), settings, seeded, now);
         LimitedReplicas stable = scalingBehavior.stabilize(current, highest.replicas());
@@ -176,10 +183,35 @@ public record DesiredReplicas(
                                         true,
                                         "ValidMetricFound",
                                         "the HPA was able to successfully calculate a replica count from "
-                                                + measured.metric())),
+                                                + measured.metric() + describeSafeModeHold())),
                                 limits.stream().map(LimitedReplicas::condition))
                         .toList();
         };
+    }
+
+    private String describeSafeModeHold() {
+        boolean isHeld = highestProposal() == currentReplicas
+                && metricResults.stream()
+                        .anyMatch(result -> result instanceof MetricResult.Proposed proposed
+                                && proposed.proposal().rule() == Proposal.Rule.MISSING_METRICS);
+        return isHeld
+                ? ", but safe mode does not scale down while "
+                        + describeUnmeasuredPods().orElseThrow()
+                : "";
+    }
+
+    /** Names the running pods that lack a metric, if there are any. */
+    public Optional<String> describeUnmeasuredPods() {
+        List<String> pods = metricResults.stream()
+                .flatMap(result -> result.unmeasuredPods().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        return pods.stream()
+                .findFirst()
+                .map(first -> pods.size() == 1
+                        ? "pod %s has no metrics".formatted(first)
+                        : "pod %s and %d more have no metrics".formatted(first, pods.size() - 1));
     }
 
     /** Returns the warning Events, in order. */

@@ -16,6 +16,9 @@ public record HpaSettings(
         Duration cpuInitializationPeriod,
         Duration initialReadinessDelay) {
 
+    /** The interval at which an HPA is evaluated. */
+    public static final Duration SYNC_PERIOD = Duration.ofSeconds(15);
+
     public static final HpaSettings DEFAULT =
             new HpaSettings(0.1, Duration.ofMinutes(5), Duration.ofMinutes(5), Duration.ofSeconds(30));
 }

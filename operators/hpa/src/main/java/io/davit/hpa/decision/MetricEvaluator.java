@@ -297,8 +297,14 @@ final class MetricEvaluator {
                     (value, goal) -> calculator.proposeForAverageValue(replicas, value, goal));
         }
         if (target.getValue() != null) {
-            int ready =
-                    mode == ScalingMode.SAFE || current == 0 ? current : ReplicaCalculator.countReady(workload.pods());
+            int ready = current == 0 ? 0 : ReplicaCalculator.countReady(workload.pods());
+            if (mode == ScalingMode.SAFE) {
+                int warmedUp = workload.warmedUpPodCount(now);
+                return propose(
+                        used,
+                        target.getValue(),
+                        (value, goal) -> calculator.proposeForValueInSafeMode(current, ready, warmedUp, value, goal));
+            }
             return propose(
                     used, target.getValue(), (value, goal) -> calculator.proposeForValue(current, ready, value, goal));
         }

@@ -3,6 +3,7 @@ package io.davit.hpa.decision;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatus;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatusBuilder;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,11 @@ public sealed interface MetricResult {
 
     /** Returns the entry for the HPA's {@code status.currentMetrics}. */
     MetricStatus status();
+
+    /** Returns the running pods that the proposal had to do without. */
+    default List<String> unmeasuredPods() {
+        return List.of();
+    }
 
     /**
      * A metric that produced a replica proposal.
@@ -32,7 +38,16 @@ public sealed interface MetricResult {
             Map<String, Sample> samples,
             Map<String, Long> requests,
             @Nullable Sample total)
-            implements MetricResult {}
+            implements MetricResult {
+
+        @Override
+        public List<String> unmeasuredPods() {
+            return podClassifications.entrySet().stream()
+                    .filter(pod -> pod.getValue() == PodClassification.UNMEASURED)
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
 
     /** A metric that could not be evaluated. */
     record Failed(MetricSpec spec, MetricEvaluationException problem) implements MetricResult {

@@ -101,10 +101,16 @@ record PodGroups(Map<String, PodClassification> classifications, int readyCount)
         if (!isReady(pod)) {
             return PodClassification.NOT_READY;
         }
-        Instant since = parseTime(readyCondition(pod).orElseThrow().getLastTransitionTime());
-        return sample.timestamp().minus(sample.window()).isBefore(since.plus(WARM_UP_PERIOD))
-                ? PodClassification.WARMING_UP
-                : PodClassification.COUNTED;
+        return hasWarmedUp(pod, sample.timestamp().minus(sample.window()))
+                ? PodClassification.COUNTED
+                : PodClassification.WARMING_UP;
+    }
+
+    /** Returns whether the pod is ready, and had been so for a minute at the given time. */
+    static boolean hasWarmedUp(Pod pod, Instant time) {
+        return isReady(pod)
+                && !time.isBefore(parseTime(readyCondition(pod).orElseThrow().getLastTransitionTime())
+                        .plus(WARM_UP_PERIOD));
     }
 
     static boolean isReady(Pod pod) {

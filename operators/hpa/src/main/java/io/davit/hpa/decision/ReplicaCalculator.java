@@ -197,6 +197,7 @@ final class ReplicaCalculator {
     Proposal proposeForWarmedUpPods(int current, PodGroups groups, Map<String, Sample> samples, UsageTarget usage)
             throws Metrics.MissingException {
         Map<String, Long> metrics = groups.readyPodValues(samples);
+        metrics.keySet().retainAll(groups.classifications().keySet()); // an unlisted pod may be starting
         if (metrics.isEmpty()) {
             return proposeWhileWarmingUp(current, groups, samples, usage);
         }
@@ -206,7 +207,7 @@ final class ReplicaCalculator {
         boolean isSteady = groups.areAllReadyOrIgnored() && groups.readyCount() == current;
         long level = measured.value();
         long averageLevel = level * metrics.size() / (metrics.size() + missing);
-        long min = isSteady ? level : Math.min(averageLevel, averageLevel * groups.readyCount() / replicas);
+        long min = isSteady ? level : Math.min(averageLevel, level * metrics.size() / replicas);
         long max = isSteady ? level : Math.max(level, Math.ceilDiv((level + 1) * groups.readyCount(), (long) replicas));
         double up = min / (double) measured.target();
         double down = max / (double) measured.target();
@@ -249,6 +250,23 @@ final class ReplicaCalculator {
         return tolerances.isWithin(ratio)
                 ? valueProposal(current, used, ratio, ready, Rule.TOLERANCE)
                 : valueProposal(ceil(ratio * ready), used, ratio, ready, Rule.PROPORTIONAL);
+    }
+
+    /**
+     * Calculates the safe-mode proposal for a {@code Value} target. Only pods that have warmed up justify a scale-up,
+     * because the others have yet to lower the value. The surge of a rollout justifies no change.
+     */
+    Proposal proposeForValueInSafeMode(int current, int ready, int warmedUp, long used, long target) {
+        double ratio = used / (double) target;
+        int pods = ratio > 1.0 ? Math.min(warmedUp, current) : Math.max(ready, current);
+        if (pods == current || tolerances.isWithin(ratio)) {
+            return proposeForValue(current, current, used, target);
+        }
+        double adjusted = ratio * pods / current;
+        int replicas = ceil(ratio * pods);
+        Rule rule = selectRule(current, ratio, adjusted, replicas);
+        return new Proposal(
+                rule == Rule.PROPORTIONAL ? replicas : current, null, used, ratio, adjusted, current, rule, Map.of());
     }
 
     /** Counts the pods that are running and ready. */

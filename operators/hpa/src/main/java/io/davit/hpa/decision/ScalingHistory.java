@@ -26,7 +26,12 @@ public record ScalingHistory(List<Recommendation> recommendations, List<ScaleEve
     }
 
     /** A replica count that the metrics recommended. */
-    public record Recommendation(Instant timestamp, int replicas) {}
+    public record Recommendation(Instant timestamp, int replicas) {
+
+        private Recommendation postponedBy(Duration delay, Instant now) {
+            return new Recommendation(timestamp.isBefore(now.minus(delay)) ? timestamp.plus(delay) : now, replicas);
+        }
+    }
 
     /**
      * @param replicaDelta the number of replicas added; negative if removed
@@ -89,6 +94,19 @@ public record ScalingHistory(List<Recommendation> recommendations, List<ScaleEve
         }
         all.add(new ScaleEvent(now, delta));
         return new ScalingHistory(recommendations, all);
+    }
+
+    /**
+     * Returns a copy for which a time without readings does not count toward the scale-down window. Recommendations below
+     * the latest one still expire, because they only delay a scale-up.
+     */
+    public ScalingHistory extendedBy(Duration unobserved, Instant now) {
+        int latest = latestRecommendation();
+        return new ScalingHistory(
+                recommendations.stream()
+                        .map(each -> each.replicas() < latest ? each : each.postponedBy(unobserved, now))
+                        .toList(),
+                scaleEvents);
     }
 
     /** Returns the latest recommendation, or 0 if there is none. */

@@ -2,7 +2,9 @@ package io.davit.hpa.decision;
 
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,21 @@ public record Workload(
 
     public Workload(String namespace, int specReplicas, int statusReplicas, LabelSelector selector, List<Pod> pods) {
         this(namespace, specReplicas, statusReplicas, selector, pods, null);
+    }
+
+    /** Returns whether a pod is ready. Without a selector, only the replica count is known. */
+    public boolean hasReadyPod() {
+        return selectorProblem == null ? remainingPods().anyMatch(PodGroups::isReady) : statusReplicas > 0;
+    }
+
+    /** Returns the number of pods that have been ready for a minute. */
+    public int warmedUpPodCount(Instant now) {
+        return (int)
+                remainingPods().filter(pod -> PodGroups.hasWarmedUp(pod, now)).count();
+    }
+
+    private Stream<Pod> remainingPods() {
+        return pods.stream().filter(pod -> !pod.isMarkedForDeletion());
     }
 
     /**
