@@ -2,28 +2,45 @@ package io.davit.hpa.redis;
 
 import io.davit.crds.autoscaling.Trigger;
 import java.io.IOException;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.resps.StreamGroupInfo;
 
 /**
  * The entries under a key that have yet to be processed.
  *
- * @param warning the reason why the count may be too high
+ * @param warning the reason why the count may be inexact
+ * @param incompleteReason the reason why the count must not cause a scale-down
  */
-public record RedisBacklog(long entryCount, @Nullable String warning) {
+public record RedisBacklog(
+        long entryCount, @Nullable String warning, @Nullable String incompleteReason) {
 
-    private static final int MAX_COUNTED_ENTRIES = 1000;
-
-    /** Counts on the server, so that the operator never receives the entries. */
-    private static final String COUNT_SCRIPT =
-            "return #redis.call('XRANGE', KEYS[1], '(' .. ARGV[1], '+', 'COUNT', ARGV[2])";
+    RedisBacklog(long entryCount, @Nullable String warning) {
+        this(entryCount, warning, null);
+    }
 
     /** Reads the backlog without creating the key or the group. */
     public static RedisBacklog read(RedisConnection connection, Trigger.Redis trigger) throws IOException {
+        RedisBacklog backlog = count(connection, trigger);
+        return switch (ReplicationState.read(connection)) {
+            case PRIMARY, CONNECTED_REPLICA -> backlog;
+            case DISCONNECTED_REPLICA ->
+                throw new IOException("the server is a replica that has lost its primary: use the primary's address");
+            case UNVERIFIED_REPLICA ->
+                new RedisBacklog(
+                        backlog.entryCount,
+                        backlog.warning,
+                        "the server is a replica that may have lost its primary: use the primary's address, or allow INFO");
+            case UNKNOWN ->
+                new RedisBacklog(
+                        backlog.entryCount,
+                        Objects.requireNonNullElse(backlog.warning, "the server does not say whether it is a replica"));
+        };
+    }
+
+    private static RedisBacklog count(RedisConnection connection, Trigger.Redis trigger) throws IOException {
         String key = trigger.key();
         String group = trigger.consumerGroup();
         String type = connection.call(redis -> redis.type(key));
@@ -54,35 +71,9 @@ public record RedisBacklog(long entryCount, @Nullable String warning) {
     private static RedisBacklog readGroup(Jedis redis, String key, String name) {
         for (StreamGroupInfo group : redis.xinfoGroups(key)) {
             if (group.getName().equals(name)) {
-                RedisBacklog undelivered = readUndelivered(redis, key, group);
-                return new RedisBacklog(group.getPending() + undelivered.entryCount, undelivered.warning);
+                return new GroupBacklog(redis, key, group).read();
             }
         }
         return new RedisBacklog(redis.xlen(key), "group %s does not exist, so the whole stream counts".formatted(name));
-    }
-
-    /** Redis reports no lag before version 7 or after some deletions, and may include trimmed entries in it. */
-    private static RedisBacklog readUndelivered(Jedis redis, String key, StreamGroupInfo group) {
-        if (group.getGroupInfo().get("lag") instanceof Long lag) {
-            long count = lag == 0
-                    ? 0
-                    : countUndeliveredBelow(1, redis, key, group).orElseGet(() -> Math.min(lag, redis.xlen(key)));
-            return new RedisBacklog(count, null);
-        }
-        return countUndeliveredBelow(MAX_COUNTED_ENTRIES, redis, key, group)
-                .map(count -> new RedisBacklog(count, null))
-                .orElseGet(() -> new RedisBacklog(
-                        redis.xlen(key), "Redis does not know the group's lag, so the whole stream counts"));
-    }
-
-    /** Returns empty if the count reaches the limit, or if the server does not run the script. */
-    private static Optional<Long> countUndeliveredBelow(int limit, Jedis redis, String key, StreamGroupInfo group) {
-        try {
-            return Optional.of((Long) redis.eval(
-                            COUNT_SCRIPT, 1, key, group.getLastDeliveredId().toString(), Integer.toString(limit)))
-                    .filter(count -> count < limit);
-        } catch (JedisDataException e) {
-            return Optional.empty();
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.davit.hpa.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.crds.autoscaling.Trigger;
 import io.davit.hpa.ServerProcess;
 import io.davit.hpa.connection.ConnectionPool;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.ClientKillParams;
 import redis.clients.jedis.params.XReadGroupParams;
@@ -131,6 +133,54 @@ class RedisBacklogTest {
         deliver(3);
         admin.xack("jobs", "workers", entries);
         assertThat(read("workers").entryCount()).isZero();
+    }
+
+    @Test
+    void countsWhatWaitsWhenTheLagIsWrong() throws Exception {
+        String last = append(50)[49].toString();
+        // The state of a promoted replica, which has not counted what the group has read.
+        admin.sendCommand(Protocol.Command.XGROUP, "CREATE", "jobs", "workers", last, "ENTRIESREAD", "10");
+        append(3);
+        assertThat(admin.xinfoGroups("jobs").getFirst().getGroupInfo()).containsEntry("lag", 43L);
+
+        assertThat(read("workers")).isEqualTo(new RedisBacklog(3, null));
+        append(2000);
+        assertThat(read("workers")).isEqualTo(new RedisBacklog(2003, null));
+        admin.eval("for i = 1, 50000 do redis.call('XADD', 'jobs', '*', 'a', 'b') end");
+        assertThat(read("workers").entryCount()).isEqualTo(52_043);
+        assertThat(read("workers").warning()).contains("too many entries");
+    }
+
+    @Test
+    void doesNotCountPendingEntriesThatWereTrimmed() throws Exception {
+        StreamEntryID[] entries = append(10);
+        admin.xgroupCreate("jobs", "workers", new StreamEntryID(), false);
+        deliver(9);
+        admin.xack("jobs", "workers", entries[8]);
+        admin.xtrim("jobs", 3, false);
+
+        assertThat(read("workers")).isEqualTo(new RedisBacklog(2, null));
+    }
+
+    @Test
+    void trustsAReplicaOnlyWhileItIsKnownToFollowItsPrimary(@TempDir Path directory) throws Exception {
+        int primaryPort = FreePort.next();
+        try (ServerProcess primary = ServerProcess.redis(directory, primaryPort, "repl-diskless-sync-delay 0")) {
+            admin.replicaof("127.0.0.1", primaryPort);
+            awaitLink("up");
+            assertThat(read(null).incompleteReason()).contains("allow INFO");
+
+            admin.aclSetUser("scaler", "+info");
+            assertThat(read(null)).isEqualTo(new RedisBacklog(0, null));
+        }
+        awaitLink("down");
+
+        assertThatThrownBy(() -> read(null)).hasMessageContaining("has lost its primary");
+    }
+
+    private void awaitLink(String status) {
+        Await.atMost(Duration.ofMinutes(1))
+                .until(() -> admin.info("replication").contains("master_link_status:" + status));
     }
 
     @Test
