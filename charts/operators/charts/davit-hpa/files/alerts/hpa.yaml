@@ -46,16 +46,26 @@
       runbook_url: ${guide}/autoscaling.md#monitor-autoscalers
       summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} is not ready.
       description: See the Ready condition in kubectl describe autoscaler for the cause.
+  - alert: AutoscalersForbidden
+    expr: max(davit_autoscaler_forbidden) == 1
+    for: 5m
+    labels: {severity: critical, namespace: "${releaseNamespace}"}
+    annotations:
+      runbook_url: ${guide}/autoscaling.md#work-waits-without-a-pod
+      summary: The HPA operator may not list Autoscalers.
+      description: Their workloads are not scaled. Restore the chart's roles and bindings.
+  # The average bridges the moments in which a crashing pod is ready. A custom image may lack that metric.
   - alert: AutoscalerStuckAtZero
     expr: >-
-      davit_autoscaler_ready == 0 and davit_autoscaler_current_replicas == 0
+      (avg_over_time(davit_autoscaler_unserved[2m]) > 0.5
+      or davit_autoscaler_ready == 0 and davit_autoscaler_current_replicas == 0)
       unless on (job, instance) leader_election_master_status == 0
     for: 5m
     labels: {severity: critical}
     annotations:
-      runbook_url: ${guide}/autoscaling.md#failing-metrics
-      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} fails while its workload has no replicas.
-      description: Work may be waiting. Scale the workload manually, or set spec.fallback.
+      runbook_url: ${guide}/autoscaling.md#work-waits-without-a-pod
+      summary: The workload of Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} has no ready pod.
+      description: Work may be waiting. See kubectl describe autoscaler, and run davit explain for the workload.
   - alert: AutoscalerTriggerFailing
     expr: >-
       avg_over_time(davit_autoscaler_trigger_up[10m]) < 0.8

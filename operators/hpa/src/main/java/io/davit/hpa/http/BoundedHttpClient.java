@@ -14,10 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -56,7 +56,8 @@ public final class BoundedHttpClient implements AutoCloseable {
     private static final int MAX_LARGE_RESPONSES = 8;
 
     private final CloseableHttpClient client;
-    private final Semaphore largeResponsePermits;
+    private final RequestLimiter largeResponses;
+    private final String namespace;
 
     /** A response, with its body decoded as UTF-8. */
     public record Response(int status, String body) {
@@ -73,7 +74,8 @@ public final class BoundedHttpClient implements AutoCloseable {
     }
 
     private BoundedHttpClient(Predicate<InetAddress> isAllowed, int maxLargeResponses) {
-        this.largeResponsePermits = new Semaphore(maxLargeResponses);
+        this.largeResponses = new RequestLimiter(maxLargeResponses);
+        this.namespace = "";
         this.client = HttpClients.custom()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
                         .setDnsResolver(new AllowlistDnsResolver(isAllowed))
@@ -88,7 +90,7 @@ public final class BoundedHttpClient implements AutoCloseable {
                         .setMaxConnPerRoute(Integer.MAX_VALUE)
                         .setDefaultConnectionConfig(ConnectionConfig.custom()
                                 .setValidateAfterInactivity(TimeValue.ofSeconds(1))
-                                .setTimeToLive(TimeValue.ofMinutes(5))
+                                .setTimeToLive(TimeValue.of(Endpoint.MAX_CONNECTION_AGE))
                                 .build())
                         .build())
                 .evictIdleConnections(TimeValue.ofSeconds(30))
@@ -104,6 +106,17 @@ public final class BoundedHttpClient implements AutoCloseable {
                         .build())
                 .setUserAgent("davit-hpa")
                 .build();
+    }
+
+    private BoundedHttpClient(BoundedHttpClient shared, String namespace) {
+        this.client = shared.client;
+        this.largeResponses = shared.largeResponses;
+        this.namespace = namespace;
+    }
+
+    /** Returns a view with the same connections, whose large responses count toward a namespace's share. */
+    public BoundedHttpClient forNamespace(String namespace) {
+        return new BoundedHttpClient(this, namespace);
     }
 
     private static SSLSocket handshake(
@@ -161,7 +174,7 @@ public final class BoundedHttpClient implements AutoCloseable {
         if (body.size() == LARGE_RESPONSE_THRESHOLD) {
             try {
                 readLargeBody(content, body);
-            } catch (IOException e) {
+            } catch (IOException | CancellationException e) {
                 request.cancel(); // closing the response would read the rest
                 throw e;
             }
@@ -171,17 +184,8 @@ public final class BoundedHttpClient implements AutoCloseable {
 
     /** Only a few large responses are read at a time, so that they cannot exhaust the heap. */
     private void readLargeBody(InputStream content, ByteArrayOutputStream body) throws IOException {
-        try {
-            largeResponsePermits.acquire();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
-        try {
-            body.writeBytes(content.readNBytes(MAX_RESPONSE_BYTES - LARGE_RESPONSE_THRESHOLD + 1));
-        } finally {
-            largeResponsePermits.release();
-        }
+        body.writeBytes(largeResponses.call(
+                namespace, () -> content.readNBytes(MAX_RESPONSE_BYTES - LARGE_RESPONSE_THRESHOLD + 1)));
         if (body.size() > MAX_RESPONSE_BYTES) {
             throw new IOException("the response is larger than 2 MiB");
         }

@@ -13,6 +13,7 @@ import io.davit.hpa.autoscaler.AutoscalerValidation;
 import io.davit.hpa.autoscaler.TargetOwnership;
 import io.davit.hpa.autoscaler.TriggerMetrics;
 import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.decision.Workload;
 import io.davit.hpa.scale.ScaleTarget;
 import io.davit.hpa.trigger.TriggerReader;
 import io.davit.operator.client.ClusterClient;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Gathers the inputs of an Autoscaler's decision, and carries it out. */
 record AutoscalerEvaluator(
@@ -35,56 +37,85 @@ record AutoscalerEvaluator(
 
     /**
      * @param before the result of the previous evaluation
+     * @param lastEvaluation its time, or the epoch if another process made it
      */
-    Evaluation evaluate(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
+    Evaluation evaluate(Autoscaler autoscaler, Autoscaler.Status before, Instant lastEvaluation, Instant now) {
+        Optional<String> readError = ClusterClient.readError(autoscaler);
+        if (readError.isPresent()) {
+            return unableToScale(before, Evaluation.UNREADABLE_REASON, readError.get())
+                    .withAvailability(null, false);
+        }
         try {
-            return validateAndScale(autoscaler, before, now);
+            return prepare(autoscaler, before)
+                    .map(failed -> withAvailability(failed, autoscaler, findWorkload(autoscaler)))
+                    .orElseGet(() -> scale(autoscaler, before, lastEvaluation, now));
         } catch (RuntimeException e) {
-            return unableToScale(before, "FailedEvaluation", Messages.describe(e));
+            return withAvailability(
+                    unableToScale(before, "FailedEvaluation", Messages.describe(e)),
+                    autoscaler,
+                    findWorkload(autoscaler));
         }
     }
 
-    private Evaluation validateAndScale(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
-        Optional<String> readError = ClusterClient.readError(autoscaler);
-        if (readError.isPresent()) {
-            return unableToScale(before, Evaluation.UNREADABLE_REASON, readError.get());
+    /** Whoever pauses an Autoscaler has chosen to let the work wait. */
+    private static Evaluation withAvailability(
+            Evaluation evaluation, Autoscaler autoscaler, @Nullable Workload workload) {
+        return isReconciliationPaused(autoscaler) || AutoscalerSpecs.isPaused(autoscaler)
+                ? evaluation
+                : evaluation.withAvailability(workload, autoscaler.getSpec().minReplicas() == 0);
+    }
+
+    private static boolean isReconciliationPaused(Autoscaler autoscaler) {
+        Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
+        return annotations != null && "true".equals(annotations.get(PAUSED_ANNOTATION));
+    }
+
+    private @Nullable Workload findWorkload(Autoscaler autoscaler) {
+        try {
+            return cluster.toWorkload(cluster.readTarget(autoscaler));
+        } catch (RuntimeException e) {
+            return null; // the evaluation reports an earlier failure
         }
+    }
+
+    /** Checks the Autoscaler and updates its finalizer. Returns a result if that keeps it from scaling. */
+    private Optional<Evaluation> prepare(Autoscaler autoscaler, Autoscaler.Status before) {
         List<String> errors = AutoscalerValidation.validate(autoscaler.getSpec());
         if (!errors.isEmpty()) {
-            return unableToScale(before, Evaluation.INVALID_SPEC_REASON, String.join("; ", errors));
+            return Optional.of(unableToScale(before, Evaluation.INVALID_SPEC_REASON, String.join("; ", errors)));
         }
-        Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
-        if (annotations != null && "true".equals(annotations.get(PAUSED_ANNOTATION))) {
-            return unableToScale(
+        if (isReconciliationPaused(autoscaler)) {
+            return Optional.of(unableToScale(
                     before,
                     Evaluation.RECONCILIATION_PAUSED_REASON,
-                    "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION);
+                    "reconciliation is paused; remove the annotation " + PAUSED_ANNOTATION));
         }
         if (cluster.isNamespaceForbidden(autoscaler)) {
-            return unableToScale(
-                    before, "Forbidden", "the operator may not watch the HPAs and Autoscalers of this namespace");
+            return Optional.of(unableToScale(
+                    before, "Forbidden", "the operator may not watch the HPAs and Autoscalers of this namespace"));
         }
         try {
             deletion.syncFinalizer(autoscaler);
         } catch (KubernetesClientException e) {
-            return unableToScale(before, "FailedUpdateFinalizer", String.valueOf(e.getMessage()));
+            return Optional.of(unableToScale(before, "FailedUpdateFinalizer", String.valueOf(e.getMessage())));
         }
-        return scale(autoscaler, before, now);
-    }
-
-    private Evaluation scale(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
         Autoscaler.Spec spec = autoscaler.getSpec();
         Optional<String> conflicting = cluster.findConflictingOwner(autoscaler);
         if (conflicting.isPresent() && !spec.recommendOnly()) {
-            return unableToScale(
+            return Optional.of(unableToScale(
                     before,
                     "TargetConflict",
                     "%s also scales %s %s: delete it, or set spec.recommendOnly"
                             .formatted(
                                     conflicting.get(),
                                     spec.scaleTargetRef().kind(),
-                                    spec.scaleTargetRef().name()));
+                                    spec.scaleTargetRef().name())));
         }
+        return Optional.empty();
+    }
+
+    private Evaluation scale(Autoscaler autoscaler, Autoscaler.Status before, Instant lastEvaluation, Instant now) {
+        Autoscaler.Spec spec = autoscaler.getSpec();
         boolean isPaused = AutoscalerSpecs.isPaused(autoscaler);
         // Triggers may be slow, so they are read first: the scale is then fresh when it is updated.
         List<TriggerStatus> values = isPaused
@@ -93,32 +124,31 @@ record AutoscalerEvaluator(
                         cluster.api(), autoscaler.getMetadata().getNamespace(), AutoscalerSpecs.triggers(spec));
         ScaleTarget target;
         try {
-            target = cluster.scaleLimiter(autoscaler)
-                    .call(() -> ScaleTarget.read(cluster.api(), TargetOwnership.scalePath(autoscaler)));
+            target = cluster.readTarget(autoscaler);
         } catch (KubernetesClientException e) {
-            return unableToScale(
-                    before,
-                    "FailedGetScale",
-                    "cannot get %s: %s".formatted(TargetOwnership.scalePath(autoscaler), e.getMessage()));
+            String message = "cannot get %s: %s".formatted(TargetOwnership.scalePath(autoscaler), e.getMessage());
+            return withAvailability(unableToScale(before, "FailedGetScale", message), autoscaler, null);
         }
+        Workload workload = cluster.toWorkload(target);
         AutoscalerDecision decision = isPaused
                 ? AutoscalerDecision.paused(spec, target.replicas())
                 : AutoscalerDecision.of(
                         spec,
-                        cluster.toWorkload(target),
+                        workload,
                         new TriggerMetrics(values, cluster.metrics(), now),
-                        AutoscalerState.of(before, now),
+                        AutoscalerState.of(before, now).resume(spec, lastEvaluation, now),
                         settings,
                         now);
 
         Condition ableToScale = decision.changesReplicas()
-                ? cluster.scaleLimiter(autoscaler).call(() -> applyDecision(autoscaler, before, target, decision))
+                ? cluster.withScalePermit(autoscaler, () -> applyDecision(autoscaler, before, target, decision))
                 : applyDecision(autoscaler, before, target, decision);
         boolean hasScaled = ableToScale.getReason().equals("SucceededRescale");
-        return new Evaluation(
+        Evaluation evaluation = new Evaluation(
                 AutoscalerStatuses.afterDecision(spec, before, decision, hasScaled, values, now),
                 Stream.concat(Stream.of(ableToScale), Evaluation.conditionsFor(autoscaler, decision, values).stream())
                         .toList());
+        return withAvailability(evaluation, autoscaler, workload);
     }
 
     /** Scales the target if necessary, and returns the {@code AbleToScale} condition. */

@@ -3,7 +3,6 @@ package io.davit.hpa.operator;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.crds.autoscaling.Autoscaler;
-import io.davit.hpa.autoscaler.TargetOwnership;
 import io.davit.hpa.scale.ScaleTarget;
 import io.davit.operator.cache.Key;
 import io.davit.operator.client.ClusterClient;
@@ -11,6 +10,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +44,10 @@ record AutoscalerFinalizer(ClusterView cluster) {
     private void restoreReplicas(Autoscaler autoscaler, ScaleTarget target) {
         Integer replicas = autoscaler.getSpec().replicasOnDeletion();
         if (replicas != null && target.replicas() < replicas) {
-            target.scaleWithConflictRetry(cluster.api(), replicas);
+            cluster.withScalePermit(autoscaler, () -> {
+                target.scaleWithConflictRetry(cluster.api(), replicas);
+                return target;
+            });
             cluster.events()
                     .normal(
                             workloadReference(autoscaler, target),
@@ -67,7 +70,7 @@ record AutoscalerFinalizer(ClusterView cluster) {
                                         "Autoscaler %s was deleted without spec.replicasOnDeletion: the workload has no replicas until you scale it"
                                                 .formatted(deleted.getMetadata().getName())));
             }
-        } catch (KubernetesClientException e) {
+        } catch (KubernetesClientException | CancellationException e) {
             LOG.warn(
                     "Deleted Autoscaler {} may have left its workload at zero replicas: {}",
                     Key.of(deleted),
@@ -83,7 +86,7 @@ record AutoscalerFinalizer(ClusterView cluster) {
 
     private Optional<ScaleTarget> findTarget(Autoscaler autoscaler) {
         try {
-            return Optional.of(ScaleTarget.read(cluster.api(), TargetOwnership.scalePath(autoscaler)));
+            return Optional.of(cluster.readTarget(autoscaler));
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {
                 return Optional.empty();
@@ -115,6 +118,9 @@ record AutoscalerFinalizer(ClusterView cluster) {
         if (enabled) {
             finalizers.add(FINALIZER);
         }
-        cluster.api().merge(Autoscaler.class, autoscaler.getMetadata(), patch, AutoscalerController.NAME);
+        cluster.withWritePermit(
+                autoscaler,
+                () -> cluster.api()
+                        .merge(Autoscaler.class, autoscaler.getMetadata(), patch, AutoscalerController.NAME));
     }
 }

@@ -45,11 +45,12 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         final EvaluationMeters meters;
         Autoscaler autoscaler;
         Instant nextEvaluation = nextStaggeredStart();
+        Instant lastEvaluation = Instant.EPOCH;
         volatile boolean isRunning;
 
         TrackedAutoscaler(Autoscaler autoscaler) {
             this.autoscaler = autoscaler;
-            this.meters = new EvaluationMeters(cluster.meters(), cluster.meterTags(), Key.of(autoscaler));
+            this.meters = new EvaluationMeters(cluster.meters(), cluster.meterTags(), Key.of(autoscaler), cluster::now);
         }
     }
 
@@ -78,7 +79,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         if (existing != null && (autoscaler == null || !ClusterView.hasSameUid(existing.autoscaler, autoscaler))) {
             trackedAutoscalers.remove(key);
             existing.meters.close();
-            finalizer.warnIfLeftAtZero(existing.autoscaler);
+            executor.execute(() -> finalizer.warnIfLeftAtZero(existing.autoscaler));
         }
         if (autoscaler == null) {
             return Result.done();
@@ -86,10 +87,6 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         TrackedAutoscaler state = trackedAutoscalers.computeIfAbsent(key, unused -> new TrackedAutoscaler(autoscaler));
         boolean isEdited = isEdited(state.autoscaler, autoscaler);
         state.autoscaler = autoscaler;
-        if (autoscaler.isMarkedForDeletion()) {
-            finalizer.finalizeDeletion(autoscaler);
-            return Result.done();
-        }
         Instant now = cluster.now();
         if (isEdited) {
             state.statusBuffer.forceNextWrite();
@@ -102,7 +99,8 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
     }
 
     private static boolean isEdited(Autoscaler before, Autoscaler after) {
-        return !Objects.equals(
+        return before.isMarkedForDeletion() != after.isMarkedForDeletion()
+                || !Objects.equals(
                         before.getMetadata().getGeneration(),
                         after.getMetadata().getGeneration())
                 || !Objects.equals(
@@ -114,8 +112,14 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
         Autoscaler autoscaler = state.autoscaler;
         state.nextEvaluation = now.plus(MAX_RETRY_DELAY);
         try {
+            if (autoscaler.isMarkedForDeletion()) {
+                finalizer.finalizeDeletion(autoscaler);
+                return;
+            }
             long startTime = System.nanoTime();
-            Evaluation evaluation = evaluator.evaluate(autoscaler, state.statusBuffer.latestStatus(autoscaler), now);
+            Evaluation evaluation = evaluator.evaluate(
+                    autoscaler, state.statusBuffer.latestStatus(autoscaler), state.lastEvaluation, now);
+            state.lastEvaluation = now;
             state.meters.record(autoscaler, evaluation, Duration.ofNanos(System.nanoTime() - startTime));
             state.statusBuffer.update(autoscaler, evaluation, now);
             if (!evaluation.hasUnusableSpec()) {
@@ -126,7 +130,7 @@ final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable
             }
         } catch (RuntimeException e) {
             if (cluster.isLeading() && !executor.isShutdown()) {
-                LOG.warn("Failed to update the status of Autoscaler {}: {}", key, Messages.describe(e));
+                LOG.warn("Failed to update Autoscaler {}: {}", key, Messages.describe(e));
             }
         } finally {
             state.isRunning = false;

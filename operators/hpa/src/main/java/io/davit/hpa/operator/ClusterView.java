@@ -5,6 +5,7 @@ import io.davit.hpa.autoscaler.AutoscalerSpecs;
 import io.davit.hpa.autoscaler.TargetOwnership;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Workload;
+import io.davit.hpa.http.RequestLimiter;
 import io.davit.hpa.metrics.MetricsApiClient;
 import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.scale.PodIndex;
@@ -17,16 +18,20 @@ import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The clients and caches of one cluster. */
 final class ClusterView {
 
     private static final String SCALE_TARGET_INDEX = "scale-target";
 
+    /** If the API server is slow, thousands of requests would time out together, and delay the renewal of the Lease. */
+    private static final int MAX_IN_FLIGHT = 32;
+
     private final ClusterClient api;
-    private final RequestLimiter statusWriteLimiter = new RequestLimiter();
-    private final RequestLimiter builtInScaleLimiter = new RequestLimiter();
-    private final RequestLimiter customScaleLimiter = new RequestLimiter();
+    private final RequestLimiter writeLimiter = new RequestLimiter(MAX_IN_FLIGHT);
+    private final RequestLimiter builtInScaleLimiter = new RequestLimiter(MAX_IN_FLIGHT);
+    private final RequestLimiter customScaleLimiter = new RequestLimiter(MAX_IN_FLIGHT);
     private final Events events;
     private final Metrics metrics;
     private final PodIndex pods;
@@ -56,15 +61,22 @@ final class ClusterView {
         return metrics;
     }
 
-    RequestLimiter statusWriteLimiter() {
-        return statusWriteLimiter;
+    /** Sends a request that writes the Autoscaler itself. */
+    <T> T withWritePermit(Autoscaler autoscaler, Supplier<T> request) {
+        return writeLimiter.call(autoscaler.getMetadata().getNamespace(), request::get);
     }
 
     /** Other kinds have their own limit, because they may depend on a conversion webhook or a server that hangs. */
-    RequestLimiter scaleLimiter(Autoscaler autoscaler) {
-        return autoscaler.getSpec().scaleTargetRef().apiVersion().equals("apps/v1")
-                ? builtInScaleLimiter
-                : customScaleLimiter;
+    <T> T withScalePermit(Autoscaler autoscaler, Supplier<T> request) {
+        RequestLimiter limiter =
+                autoscaler.getSpec().scaleTargetRef().apiVersion().equals("apps/v1")
+                        ? builtInScaleLimiter
+                        : customScaleLimiter;
+        return limiter.call(autoscaler.getMetadata().getNamespace(), request::get);
+    }
+
+    ScaleTarget readTarget(Autoscaler autoscaler) {
+        return withScalePermit(autoscaler, () -> ScaleTarget.read(api, TargetOwnership.scalePath(autoscaler)));
     }
 
     Events events() {

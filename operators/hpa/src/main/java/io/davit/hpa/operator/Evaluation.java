@@ -3,6 +3,7 @@ package io.davit.hpa.operator;
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.autoscaler.AutoscalerDecision;
 import io.davit.hpa.autoscaler.AutoscalerSpecs;
+import io.davit.hpa.decision.Workload;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The status and conditions that result from one evaluation of an Autoscaler. */
@@ -22,6 +24,7 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
     static final String ABLE_TO_SCALE_CONDITION = "AbleToScale";
     static final String SCALING_ACTIVE_CONDITION = "ScalingActive";
     static final String FALLBACK_CONDITION = "Fallback";
+    static final String WORKLOAD_AVAILABLE_CONDITION = "WorkloadAvailable";
     static final String INVALID_SPEC_REASON = "InvalidSpec";
     static final String UNREADABLE_REASON = "Unreadable";
     static final String PAUSED_REASON = "ScalingPaused";
@@ -66,7 +69,13 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
             conditions.add(condition(
                     "Active", false, "Inactive", "nothing is above its activation threshold, and no schedule is open"));
         }
-        if (decision.hpaDecision() != null && decision.replicas() > 0) {
+        if (decision.scaleDownBlocker() != null) {
+            conditions.add(condition(
+                    "ScalingLimited",
+                    true,
+                    "PodsWithoutMetrics",
+                    "the workload is not scaled down while " + decision.scaleDownBlocker()));
+        } else if (decision.hpaDecision() != null && decision.replicas() > 0) {
             decision.hpaDecision().conditions().stream()
                     .filter(each -> each.type().equals("ScalingLimited"))
                     .forEach(each ->
@@ -77,6 +86,40 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
                     condition(FALLBACK_CONDITION, true, "MetricsFailing", "the fallback applies while metrics fail"));
         }
         return conditions;
+    }
+
+    /**
+     * Adds the condition {@code WorkloadAvailable}, unless the workload is known to be idle and may be at zero.
+     *
+     * @param workload null if it could not be read
+     */
+    Evaluation withAvailability(@Nullable Workload workload, boolean mayBeAtZero) {
+        Condition available;
+        if (workload == null) {
+            available = condition(
+                    WORKLOAD_AVAILABLE_CONDITION,
+                    false,
+                    "TargetUnknown",
+                    "work may be waiting, and no pod is known to be ready");
+        } else if (workload.hasReadyPod()) {
+            available = condition(WORKLOAD_AVAILABLE_CONDITION, true, "PodsReady", "the workload has a ready pod");
+        } else if (mayBeAtZero && status.inactiveSince() != null) {
+            return this;
+        } else {
+            available = condition(
+                    WORKLOAD_AVAILABLE_CONDITION,
+                    false,
+                    "NoReadyPods",
+                    "work may be waiting, but the workload has no ready pod");
+        }
+        return new Evaluation(
+                status, Stream.concat(conditions.stream(), Stream.of(available)).toList());
+    }
+
+    boolean hasCondition(String type, boolean value) {
+        return conditions.stream()
+                .anyMatch(
+                        each -> each.getType().equals(type) && each.getStatus().equals(value ? "True" : "False"));
     }
 
     /** Returns the condition that reports why the Autoscaler cannot do its job, if any. */

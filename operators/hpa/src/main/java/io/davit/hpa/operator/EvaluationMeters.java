@@ -2,6 +2,8 @@ package io.davit.hpa.operator;
 
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
+import io.davit.hpa.autoscaler.AutoscalerSpecs;
+import io.davit.hpa.autoscaler.AutoscalerState;
 import io.davit.hpa.autoscaler.AutoscalerStatuses;
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -10,9 +12,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +27,17 @@ final class EvaluationMeters implements AutoCloseable {
 
     private final MeterRegistry registry;
     private final Tags tags;
+    private final InstantSource clock;
     private final List<Gauge> registeredGauges = new ArrayList<>();
     private List<String> triggerNames = List.of();
     private volatile Autoscaler.Status status = AutoscalerStatuses.NONE;
     private volatile @Nullable Integer maxReplicas;
     private volatile boolean isReady;
     private volatile boolean isFallback;
+    private volatile BooleanSupplier isUnserved = () -> false;
 
-    EvaluationMeters(MeterRegistry registry, Tags clusterTags, Key key) {
+    EvaluationMeters(MeterRegistry registry, Tags clusterTags, Key key, InstantSource clock) {
+        this.clock = clock;
         this.registry = registry;
         this.tags = clusterTags.and("namespace", String.valueOf(key.namespace()), "autoscaler", key.name());
     }
@@ -48,8 +56,8 @@ final class EvaluationMeters implements AutoCloseable {
         status = evaluation.status();
         maxReplicas = evaluation.hasUnusableSpec() ? null : autoscaler.getSpec().maxReplicas();
         isReady = evaluation.findFailedCondition().isEmpty();
-        isFallback =
-                evaluation.conditions().stream().anyMatch(each -> each.getType().equals(Evaluation.FALLBACK_CONDITION));
+        isFallback = evaluation.hasCondition(Evaluation.FALLBACK_CONDITION, true);
+        isUnserved = unservedCheck(autoscaler, evaluation);
         List<String> names = triggerStatuses().map(TriggerStatus::name).toList();
         if (registeredGauges.isEmpty() || !names.equals(triggerNames)) {
             close();
@@ -58,7 +66,26 @@ final class EvaluationMeters implements AutoCloseable {
         }
     }
 
+    /** That a workload without pods is idle holds only until the next evaluation is overdue. */
+    private BooleanSupplier unservedCheck(Autoscaler autoscaler, Evaluation evaluation) {
+        if (evaluation.hasCondition(Evaluation.WORKLOAD_AVAILABLE_CONDITION, false)) {
+            return () -> true;
+        }
+        if (evaluation.hasCondition(Evaluation.WORKLOAD_AVAILABLE_CONDITION, true)
+                || evaluation.status().inactiveSince() == null) {
+            return () -> false; // served or paused
+        }
+        Duration interval = AutoscalerSpecs.pollingInterval(autoscaler.getSpec());
+        Instant evaluatedAt = clock.instant();
+        return () -> AutoscalerState.isOverdue(interval, evaluatedAt, clock.instant());
+    }
+
     private void registerGauges() {
+        registerGauge(
+                "davit.autoscaler.unserved",
+                "Whether work may be waiting while an Autoscaler's workload has no ready pod",
+                tags,
+                () -> isUnserved.getAsBoolean() ? 1 : 0);
         registerGauge(
                 "davit.autoscaler.current.replicas",
                 "Replicas of an Autoscaler's workload",

@@ -57,8 +57,9 @@ final class StatusBuffer {
         evaluation
                 .findFailedCondition()
                 .ifPresent(problem -> cluster.events().warning(autoscaler, problem.getReason(), problem.getMessage()));
-        Optional<Autoscaler> written = cluster.statusWriteLimiter()
-                .call(() -> cluster.findLatest(autoscaler)
+        Optional<Autoscaler> written = cluster.withWritePermit(
+                autoscaler,
+                () -> cluster.findLatest(autoscaler)
                         .flatMap(live -> cluster.api()
                                 .reportStatus(
                                         autoscaler,

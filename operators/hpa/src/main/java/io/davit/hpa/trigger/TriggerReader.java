@@ -131,7 +131,12 @@ public final class TriggerReader implements AutoCloseable {
             RedisBacklog backlog = redisPool.exchange(
                     namespace, credentials.toRedisServer(trigger), connection -> RedisBacklog.read(connection, redis));
             return new TriggerStatus(
-                    trigger.name(), toDecimal((double) backlog.entryCount()), null, null, null, backlog.warning());
+                    trigger.name(),
+                    toDecimal((double) backlog.entryCount()),
+                    backlog.incompleteReason(),
+                    null,
+                    null,
+                    backlog.warning());
         }
         if (trigger.http() != null) {
             return toStatus(trigger, extractNumber(request.get(), trigger.http().jsonPointer()), null);
@@ -226,7 +231,8 @@ public final class TriggerReader implements AutoCloseable {
         @Override
         public String get() throws IOException {
             try {
-                BoundedHttpClient.Response response = http.send(endpoint(), null, timeout);
+                BoundedHttpClient.Response response =
+                        http.forNamespace(namespace).send(endpoint(), null, timeout);
                 if (response.status() != 200) {
                     throw new IOException(response.describeStatus());
                 }
@@ -238,7 +244,7 @@ public final class TriggerReader implements AutoCloseable {
 
         QueryResult query(String query) throws MissingException {
             if (trigger.url() != null) {
-                return new PrometheusApi(http, endpoint(), timeout, maxSampleAge).query(query);
+                return new PrometheusApi(http.forNamespace(namespace), endpoint(), timeout, maxSampleAge).query(query);
             }
             if (defaultPrometheus == null) {
                 throw new MissingException(

@@ -36,6 +36,7 @@ import io.davit.storage.memory.MemoryStore;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -585,6 +586,65 @@ class AutoscalerOperatorTest {
         eventually(() -> assertThat(autoscaler().get()).isNull());
         assertThat(replicas()).isEqualTo(2);
         awaitEventOfDeployment("ReplicasRestored");
+    }
+
+    @Test
+    void startsScalingOnceItMayListAutoscalers() {
+        application.close();
+        var role = client.rbac().clusterRoles().withName("hpa");
+        List<PolicyRule> rules = role.get().getRules();
+        role.edit(each -> each.edit()
+                .removeMatchingFromRules(rule -> rule.getApiGroups().contains("davit.io"))
+                .build());
+        applyAutoscaler(stubQueueTrigger(30));
+        application = startOperator();
+        Await.atMost(Duration.ofMinutes(1)).until(application.getBean(Operators.class)::isStarted);
+        Gauge forbidden = application
+                .getBean(MeterRegistry.class)
+                .get("davit.autoscaler.forbidden")
+                .gauge();
+        double whileForbidden = forbidden.value();
+
+        role.edit(each -> each.edit().withRules(rules).build());
+
+        Await.atMost(Duration.ofMinutes(1)).until(() -> replicas() == 3);
+        assertThat(whileForbidden).isOne();
+        assertThat(forbidden.value()).isZero();
+    }
+
+    @Test
+    void reportsWorkThatMayWaitWithoutAReadyPod() {
+        String typo = "schedules: [{start: '0 8 * * *', end: '0 9 * * *', timeZone: Europe/Munich, replicas: 1}]";
+        applyAutoscaler(stubQueueTrigger(0));
+        awaitUnserved(0);
+        applyAutoscaler(typo);
+        awaitUnserved(1);
+        applyAutoscaler("paused: true, " + stubQueueTrigger(20));
+        awaitUnserved(0);
+        applyAutoscaler(stubQueueTrigger(20));
+        awaitUnserved(1);
+        eventually(() -> assertThat(status(name).toString()).contains("NoReadyPods"));
+
+        apply("""
+                apiVersion: v1
+                kind: ServiceAccount
+                metadata: {name: default}
+                ---
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: %1$s, labels: {app: %1$s}}
+                spec: {containers: [{name: app, image: app}]}
+                """.formatted(name));
+        client.pods().withName(name).subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), """
+                {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}""");
+        awaitUnserved(0);
+        applyAutoscaler(typo);
+        awaitNotReady(name, "InvalidSpec", "Europe/Munich");
+        assertThat(gauge("unserved")).contains(0.0);
+    }
+
+    private void awaitUnserved(double value) {
+        eventually(() -> assertThat(gauge("unserved")).contains(value));
     }
 
     @Test
