@@ -98,14 +98,16 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
             return;
         }
         LOG.warn("{} waits, because {}", name, reason.get());
-        Thread poller = Thread.ofVirtual().name("start of " + name).start(() -> startWhenAvailable(timeout));
+        Thread poller = platform()
+                .newThread(Platform.ThreadType.VIRTUAL, "start of " + name, () -> startWhenAvailable(timeout));
+        poller.start();
         onStop(poller::interrupt);
     }
 
     private void startWhenAvailable(Duration timeout) {
         while (!started && !closed) {
             try {
-                Thread.sleep(AVAILABILITY_POLL_INTERVAL);
+                platform().sleep(AVAILABILITY_POLL_INTERVAL);
                 if (controller.unavailableReason(this).isEmpty() && !closed) {
                     startWatches(timeout);
                     LOG.info("{} has started", name);
