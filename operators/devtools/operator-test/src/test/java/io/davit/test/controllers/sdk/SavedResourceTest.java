@@ -316,6 +316,22 @@ class SavedResourceTest {
         assertThat(elsewhere.list(Event.class)).hasSize(1);
     }
 
+    /** The file is the unchanged output of that release's {@code davit explain --save}. */
+    @Test
+    void loadsAFileOfReleaseC958256b(TestCluster cluster) {
+        int accounts = Shops.CREATED_ACCOUNTS.get();
+
+        Shop loaded = cluster.load("/releases/c958256b/saved-shop.yaml");
+
+        TestCluster saved = cluster.in(loaded.getMetadata().getNamespace());
+        cluster.awaitReason(loaded, "Unschedulable");
+        assertThat(saved.get(Deployment.class, "released").getMetadata().getGeneration())
+                .isOne();
+        saved.simulateReady(Deployment.class, "released");
+        assertThat(cluster.awaitReady(loaded).getStatus().account()).isEqualTo("account-1");
+        assertThat(Shops.CREATED_ACCOUNTS).hasValue(accounts);
+    }
+
     @Test
     void rejectsFilesThatWereNotSaved(TestCluster cluster) {
         assertThatThrownBy(() -> cluster.load(shop("plain", "")))
