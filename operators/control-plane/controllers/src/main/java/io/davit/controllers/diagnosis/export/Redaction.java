@@ -46,7 +46,7 @@ final class Redaction {
     private Redaction() {}
 
     /** Changes the JSON of the objects. A state without content is one that could not be decrypted. */
-    static Result redact(List<LiveObject> objects, List<State> states) {
+    static Result redact(List<LiveObject> objects, List<State> states, ContainerOutput output) {
         Placeholders placeholders = new Placeholders(objects.stream().flatMap(Redaction::identifiers));
         Map<String, String> uids = new HashMap<>();
         states.forEach(
@@ -74,6 +74,7 @@ final class Redaction {
                 }
             }
         }
+        objects.forEach(output::removeFrom);
         String clearText =
                 objects.stream().map(object -> object.json().toString()).collect(Collectors.joining());
         states.forEach(state -> restoreState(

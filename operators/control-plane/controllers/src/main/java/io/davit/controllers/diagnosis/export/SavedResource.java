@@ -49,10 +49,13 @@ public record SavedResource(String json, int objectCount, List<String> notes) {
         List<Redaction.State> states = objects.stream()
                 .flatMap(object -> readStates(cluster, tree, object))
                 .toList();
-        Redaction.Result redacted = Redaction.redact(objects, states);
+        Redaction.Result redacted = Redaction.redact(
+                objects,
+                states,
+                ContainerOutput.read(objects, path -> cluster.api().open(path, "*/*")));
 
         notes.add(
-                "Replaced: the values of Secrets, and the strings in encrypted state. Last-applied annotations are left out.");
+                "Replaced: the values of Secrets, the strings in encrypted state, and the output of containers. Last-applied annotations are left out.");
         if (!redacted.copies().isEmpty()) {
             notes.add("Also replaced: copies of Secret values in " + String.join(", ", redacted.copies()) + ".");
         }

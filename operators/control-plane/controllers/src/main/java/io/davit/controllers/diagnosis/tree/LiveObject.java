@@ -77,6 +77,10 @@ public record LiveObject(ServerResource type, ObjectNode json) {
         return MAPPER.convertValue(json, MODELS.getOrDefault(type.groupResource(), GenericKubernetesResource.class));
     }
 
+    public <T> T as(Class<T> model) {
+        return MAPPER.convertValue(json, model);
+    }
+
     /** Returns the kind, namespace and name, such as {@code Pod shop/main-0}. */
     @Override
     public String toString() {

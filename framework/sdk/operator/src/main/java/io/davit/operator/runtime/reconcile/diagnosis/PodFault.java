@@ -24,7 +24,7 @@ import org.springframework.util.StringUtils;
  * @param reason the one that kubectl shows. It stays the same while the kubelet alternates between attempts and backoff.
  * @param restarts those of the container that crashes
  */
-record PodFault(String reason, String message, int restarts) {
+public record PodFault(String reason, String message, int restarts) {
 
     private static final String IMAGE_PULL_BACK_OFF = "ImagePullBackOff";
     private static final String CRASH_LOOP_BACK_OFF = "CrashLoopBackOff";
@@ -40,7 +40,7 @@ record PodFault(String reason, String message, int restarts) {
         this(reason, message, 0);
     }
 
-    static Optional<PodFault> fromStatus(Pod pod) {
+    public static Optional<PodFault> fromStatus(Pod pod) {
         PodStatus status = pod.getStatus();
         if (status == null) {
             return Optional.empty();
@@ -62,13 +62,21 @@ record PodFault(String reason, String message, int restarts) {
 
     /** Finds what only Events tell: a volume that does not mount, or a probe that keeps failing. */
     static Optional<PodFault> fromEvents(Pod pod, List<Event> warnings, Instant now) {
-        boolean started = containersOf(pod).anyMatch(each -> each.getState().getWaiting() == null);
-        if (!started) {
-            return latest(warnings, VOLUME_REASONS)
-                    .map(event -> from(event, "a volume does not mount"))
-                    .or(() -> latest(warnings, Set.of("FailedCreatePodSandBox"))
-                            .map(event -> from(event, "its sandbox cannot be created")));
+        return fromSetupEvents(pod, warnings).or(() -> fromProbeEvents(pod, warnings, now));
+    }
+
+    /** Finds why none of the pod's containers has been created. */
+    public static Optional<PodFault> fromSetupEvents(Pod pod, List<Event> warnings) {
+        if (containersOf(pod).anyMatch(each -> each.getState().getWaiting() == null)) {
+            return Optional.empty();
         }
+        return latest(warnings, VOLUME_REASONS)
+                .map(event -> from(event, "a volume does not mount"))
+                .or(() -> latest(warnings, Set.of("FailedCreatePodSandBox"))
+                        .map(event -> from(event, "its sandbox cannot be created")));
+    }
+
+    private static Optional<PodFault> fromProbeEvents(Pod pod, List<Event> warnings, Instant now) {
         boolean overdue = containersOf(pod)
                 .filter(each -> !Boolean.TRUE.equals(each.getReady()))
                 .map(each -> each.getState().getRunning())
@@ -94,25 +102,30 @@ record PodFault(String reason, String message, int restarts) {
         return reason.equals(CRASH_LOOP_BACK_OFF) || reason.equals(UNHEALTHY) || VOLUME_REASONS.contains(reason);
     }
 
-    private static Stream<ContainerStatus> containersOf(Pod pod) {
+    public static Stream<ContainerStatus> containersOf(Pod pod) {
         return Stream.ofNullable(pod.getStatus())
                 .flatMap(status -> Stream.concat(
                         status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream()))
                 .filter(each -> each.getState() != null);
     }
 
-    private static Optional<PodFault> fromContainer(Pod pod, ContainerStatus status) {
-        if (Boolean.TRUE.equals(status.getReady())) {
-            return Optional.empty();
-        }
+    /** Returns the termination that keeps a container from running, unless something else does. */
+    public static Optional<ContainerStateTerminated> crashOf(ContainerStatus status) {
+        return Boolean.TRUE.equals(status.getReady()) || cannotStart(status) ? Optional.empty() : lastFailure(status);
+    }
+
+    private static boolean cannotStart(ContainerStatus status) {
         ContainerStateWaiting waiting = status.getState().getWaiting();
         String reason = waiting == null ? null : waiting.getReason();
-        if (waiting == null
-                || reason == null
-                || reason.equals(CRASH_LOOP_BACK_OFF)
-                || STARTING_REASONS.contains(reason)) {
-            return lastFailure(status).map(failure -> fromTermination(pod, status, failure));
+        return reason != null && !reason.equals(CRASH_LOOP_BACK_OFF) && !STARTING_REASONS.contains(reason);
+    }
+
+    public static Optional<PodFault> fromContainer(Pod pod, ContainerStatus status) {
+        if (Boolean.TRUE.equals(status.getReady()) || !cannotStart(status)) {
+            return crashOf(status).map(failure -> fromTermination(pod, status, failure));
         }
+        ContainerStateWaiting waiting = status.getState().getWaiting();
+        String reason = waiting.getReason();
         String container = "container " + status.getName();
         return Optional.of(
                 reason.equals("ErrImagePull") || reason.equals(IMAGE_PULL_BACK_OFF)
