@@ -192,6 +192,47 @@ class ResourceExplainerTest {
     }
 
     @Test
+    void pointsOutAServiceWithoutEndpoints() throws IOException {
+        create(
+                database("cut-off", READY),
+                "{apiVersion: v1, kind: Service, metadata: {name: rw}, spec: {selector: {role: primary}, ports: [{port: 1}]}}",
+                "");
+        String slice = """
+                {apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, metadata: {name: rw-%1$s, labels: {kubernetes.io/service-name: rw}},
+                 addressType: IPv4, endpoints: [{addresses: [192.0.2.7], conditions: {ready: %1$s}}]}""";
+        assertThat(explain("admin", "db/cut-off").firstLine())
+                .endsWith("is ready, but Service default/rw: it has no endpoints for the selector role=primary");
+
+        create(null, slice.formatted(false), "");
+        assertThat(explain("admin", "db/cut-off").firstLine()).endsWith("none of its endpoints is ready");
+
+        create(null, slice.formatted(true), "");
+        assertThat(explain("admin", "db/cut-off").firstLine()).endsWith("cut-off is ready");
+    }
+
+    @Test
+    void savesNeitherATerminationMessageNorItsQuotations() throws IOException {
+        HasMetadata database = database(
+                "leaky",
+                "{conditions: [{type: Ready, status: 'False', reason: Crashed, message: 'an instance says: cannot log in with hunter2'}]}");
+        HasMetadata pod = create(
+                database,
+                "{apiVersion: v1, kind: Pod, metadata: {name: leaky-0}, %s}".formatted(POD_SPEC),
+                "{containerStatuses: [{name: db, state: {running: {}}, lastState: {terminated: {exitCode: 3, message: cannot log in with hunter2 today}}}]}");
+        create(null, """
+                {apiVersion: v1, kind: Event, metadata: {name: leaky}, type: Warning, reason: Quoted, message: '"in with hunter2..."',
+                 involvedObject: {kind: Pod, namespace: default, uid: '%s'}}""".formatted(pod.getMetadata().getUid()), "");
+        Path file = temp.resolve("leaky.yaml");
+
+        explain("admin", "db/leaky", "--save", file.toString());
+
+        assertThat(file)
+                .content()
+                .contains("exitCode: 3", "Crashed", "Quoted", "an instance says")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
     void savesAFileWithoutSecretValues() throws IOException {
         HasMetadata database = database("saved", NOT_READY);
         create(database, """

@@ -34,12 +34,14 @@ public final class Diagnosis {
      */
     public static Optional<String> diagnosePod(
             ObjectSource cluster, ObjectSource.Server server, String namespace, String name) {
-        return cluster.find(Pod.class, namespace, name)
-                .map(pod -> format(
-                        pod,
-                        new PodDiagnosis(cluster, server, pod).findCauses(),
-                        PodDiagnosis.conditionSymptoms(pod),
-                        cluster));
+        return cluster.find(Pod.class, namespace, name).map(pod -> {
+            PodDiagnosis diagnosis = new PodDiagnosis(cluster, server, pod);
+            List<String> logs = diagnosis.crashLogs();
+            return format(pod, diagnosis.findCauses(), PodDiagnosis.conditionSymptoms(pod), cluster)
+                    + (logs.isEmpty()
+                            ? ""
+                            : "\nLast log lines:\n" + String.join("\n", logs).indent(2));
+        });
     }
 
     public static Optional<String> diagnoseNode(ObjectSource cluster, String name) {

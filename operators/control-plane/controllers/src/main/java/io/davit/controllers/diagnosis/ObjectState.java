@@ -5,7 +5,9 @@ import io.davit.controllers.diagnosis.tree.LiveObject;
 import io.davit.controllers.diagnosis.tree.ObjectTree.Found;
 import io.davit.controllers.workloads.PodStates;
 import io.davit.operator.runtime.api.ObjectSource;
+import io.davit.operator.runtime.reconcile.diagnosis.PodFault;
 import io.davit.operator.runtime.status.Readiness;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -16,7 +18,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,6 +34,8 @@ record ObjectState(Level level, String text) {
         POD_NOT_READY,
         STALLED,
         NOT_READY,
+        /** A Service leads nowhere, which usually follows from one of the above. */
+        NO_ENDPOINTS,
         /** The object reports something that is unlikely to keep a resource from being ready. */
         NOTABLE,
         /** The object does not say whether it is ready. */
@@ -40,16 +43,12 @@ record ObjectState(Level level, String text) {
         READY;
 
         boolean isProblem() {
-            return compareTo(NOT_READY) <= 0;
+            return compareTo(NO_ENDPOINTS) <= 0;
         }
     }
 
-    /** The reasons of the Events that say why a pod's containers are not created. */
-    private static final Set<String> POD_SETUP_FAILURES =
-            Set.of("FailedMount", "FailedAttachVolume", "FailedMapVolume", "FailedCreatePodSandBox");
-
     /** @param logs where the last message of a crashed container is read */
-    static ObjectState of(Found found, ObjectSource cluster, ObjectSource.Server logs) {
+    static ObjectState of(Found found, ObjectSource cluster, ObjectSource.Server server, ObjectSource.Server logs) {
         LiveObject object = found.object();
         if (object.isBeingDeleted()) {
             return ofDeleted(object);
@@ -59,6 +58,9 @@ record ObjectState(Level level, String text) {
                 case Pod pod -> ofPod(found, pod, cluster, logs);
                 case PersistentVolumeClaim claim -> ofClaim(found, claim, cluster);
                 case CronJob any -> new ObjectState(Level.NO_VERDICT, "exists");
+                case GenericKubernetesResource service
+                when object.is("Service") ->
+                    ServiceDiagnosis.findProblem(object, server).orElseGet(() -> ofOtherKind(object, service));
                 case GenericKubernetesResource generic -> ofOtherKind(object, generic);
                 case HasMetadata workload -> ofWorkload(found, workload);
             };
@@ -101,12 +103,12 @@ record ObjectState(Level level, String text) {
             return new ObjectState(Level.READY, PodStates.isTerminal(pod) ? "succeeded" : "ready");
         }
         PodDiagnosis diagnosis = new PodDiagnosis(cluster, logs, pod);
-        boolean started = found.object()
-                .json()
-                .at("/status/containerStatuses")
-                .valueStream()
-                .anyMatch(each -> !each.path("state").has("waiting"));
-        Optional<String> setupFailure = latestWarning(found, reason -> !started && POD_SETUP_FAILURES.contains(reason));
+        List<Event> warnings = found.events().stream()
+                .map(event -> event.as(Event.class))
+                .filter(event -> "Warning".equals(event.getType()))
+                .toList();
+        Optional<String> setupFailure =
+                PodFault.fromSetupEvents(pod, warnings).flatMap(fault -> latestWarning(found, fault.reason()::equals));
         if (!diagnosis.hasFault() && setupFailure.isPresent()) {
             return new ObjectState(Level.FAULT, "its containers cannot be created: " + setupFailure.get());
         }

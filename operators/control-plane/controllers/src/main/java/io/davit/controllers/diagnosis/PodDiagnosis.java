@@ -1,8 +1,10 @@
 package io.davit.controllers.diagnosis;
 
 import io.davit.controllers.diagnosis.Diagnosis.Symptom;
+import io.davit.controllers.diagnosis.tree.ContainerLogs;
 import io.davit.controllers.workloads.PodStates;
 import io.davit.operator.runtime.api.ObjectSource;
+import io.davit.operator.runtime.reconcile.diagnosis.PodFault;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
@@ -12,30 +14,27 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Volume;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Explains why a pod does not start or keeps failing. */
 final class PodDiagnosis {
 
-    private static final String CRASH_LOOP_BACK_OFF = "CrashLoopBackOff";
-    private static final Set<String> STARTING_REASONS = Set.of("ContainerCreating", "PodInitializing");
     private static final int EXIT_NOT_EXECUTABLE = 126;
     private static final int EXIT_NOT_FOUND = 127;
-    private static final int MAX_LOG_LINE_BYTES = 500;
+    private static final int LOG_LINES = 10;
+    private static final int MAX_LOG_LINE_LENGTH = 500;
 
     private final ObjectSource cluster;
     private final ObjectSource.Server server;
     private final Pod pod;
+    private final Map<String, List<String>> logsByContainer = new HashMap<>();
 
     /**
      * @param server the source of container logs
@@ -55,22 +54,23 @@ final class PodDiagnosis {
     boolean hasFault() {
         return !PodStates.isScheduled(pod)
                 || "Failed".equals(pod.getStatus().getPhase())
-                || containerStatuses().anyMatch(PodDiagnosis::hasFault);
+                || PodFault.fromStatus(pod).isPresent();
     }
 
-    private static boolean hasFault(ContainerStatus status) {
-        return !Boolean.TRUE.equals(status.getReady())
-                && (lastFailure(status) != null
-                        || (status.getState().getWaiting() instanceof ContainerStateWaiting waiting
-                                && !STARTING_REASONS.contains(String.valueOf(waiting.getReason()))));
+    /** Returns the last lines of each crashed container after its name, unless its cause already quotes the only one. */
+    List<String> crashLogs() {
+        return containerStatuses()
+                .filter(each ->
+                        PodFault.crashOf(each).isPresent() && logOf(each).size() > 1)
+                .flatMap(each -> logOf(each).stream().map(line -> each.getName() + " | " + line))
+                .toList();
     }
 
     /** Returns the statuses of the containers, starting with those that have failed or cannot start. */
     private Stream<ContainerStatus> containerStatuses() {
-        return Stream.concat(
-                        pod.getStatus().getInitContainerStatuses().stream(),
-                        pod.getStatus().getContainerStatuses().stream())
-                .sorted(Comparator.comparing(each -> !hasFault(each)));
+        return PodFault.containersOf(pod)
+                .sorted(Comparator.comparing(
+                        each -> PodFault.fromContainer(pod, each).isEmpty()));
     }
 
     private List<String> schedulingCauses() {
@@ -116,11 +116,9 @@ final class PodDiagnosis {
     private Optional<String> containerCause(ContainerStatus status) {
         String name = "container " + status.getName();
         ContainerStateWaiting waiting = status.getState().getWaiting();
-        ContainerStateTerminated last = lastFailure(status);
-        if (last != null
-                && !Boolean.TRUE.equals(status.getReady())
-                && (waiting == null || CRASH_LOOP_BACK_OFF.equals(waiting.getReason()))) {
-            return Optional.of(name + " " + describeTermination(status, last));
+        Optional<ContainerStateTerminated> crash = PodFault.crashOf(status);
+        if (crash.isPresent()) {
+            return Optional.of(name + " " + describeTermination(status, crash.get()));
         }
         if (waiting != null) {
             return Optional.of("%s waits: %s%s"
@@ -134,41 +132,29 @@ final class PodDiagnosis {
                 : Optional.empty();
     }
 
-    /** Returns the container's last failed termination, or null if it never failed. */
-    private static @Nullable ContainerStateTerminated lastFailure(ContainerStatus status) {
-        ContainerStateTerminated now = status.getState().getTerminated();
-        ContainerStateTerminated before =
-                status.getLastState() == null ? null : status.getLastState().getTerminated();
-        ContainerStateTerminated last = now != null ? now : before;
-        return last == null || last.getExitCode() == 0 ? null : last;
-    }
-
     private String describeTermination(ContainerStatus status, ContainerStateTerminated last) {
         if ("OOMKilled".equals(last.getReason())) {
             return "was killed because it needs more memory than " + describeMemoryLimit(status.getName());
         }
-        String logLine = lastLogLine(status);
+        List<String> log = logOf(status);
         return switch (last.getExitCode()) {
                     case EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND ->
                         "exits with code %d: its command cannot be started".formatted(last.getExitCode());
+                    case 0 -> "keeps exiting with code 0";
                     default -> "fails with exit code " + last.getExitCode();
                 }
-                + (logLine.isEmpty() ? "" : ", with the message: " + logLine);
+                + (log.size() == 1 ? ", with the message: " + log.getFirst().strip() : "");
     }
 
-    /** Returns the last line of the container's log, or an empty string if it cannot be read. */
-    private String lastLogLine(ContainerStatus status) {
-        String path = "/api/v1/namespaces/%s/pods/%s/log?tailLines=1&container=%s&previous=%s"
-                .formatted(
-                        pod.getMetadata().getNamespace(),
-                        pod.getMetadata().getName(),
-                        status.getName(),
-                        status.getState().getRunning() != null);
-        try (InputStream log = server.read(path)) {
-            return new String(log.readNBytes(MAX_LOG_LINE_BYTES), StandardCharsets.UTF_8).strip();
-        } catch (IOException | RuntimeException e) {
-            return "";
-        }
+    private List<String> logOf(ContainerStatus status) {
+        return logsByContainer.computeIfAbsent(
+                status.getName(),
+                any -> ContainerLogs.ofLastTermination(server, pod, status, LOG_LINES).stream()
+                        .map(line -> ResourceDiagnosis.printable(
+                                line.length() > MAX_LOG_LINE_LENGTH
+                                        ? line.substring(0, MAX_LOG_LINE_LENGTH) + "..."
+                                        : line))
+                        .toList());
     }
 
     private String describeMemoryLimit(String container) {

@@ -14,6 +14,7 @@ import io.davit.operator.runtime.api.ObjectSource;
 import io.davit.operator.runtime.explain.ResourceReport.Reconcile;
 import io.davit.operator.runtime.reconcile.rollout.RolloutProgress;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -81,6 +82,7 @@ public final class ResourceDiagnosis {
     private String format() {
         StringBuilder text = new StringBuilder(printable(headline())).append('\n');
         List<Section> sections = List.of(
+                new Section("Last log lines", crashLogs()),
                 new Section("Conditions", conditions()),
                 new Section("Rollout", rollout),
                 new Section("Objects", objects()),
@@ -119,9 +121,16 @@ public final class ResourceDiagnosis {
 
     private String describe(RootCause cause) {
         String state = cause.object() instanceof Found found
-                ? ObjectState.of(found, cluster, server).text()
+                ? ObjectState.of(found, cluster, server, server).text()
                 : stateOf(cause.object()).text();
         return cause.depth() == 0 ? state : nameOf(cause.object()) + ": " + state;
+    }
+
+    private List<String> crashLogs() {
+        return RootCause.find(root, this::stateOf).map(RootCause::object).orElse(null) instanceof Found cause
+                        && cause.object().is("Pod")
+                ? new PodDiagnosis(cluster, server, cause.object().as(Pod.class)).crashLogs()
+                : List.of();
     }
 
     private List<String> conditions() {
@@ -187,7 +196,7 @@ public final class ResourceDiagnosis {
     /** Reads no logs, because only the first line has room for a container's last message. */
     private ObjectState stateOf(ObjectTree node) {
         return states.computeIfAbsent(node, any -> switch (node) {
-            case Found found -> ObjectState.of(found, cluster, path -> InputStream.nullInputStream());
+            case Found found -> ObjectState.of(found, cluster, server, path -> InputStream.nullInputStream());
             case ObjectTree.Missing missing ->
                 new ObjectState(
                         missing.relation() == Relation.REQUIRED ? Level.FAULT : Level.NOTABLE, "it does not exist");
@@ -204,7 +213,7 @@ public final class ResourceDiagnosis {
     }
 
     /** Messages and logs are other people's text, which must neither add lines nor control the terminal. */
-    private static String printable(String text) {
+    static String printable(String text) {
         return text.replaceAll("\\p{Cc}+", " ");
     }
 }
