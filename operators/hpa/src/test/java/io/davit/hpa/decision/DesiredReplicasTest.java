@@ -57,6 +57,18 @@ class DesiredReplicasTest {
     }
 
     @Test
+    void safeModeNamesThePodThatBlocksAScaleDown() {
+        DesiredReplicas decision = decide(
+                parseSpec(CPU_SPEC_YAML.formatted(100)),
+                PodMetricsFixture.of(3, "2*100 ?"),
+                ScalingHistory.NONE,
+                ScalingMode.SAFE);
+
+        assertThat(decision.conditions().getFirst().message())
+                .containsPattern("does not scale down while pod \\S+ has no metrics");
+    }
+
+    @Test
     void reportsWhyMetricsAreUnavailable() {
         String reason =
                 "failed to get cpu utilization: unable to get metrics for resource cpu: no metrics returned from resource metrics API";

@@ -3,9 +3,13 @@ package io.davit.hpa.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.hpa.autoscaler.AutoscalerDecision;
+import io.davit.hpa.autoscaler.AutoscalerState;
 import io.davit.hpa.autoscaler.AutoscalerStatuses;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,5 +41,19 @@ class EvaluationTest {
                 List.of(Evaluation.condition(Evaluation.SCALING_ACTIVE_CONDITION, false, "FailedGetMetric", "")));
 
         assertThat(evaluation.isStalled(null, Instant.ofEpochSecond(seconds))).isEqualTo(isStalled);
+    }
+
+    @Test
+    void namesThePodThatBlocksAScaleDown() {
+        Autoscaler autoscaler = new KubernetesSerialization().unmarshal("spec: {maxReplicas: 9}", Autoscaler.class);
+        AutoscalerDecision decision = new AutoscalerDecision(
+                3, 3, "", null, List.of(), null, null, "pod web-0 has no metrics", false, AutoscalerState.NONE);
+
+        assertThat(Evaluation.conditionsFor(autoscaler, decision, List.of()))
+                .contains(Evaluation.condition(
+                        "ScalingLimited",
+                        true,
+                        "PodsWithoutMetrics",
+                        "the workload is not scaled down while pod web-0 has no metrics"));
     }
 }
