@@ -9,6 +9,7 @@ import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.trigger.TriggerReader;
 import io.davit.operator.ControllerFor;
 import io.davit.operator.RbacRule;
+import io.davit.operator.cache.Cache;
 import io.davit.operator.client.ApiResource;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
@@ -57,7 +58,13 @@ public final class AutoscalerController implements Controller {
     public Reconciler start(Cluster cluster) {
         AutoscalerReconciler reconciler = new AutoscalerReconciler(cluster, triggerReader, settings);
         cluster.onStop(reconciler);
-        Gauge forbidden = Gauge.builder("davit.autoscaler.forbidden", () -> forbiddenClusters.contains(cluster) ? 1 : 0)
+        Cache<Autoscaler> cache = cluster.cache(Autoscaler.class);
+        Gauge forbidden = Gauge.builder(
+                        "davit.autoscaler.forbidden",
+                        () -> forbiddenClusters.contains(cluster)
+                                        || namespaces.stream().anyMatch(cache::isForbidden)
+                                ? 1
+                                : 0)
                 .description("Whether the operator waits for the permission to list Autoscalers")
                 .tags(cluster.meterTags())
                 .register(cluster.meters());
