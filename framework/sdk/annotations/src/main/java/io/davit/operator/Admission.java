@@ -18,16 +18,30 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Admission<T extends HasMetadata> {
 
+    /** What a request does with the object. */
+    public enum Operation {
+        CREATE,
+        UPDATE,
+        DELETE
+    }
+
+    private final Operation operation;
     private final @Nullable T oldObject;
     private final UserInfo user;
     private final boolean dryRun;
     private final List<String> warnings = new ArrayList<>();
     private final Map<String, String> auditAnnotations = new LinkedHashMap<>();
+    private boolean dependsOnUser;
 
     /**
      * @param oldObject the object before the write, or null for a create request
      */
     public Admission(@Nullable T oldObject, UserInfo user, boolean dryRun) {
+        this(oldObject == null ? Operation.CREATE : Operation.UPDATE, oldObject, user, dryRun);
+    }
+
+    public Admission(Operation operation, @Nullable T oldObject, UserInfo user, boolean dryRun) {
+        this.operation = operation;
         this.oldObject = oldObject;
         this.user = user;
         this.dryRun = dryRun;
@@ -38,9 +52,19 @@ public final class Admission<T extends HasMetadata> {
         return Optional.ofNullable(oldObject);
     }
 
-    /** Returns the user who sent the request. */
+    public Operation operation() {
+        return operation;
+    }
+
+    /** Returns the user who sent the request. A check that calls this method makes no exception for existing objects. */
     public UserInfo user() {
+        dependsOnUser = true;
         return user;
+    }
+
+    /** Returns whether {@link #user} has been called. */
+    public boolean dependsOnUser() {
+        return dependsOnUser;
     }
 
     /** Returns whether the request is a dry run, in which case the method must have no side effects. */

@@ -7,8 +7,9 @@ import io.fabric8.kubernetes.client.CustomResource;
  * davit-webhook} on the class path, it serves as the CRD's conversion webhook. The framework copies metadata and
  * conditions.
  *
- * <p>It must handle every object that the schema accepts: a single failed conversion fails list requests for the whole
- * kind.
+ * <p>Prefer a {@link FieldConversion}, unless a field depends on several others. If a method throws, as it may for the
+ * partial objects of a server-side apply, the fields that both versions share are copied, and the others are preserved in
+ * annotations. A resource that is stored that way stalls until it is corrected.
  */
 public interface Conversion<S extends CustomResource<?, ?>, O extends CustomResource<?, ?>> {
 

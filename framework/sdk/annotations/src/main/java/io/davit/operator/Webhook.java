@@ -41,6 +41,18 @@ public @interface Webhook {
     /** How the API server handles a request when it cannot call the webhook. */
     FailurePolicy failurePolicy() default FailurePolicy.Ignore;
 
+    /**
+     * The requests for which the methods are called. For {@code DELETE}, a check receives the stored object, and no
+     * defaults are applied.
+     */
+    Admission.Operation[] operations() default {Admission.Operation.CREATE, Admission.Operation.UPDATE};
+
+    /** A label selector, such as {@code tier=database}, that the object must match before or after the request. */
+    String objectSelector() default "";
+
+    /** A label selector that the object's namespace must match, in addition to the application's own restrictions. */
+    String namespaceSelector() default "";
+
     /** The {@code failurePolicy} of a Kubernetes webhook configuration. */
     enum FailurePolicy {
         /** The request is admitted. */

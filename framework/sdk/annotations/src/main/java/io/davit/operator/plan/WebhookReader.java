@@ -46,6 +46,14 @@ final class WebhookReader {
                     .formatted(webhookClass.getSimpleName(), settings.name()));
         }
         List<Step> steps = methods.stream().map(this::readStep).toList();
+        if (settings.operations().length == 0) {
+            errors.add(webhookClass.getSimpleName() + ": operations is empty, so the webhook would never be called");
+        } else if (Stream.of(settings.operations()).allMatch(Admission.Operation.DELETE::equals)) {
+            steps.stream()
+                    .filter(step -> step.role() == Role.DEFAULTS)
+                    .forEach(step -> errors.add(
+                            qualifiedName(step.method()) + " is not called for DELETE; add CREATE to the operations"));
+        }
         if (!errors.isEmpty()) {
             throw new InvalidOperatorException(errors);
         }
