@@ -2,10 +2,17 @@ package io.davit.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Version;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -50,6 +57,19 @@ class StorageMigrationTest {
                 return edited;
             });
             var second = server.client().resources(Item.class).withName("b");
+            var dependent = server.client()
+                    .resource(new ConfigMapBuilder()
+                            .withNewMetadata()
+                            .withName("dependent")
+                            .addNewOwnerReference()
+                            .withApiVersion("example.com/v1")
+                            .withKind("Item")
+                            .withName("b")
+                            .withUid(second.require().getMetadata().getUid())
+                            .endOwnerReference()
+                            .endMetadata()
+                            .build());
+            dependent.create();
             String before = second.require().getMetadata().getResourceVersion();
 
             try (var application = server.startApplication(
@@ -68,6 +88,9 @@ class StorageMigrationTest {
                     operators.advanceClock(Duration.ofMinutes(1));
                     return crd.require().getStatus().getStoredVersions().equals(List.of("v2"));
                 });
+                assertThat(dependent.require().getMetadata().getOwnerReferences())
+                        .extracting(OwnerReference::getApiVersion)
+                        .containsExactly("example.com/v2");
                 assertThat(second.require().getMetadata().getManagedFields())
                         .singleElement()
                         .satisfies(entry -> {
@@ -75,6 +98,52 @@ class StorageMigrationTest {
                             assertThat(entry.getFieldsV1().toString()).contains("example.com/old");
                         });
             }
+        }
+    }
+
+    @Group("example.org")
+    @Version("v1")
+    @Kind("Note")
+    public static class OldNote extends CustomResource<OldNote.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(Integer size) {}
+    }
+
+    @Group("example.org")
+    @Version(value = "v2", storage = false)
+    @Kind("Note")
+    public static class Note extends CustomResource<Note.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(Integer replicas) {}
+    }
+
+    @Test
+    void doesNotMigrateVersionsThatDifferWithoutAConversionWebhook() {
+        try (TestServer server = new TestServer()) {
+            server.installCrds(OldNote.class, Note.class);
+            OldNote note = new OldNote();
+            note.getMetadata().setName("a");
+            note.setSpec(new OldNote.Spec(5));
+            String written =
+                    server.client().resource(note).create().getMetadata().getResourceVersion();
+            var crd = server.client().resources(CustomResourceDefinition.class).withName("notes.example.org");
+            crd.edit(edited -> {
+                edited.getSpec().getVersions().forEach(version -> version.setStorage(!version.getStorage()));
+                return edited;
+            });
+
+            try (var application =
+                    server.startApplication(List.of(), "davit.operator.storage-migration.crds=notes.example.org")) {
+                Operators operators = application.getBean(Operators.class);
+                TestServer.await("the error", () -> operators.startupError().isPresent());
+                assertThat(operators.startupError().orElseThrow()).contains("no conversion webhook for spec.size");
+            }
+
+            assertThat(crd.require().getStatus().getStoredVersions()).containsExactly("v1", "v2");
+            assertThat(server.client().resource(note).require().getMetadata().getResourceVersion())
+                    .isEqualTo(written);
         }
     }
 }

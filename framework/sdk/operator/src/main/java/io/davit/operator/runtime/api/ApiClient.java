@@ -143,6 +143,10 @@ public final class ApiClient {
         return kubernetesJson.mapper().valueToTree(value);
     }
 
+    public Scheme scheme() {
+        return Scheme.of(mapper());
+    }
+
     ObjectMapper mapper() {
         return kubernetesJson.mapper();
     }

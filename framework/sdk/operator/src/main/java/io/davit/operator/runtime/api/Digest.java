@@ -2,7 +2,7 @@ package io.davit.operator.runtime.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** A 64-bit hash of a JSON value that is independent of field order. */
+/** A 64-bit hash of a JSON value that is independent of field order. Annotations store it, so it must not change. */
 public final class Digest {
 
     private static final long FNV_PRIME = 0x100000001b3L;

@@ -71,6 +71,7 @@ public final class KubernetesJson {
         mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
         mapper.setAnnotationIntrospector(new Fabric8Overrides());
         mapper.addHandler(new UnknownStatusFieldHandler());
+        Scheme.attachTo(mapper);
         mapper.registerModules(applicationModules);
         SimpleModule module = new SimpleModule("davit");
         module.setDeserializerModifier(new DeserializerModifier());

@@ -33,7 +33,7 @@ record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> itemSource
     static <T extends HasMetadata> ListPage<T> read(byte[] body, ObjectMapper mapper, Class<T> type)
             throws IOException {
         try (JsonParser parser = mapper.createParser(body)) {
-            return read(parser, body, mapper, () -> parser.readValueAs(type));
+            return read(parser, body, mapper, () -> ObjectDecoder.requireConverted(parser.readValueAs(type)));
         } catch (IOException | RuntimeException | StackOverflowError e) {
             // Decoding each item on its own parses it twice, so only a page that needs it pays for that.
             ObjectDecoder<T> decoder = new ObjectDecoder<>(mapper, type);

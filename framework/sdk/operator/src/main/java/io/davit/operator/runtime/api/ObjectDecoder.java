@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -82,7 +83,13 @@ final class ObjectDecoder<T extends HasMetadata> {
     /** @throws IOException if this is not JSON, or not a Kubernetes object */
     T decode(byte[] source, int offset, int length) throws IOException {
         try {
-            return mapper.readValue(source, offset, length, type);
+            T object = mapper.readValue(source, offset, length, type);
+            if (hasConversionFailures(object)) {
+                JsonNode tree = mapper.readTree(source, offset, length);
+                UnconvertedValue.findProblem(tree)
+                        .ifPresent(problem -> markFor(tree, problem).attachTo(object));
+            }
+            return object;
         } catch (IOException | RuntimeException | StackOverflowError e) {
             try (JsonParser parser = UNLIMITED_JSON_FACTORY.createParser(source, offset, length)) {
                 parser.nextToken();
@@ -98,25 +105,44 @@ final class ObjectDecoder<T extends HasMetadata> {
     /** Like {@link #decode}, but skips {@link UpdateEntrySkippingDeserializer}. */
     T decodeForCache(byte[] source, int offset, int length) throws IOException {
         try {
-            return UpdateEntrySkippingDeserializer.enableSkipping(mapper.readerFor(type))
-                    .readValue(source, offset, length);
+            return requireConverted(UpdateEntrySkippingDeserializer.enableSkipping(mapper.readerFor(type))
+                    .<T>readValue(source, offset, length));
         } catch (IOException | RuntimeException | StackOverflowError e) {
             return decode(source, offset, length);
         }
     }
 
-    private T toUnreadablePlaceholder(ObjectNode tree, Throwable failure) throws IOException {
+    /** Returns an object that was deserialized directly, or throws if only {@link #decode} can tell whether it is complete. */
+    static <T> T requireConverted(T object) throws IOException {
+        if (hasConversionFailures(object)) {
+            throw new JsonMappingException(null, "the object may lack a value of another version");
+        }
+        return object;
+    }
+
+    private static boolean hasConversionFailures(Object object) {
+        return object instanceof CustomResource<?, ?> resource
+                && resource.getMetadata() != null
+                && resource.getMetadata().getAnnotations() != null
+                && resource.getMetadata().getAnnotations().containsKey(UnconvertedValue.ANNOTATION);
+    }
+
+    private Unreadable markFor(JsonNode tree, String problem) {
         JsonNode metadata = tree.path("metadata");
         String namespace =
                 metadata.has("namespace") ? metadata.path("namespace").asText() + "/" : "";
-        Unreadable mark = new Unreadable(
+        return new Unreadable(
                 "%s %s%s cannot be read: %s"
                         .formatted(
                                 tree.path("kind").asText(type.getSimpleName()),
                                 namespace,
                                 metadata.path("name").asText(),
-                                describeFailure(failure)),
+                                problem),
                 tree.path("status").deepCopy());
+    }
+
+    private T toUnreadablePlaceholder(ObjectNode tree, Throwable failure) throws IOException {
+        Unreadable mark = markFor(tree, UnconvertedValue.findProblem(tree).orElseGet(() -> describeFailure(failure)));
         T object = decodeReadableFields(tree);
         mark.attachTo(object);
         return object;
@@ -158,7 +184,7 @@ final class ObjectDecoder<T extends HasMetadata> {
     }
 
     /** Removes the value at the path or, if there is none, the closest value around it. */
-    private static boolean removeField(JsonNode parent, List<Reference> path) {
+    static boolean removeField(JsonNode parent, List<Reference> path) {
         String name = path.getFirst().getFieldName();
         int index = path.getFirst().getIndex();
         JsonNode child = name != null ? parent.get(name) : parent.get(index);

@@ -133,7 +133,11 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
                     : null;
             return ownWrite != null
                     ? ownWrite
-                    : readEvent(parser, line, () -> objectReader.get().readValue(parser));
+                    : readEvent(
+                            parser,
+                            line,
+                            () -> ObjectDecoder.requireConverted(
+                                    objectReader.get().<T>readValue(parser)));
         } catch (IOException | RuntimeException | StackOverflowError first) {
             try (JsonParser parser = ObjectDecoder.newParser(line, line.length)) {
                 return readEvent(parser, line, () -> decoder.decodeNext(parser, line));

@@ -3,7 +3,9 @@ package io.davit.operator.runtime.boot;
 import com.fasterxml.jackson.databind.Module;
 import io.davit.model.error.ApiException;
 import io.davit.model.selector.LabelSelector;
+import io.davit.operator.Conversion;
 import io.davit.operator.Events;
+import io.davit.operator.FieldConversion;
 import io.davit.operator.Operator;
 import io.davit.operator.ReconcileTrigger;
 import io.davit.operator.client.ResourceController;
@@ -14,17 +16,19 @@ import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.SharedFieldManagers;
+import io.davit.operator.plan.StatusClass;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.api.Scheme;
 import io.davit.operator.runtime.cluster.JosdkCustomizers;
 import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.connection.HttpClients;
 import io.davit.operator.runtime.controller.ResourceControllerAdapter;
+import io.davit.operator.runtime.conversion.Conversions;
 import io.davit.operator.runtime.heap.HeapShrinker;
 import io.davit.operator.runtime.metrics.ApiMetrics;
 import io.davit.operator.runtime.metrics.Telemetry;
-import io.davit.operator.runtime.migration.StorageVersionMigrator;
 import io.davit.operator.runtime.preview.ReadOnlyInterceptor;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -45,7 +49,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,6 +138,18 @@ public final class OperatorAutoConfiguration {
     @Bean
     KubernetesJson davitKubernetesJson(ObjectProvider<Module> modules) {
         return new KubernetesJson(modules.orderedStream().toList());
+    }
+
+    @Bean
+    Conversions davitConversions(KubernetesJson json, ConfigurableListableBeanFactory beans) {
+        List<Object> declared =
+                new ArrayList<>(beans.getBeansOfType(FieldConversion.class).values());
+        declared.addAll(beans.getBeansOfType(Conversion.class).values());
+        try {
+            return new Conversions(json.mapper(), declared);
+        } catch (IllegalArgumentException e) {
+            throw new StartFailure("A conversion is invalid: " + e.getMessage(), "Correct the bean that declares it.");
+        }
     }
 
     @Bean
@@ -261,11 +276,17 @@ public final class OperatorAutoConfiguration {
             KubernetesJson json,
             OperatorClock clock,
             StorageMigrationProperties migration,
+            Conversions conversions,
             ResourceLoader resources,
             Environment environment)
             throws IOException {
 
         Map<OperatorPlan, Object> operators = readPlans(beans.getBeansWithAnnotation(Operator.class), environment);
+        Scheme scheme = Scheme.of(json.mapper());
+        scheme.setConverter(conversions);
+        operators.keySet().stream()
+                .filter(OperatorAutoConfiguration::reportsStatus)
+                .forEach(plan -> scheme.addReportedStatus(plan.resource()));
         return new ClusterFactory(
                 properties,
                 namespaces,
@@ -280,7 +301,7 @@ public final class OperatorAutoConfiguration {
                         Stream.of(
                                         controllers.orderedStream(),
                                         resourceControllers.orderedStream().map(ResourceControllerAdapter::new),
-                                        storageVersionMigrator(migration.selectedCrds(resources), properties))
+                                        migration.controllers(resources, properties, conversions, json))
                                 .<Controller>flatMap(each -> each)
                                 .toList(),
                         reconcilers.orderedStream().toList(),
@@ -308,14 +329,9 @@ public final class OperatorAutoConfiguration {
         return customizers;
     }
 
-    private static Stream<Controller> storageVersionMigrator(Set<String> crds, OperatorProperties properties) {
-        if (!crds.isEmpty()
-                && (!properties.namespaces().isEmpty()
-                        || !properties.namespaceSelector().isEmpty())) {
-            LOG.info("Stored objects of {} are not migrated, because only some namespaces are watched", crds);
-            return Stream.empty();
-        }
-        return crds.isEmpty() ? Stream.empty() : Stream.of(new StorageVersionMigrator(crds));
+    private static boolean reportsStatus(OperatorPlan plan) {
+        return plan.steps(Role.REPORTED)
+                .anyMatch(step -> !StatusClass.of(plan.resource()).isConditionOf(step));
     }
 
     private static Map<OperatorPlan, Object> readPlans(Map<String, Object> beans, Environment environment) {

@@ -5,6 +5,7 @@ import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
 import io.davit.operator.josdk.ConfigurationServiceCustomizer;
+import io.davit.operator.plan.ConvertedVersions;
 import io.davit.operator.runtime.cluster.JosdkCustomizers;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -43,7 +44,8 @@ final class OperatorRuntimeHints implements BeanRegistrationAotProcessor {
         if (ConfigurationServiceCustomizer.class.isAssignableFrom(type)) {
             return (generation, code) -> JosdkCustomizers.registerHints(generation.getRuntimeHints());
         }
-        boolean applies = AnnotatedElementUtils.hasAnnotation(type, Operator.class)
+        boolean applies = ConvertedVersions.declaredBy(type).findAny().isPresent()
+                || AnnotatedElementUtils.hasAnnotation(type, Operator.class)
                 || AnnotatedElementUtils.hasAnnotation(type, Webhook.class)
                 || GENERIC_INTERFACES.stream().anyMatch(each -> each.isAssignableFrom(type));
         return applies ? (generation, code) -> register(type, generation.getRuntimeHints()) : null;
@@ -51,6 +53,9 @@ final class OperatorRuntimeHints implements BeanRegistrationAotProcessor {
 
     private static void register(Class<?> type, RuntimeHints hints) {
         Set<Class<?>> serialized = new HashSet<>();
+        ConvertedVersions.declaredBy(type)
+                .flatMap(ConvertedVersions::classes)
+                .forEach(each -> collect(ResolvableType.forClass(each), serialized));
         GENERIC_INTERFACES.forEach(
                 each -> collectTypeArguments(ResolvableType.forClass(type).as(each), serialized));
         for (Method method : ReflectionUtils.getUniqueDeclaredMethods(type, OperatorRuntimeHints::isCalledByDavit)) {

@@ -1,10 +1,18 @@
 package io.davit.operator.runtime.boot;
 
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.conversion.Conversions;
+import io.davit.operator.runtime.migration.RemovedVersionCleaner;
+import io.davit.operator.runtime.migration.StorageVersionMigrator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.io.Resource;
@@ -21,14 +29,31 @@ import org.springframework.core.io.ResourceLoader;
 record StorageMigrationProperties(
         @DefaultValue("true") boolean enabled, @Nullable Set<String> crds) {
 
-    Set<String> selectedCrds(ResourceLoader resources) throws IOException {
+    private static final Logger LOG = LoggerFactory.getLogger(StorageMigrationProperties.class);
+
+    Stream<Controller> controllers(
+            ResourceLoader resources, OperatorProperties operators, Conversions conversions, KubernetesJson json)
+            throws IOException {
         if (!enabled) {
-            return Set.of();
+            return Stream.empty();
         }
-        if (crds != null) {
-            return crds;
+        Set<String> migrated = crds != null ? crds : readGeneratedList(resources, "multi-version-crds.txt");
+        if (!operators.namespaces().isEmpty() || !operators.namespaceSelector().isEmpty()) {
+            if (!migrated.isEmpty()) {
+                LOG.info("Stored objects of {} are not migrated, because only some namespaces are watched", migrated);
+            }
+            return Stream.empty();
         }
-        Resource generated = resources.getResource("classpath:META-INF/davit/multi-version-crds.txt");
+        Set<String> singleVersion = readGeneratedList(resources, "single-version-resources.txt");
+        return Stream.concat(
+                migrated.isEmpty()
+                        ? Stream.empty()
+                        : Stream.of(new StorageVersionMigrator(migrated, conversions.crdNames(), json)),
+                singleVersion.isEmpty() ? Stream.empty() : Stream.of(new RemovedVersionCleaner(singleVersion, json)));
+    }
+
+    private static Set<String> readGeneratedList(ResourceLoader resources, String name) throws IOException {
+        Resource generated = resources.getResource("classpath:META-INF/davit/" + name);
         return generated.exists()
                 ? generated.getContentAsString(StandardCharsets.UTF_8).lines().collect(Collectors.toSet())
                 : Set.of();

@@ -5,6 +5,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.cluster.MissingKinds;
+import io.davit.operator.runtime.migration.RemovedVersionCleaner;
 import io.davit.operator.runtime.migration.StorageVersionMigrator;
 import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.preview.PreviewReport;
@@ -34,7 +35,8 @@ record UpgradePreview(ClusterFactory clusterFactory) {
         }
         Stream.concat(
                         clusterFactory.operatorBeans().controllers().stream()
-                                .filter(each -> !(each instanceof StorageVersionMigrator))
+                                .filter(each -> !(each instanceof StorageVersionMigrator
+                                        || each instanceof RemovedVersionCleaner))
                                 .map(Controller::name),
                         clusterFactory.operatorBeans().reconcilers().stream()
                                 .map(each -> AopUtils.getTargetClass(each).getSimpleName()))

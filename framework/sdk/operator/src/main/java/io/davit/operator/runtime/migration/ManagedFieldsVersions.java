@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @see <a href="https://github.com/kubernetes/kubernetes/issues/111937">kubernetes/kubernetes#111937</a>
  */
-record ManagedFieldsVersions(Set<String> retainedVersions, String targetVersion) {
+record ManagedFieldsVersions(Predicate<ManagedFieldsEntry> retained, String targetVersion) {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -44,7 +44,7 @@ record ManagedFieldsVersions(Set<String> retainedVersions, String targetVersion)
     }
 
     private boolean isRetained(ManagedFieldsEntry entry) {
-        return targetVersion.equals(entry.getApiVersion()) || retainedVersions.contains(entry.getApiVersion());
+        return targetVersion.equals(entry.getApiVersion()) || retained.test(entry);
     }
 
     /** A manager has one Update entry for each version that it has used. */

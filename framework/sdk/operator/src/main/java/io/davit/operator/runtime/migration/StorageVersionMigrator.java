@@ -1,21 +1,21 @@
 package io.davit.operator.runtime.migration;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
+import io.davit.operator.plan.VersionSchema;
 import io.davit.operator.runtime.api.Kind;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
-import io.fabric8.kubernetes.api.model.StatusDetails;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.api.UnconvertedValue;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionSpec;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,18 +28,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Rewrites the objects of a CRD in its storage version, and then removes all other versions from {@code
- * status.storedVersions}. An interrupted migration starts over. It also moves the {@code managedFields} of
+ * status.storedVersions}. An interrupted migration starts over. It also moves the {@code managedFields} and owner references of
  * the migrated versions, and of those that are no longer served.
  *
  * @param crdNames the names of the CRDs
+ * @param convertedCrdNames those for which the application has a conversion
  * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#upgrade-existing-objects-to-a-new-stored-version">Upgrade
  *     existing objects to a new stored version</a>
  */
-public record StorageVersionMigrator(Set<String> crdNames) implements Controller {
+public record StorageVersionMigrator(Set<String> crdNames, Set<String> convertedCrdNames, KubernetesJson json)
+        implements Controller {
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageVersionMigrator.class);
-    private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
-    private static final int MAX_CONFLICT_ATTEMPTS = 5;
+
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
 
     /** API servers load a changed CRD asynchronously, and write the former version until then. */
@@ -56,6 +57,8 @@ public record StorageVersionMigrator(Set<String> crdNames) implements Controller
     public Reconciler start(Cluster cluster) {
         Map<String, ObservedCrd> observed = new ConcurrentHashMap<>();
         Map<String, Long> cleanedGenerations = new ConcurrentHashMap<>();
+        crdNames.forEach(name -> requireConversionAtStartup(cluster.api(), name));
+        MetadataRewriter rewriter = new MetadataRewriter(cluster, json);
         crdNames.forEach(name -> cluster.enqueue(new Key(null, name)));
         return key -> {
             CustomResourceDefinition crd = cluster.api()
@@ -78,7 +81,8 @@ public record StorageVersionMigrator(Set<String> crdNames) implements Controller
             if (remaining.isPositive()) {
                 return Result.requeueAfter(remaining);
             }
-            migrate(cluster.api(), crd);
+            requireConversion(crd);
+            migrate(cluster.api(), rewriter, crd);
             cleanedGenerations.put(key.name(), crd.getMetadata().getGeneration());
             return Result.requeueAfter(RESYNC_PERIOD);
         };
@@ -88,21 +92,67 @@ public record StorageVersionMigrator(Set<String> crdNames) implements Controller
         return crd.getStatus().getStoredVersions().size() > 1;
     }
 
-    private static void migrate(ClusterClient api, CustomResourceDefinition crd) {
+    /** Keeps the operators from starting, because each of their writes migrates an object too. */
+    private void requireConversionAtStartup(ClusterClient api, String name) {
+        try {
+            api.get(CustomResourceDefinition.class, null, name)
+                    .filter(crd -> crd.getStatus() != null)
+                    .ifPresent(this::requireConversion);
+        } catch (KubernetesClientException e) {
+            // The migration reports a missing permission.
+            if (e.getCode() != 403) {
+                throw e;
+            }
+        }
+    }
+
+    /** Without a webhook, the API server would prune the fields that the storage version lacks. */
+    private void requireConversion(CustomResourceDefinition crd) {
+        if (VersionSchema.hasConversionWebhook(crd)) {
+            return;
+        }
         String name = crd.getMetadata().getName();
-        String storage = crd.getSpec().getVersions().stream()
-                .filter(CustomResourceDefinitionVersion::getStorage)
-                .findFirst()
-                .orElseThrow()
-                .getName();
-        Kind<PartialObjectMetadata> kind = servedKind(crd);
+        VersionSchema storage = VersionSchema.ofStorageVersion(crd);
+        List<String> lost = crd.getStatus().getStoredVersions().stream()
+                .flatMap(version -> VersionSchema.find(crd, version).stream())
+                .flatMap(version -> version.fieldsLostIn(storage).stream())
+                .toList();
+        if (!lost.isEmpty() || (hasOldStoredVersions(crd) && convertedCrdNames.contains(name))) {
+            throw new IllegalStateException(
+                    "%s is not migrated to %s, because its CRD has no conversion webhook%s; it needs a FieldConversion bean and io.davit:davit-webhook"
+                            .formatted(name, storage.name(), lost.isEmpty() ? "" : " for " + String.join(", ", lost)));
+        }
+    }
+
+    private static void migrate(ClusterClient api, MetadataRewriter rewriter, CustomResourceDefinition crd) {
+        String name = crd.getMetadata().getName();
+        String storage = VersionSchema.ofStorageVersion(crd).name();
+        ApiResource resource = servedResource(crd);
         Set<String> retained = crd.getSpec().getVersions().stream()
                 .filter(version -> version.getServed()
                         && !crd.getStatus().getStoredVersions().contains(version.getName()))
                 .map(version -> crd.getSpec().getGroup() + "/" + version.getName())
                 .collect(Collectors.toSet());
-        int count = rewriteAll(
-                api, kind, new ManagedFieldsVersions(retained, kind.apiVersion()), hasOldStoredVersions(crd));
+        ManagedFieldsVersions versions = new ManagedFieldsVersions(
+                entry -> retained.contains(entry.getApiVersion()) || isManifestOfServedVersion(entry, crd),
+                resource.apiVersion());
+        List<Key> keys = rewriter.select(
+                resource,
+                each -> hasOldStoredVersions(crd)
+                        || versions.migrate(each.getManagedFields()).isPresent());
+        rewriter.rewrite(resource, keys, "managedFields", live -> {
+            // Only the old version shows such a value, so it must not be removed yet.
+            UnconvertedValue.findProblem(api.toTree(live))
+                    .filter(problem -> hasOldStoredVersions(crd))
+                    .ifPresent(problem -> {
+                        throw new IllegalStateException(problem);
+                    });
+            return versions.migrate(live.getMetadata().getManagedFields());
+        });
+        if (hasOldStoredVersions(crd)
+                || crd.getSpec().getVersions().stream().anyMatch(version -> !version.getServed())) {
+            new OwnerReferenceMigration(resource, retained).run(api, rewriter);
+        }
         if (!hasOldStoredVersions(crd)) {
             return;
         }
@@ -110,85 +160,37 @@ public record StorageVersionMigrator(Set<String> crdNames) implements Controller
         api.send(
                 "PATCH",
                 Kind.of(crd).path(null, name) + "/status",
-                MERGE_PATCH_MEDIA_TYPE,
+                MetadataRewriter.MERGE_PATCH_MEDIA_TYPE,
                 Map.of(
                         "metadata", Map.of("resourceVersion", crd.getMetadata().getResourceVersion()),
                         "status", Map.of("storedVersions", List.of(storage))));
-        LOG.info("Migrated {} {} to the storage version {}", count, name, storage);
+        LOG.info("Migrated {} {} to the storage version {}", keys.size(), name, storage);
     }
 
-    /** An empty patch changes no field, but makes the API server store the object again if its encoding differs. */
-    private static void rewrite(ClusterClient api, String path, ManagedFieldsVersions versions) {
-        for (int attempt = 1; ; attempt++) {
-            ObjectMeta live = api.send("PATCH", path, MERGE_PATCH_MEDIA_TYPE, Map.of(), GenericKubernetesResource.class)
-                    .getMetadata();
-            try {
-                versions.migrate(live.getManagedFields())
-                        .ifPresent(entries -> api.send(
-                                "PATCH",
-                                path,
-                                MERGE_PATCH_MEDIA_TYPE,
-                                Map.of(
-                                        "metadata",
-                                        Map.of(
-                                                "resourceVersion",
-                                                live.getResourceVersion(),
-                                                "managedFields",
-                                                entries))));
-                return;
-            } catch (KubernetesClientException e) {
-                if (e.getCode() != 409 || attempt == MAX_CONFLICT_ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
+    /** Such an entry names the fields of its own version. If it were moved, a renamed field could no longer be removed. */
+    private static boolean isManifestOfServedVersion(ManagedFieldsEntry entry, CustomResourceDefinition crd) {
+        return VersionSchema.hasConversionWebhook(crd)
+                && "Apply".equals(entry.getOperation())
+                && entry.getFieldsV1() != null
+                && entry.getFieldsV1().getAdditionalProperties().containsKey("f:spec")
+                && crd.getSpec().getVersions().stream()
+                        .anyMatch(version ->
+                                version.getServed() && entry.getApiVersion().endsWith("/" + version.getName()));
     }
 
-    /** @param everyObject false to skip the objects whose managed fields are up to date */
-    private static int rewriteAll(
-            ClusterClient api, Kind<PartialObjectMetadata> kind, ManagedFieldsVersions versions, boolean everyObject) {
-        // The list completes first, because its continue token could expire during the writes.
-        List<Key> keys = api.list(kind.path(null), kind.type()).stream()
-                .filter(each -> everyObject
-                        || versions.migrate(each.getMetadata().getManagedFields())
-                                .isPresent())
-                .map(Key::of)
-                .toList();
-        List<String> failures = new ArrayList<>();
-        for (Key key : keys) {
-            try {
-                rewrite(api, kind.path(key.namespace(), key.name()), versions);
-            } catch (KubernetesClientException e) {
-                if (e.getStatus() == null) {
-                    throw e;
-                }
-                StatusDetails details = e.getStatus().getDetails();
-                boolean deleted =
-                        e.getCode() == 404 && details != null && key.name().equals(details.getName());
-                if (!deleted) {
-                    failures.add(key + ": " + e.getMessage());
-                }
-            }
-        }
-        if (!failures.isEmpty()) {
-            throw new IllegalStateException("%d of %d %s could not be migrated, such as %s"
-                    .formatted(failures.size(), keys.size(), kind.plural(), failures.getFirst()));
-        }
-        return keys.size();
-    }
-
-    private static Kind<PartialObjectMetadata> servedKind(CustomResourceDefinition crd) {
+    private static ApiResource servedResource(CustomResourceDefinition crd) {
         CustomResourceDefinitionSpec spec = crd.getSpec();
         String version = spec.getVersions().stream()
                 .filter(CustomResourceDefinitionVersion::getServed)
                 .max(Comparator.comparing(CustomResourceDefinitionVersion::getStorage))
                 .orElseThrow(() -> new IllegalStateException(crd.getMetadata().getName() + " serves no version"))
                 .getName();
-        return new Kind<>(
-                PartialObjectMetadata.class,
-                spec.getGroup() + "/" + version,
-                spec.getNames().getKind(),
+        return new ApiResource(
+                spec.getGroup(),
+                version,
                 spec.getNames().getPlural(),
-                spec.getScope().equals("Namespaced"));
+                spec.getNames().getKind(),
+                spec.getScope().equals("Namespaced"),
+                Set.of());
     }
 }

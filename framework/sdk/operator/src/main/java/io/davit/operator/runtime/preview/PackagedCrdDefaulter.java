@@ -5,12 +5,9 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.PackagedCrd;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 
 /** Applies the defaults of the CRD that the build packaged, as the API server will once that CRD is installed. */
 public final class PackagedCrdDefaulter<T extends HasMetadata> {
@@ -54,20 +51,11 @@ public final class PackagedCrdDefaulter<T extends HasMetadata> {
     }
 
     private static JsonNode loadSchema(Class<?> type) {
-        try (InputStream crd =
-                type.getResourceAsStream("/META-INF/fabric8/" + HasMetadata.getFullResourceName(type) + "-v1.yml")) {
-            if (crd != null) {
-                for (JsonNode version : new KubernetesSerialization()
-                        .unmarshal(crd, JsonNode.class)
-                        .at("/spec/versions")) {
-                    if (version.path("name").asText().equals(HasMetadata.getVersion(type))) {
-                        return version.at("/schema/openAPIV3Schema");
-                    }
-                }
-            }
-            return MissingNode.getInstance();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return PackagedCrd.find(type, JsonNode.class).stream()
+                .flatMap(crd -> crd.at("/spec/versions").valueStream())
+                .filter(version -> version.path("name").asText().equals(HasMetadata.getVersion(type)))
+                .map(version -> version.at("/schema/openAPIV3Schema"))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
     }
 }

@@ -43,6 +43,7 @@ record Preparation(OperatorPlan plan, SpecChecks checks, Finalizer finalizer, Ba
             switch (checks.evaluate(resource.get())) {
                 case SpecChecks.Accepted accepted -> defaulted = accepted.resource();
                 case SpecChecks.Rejected rejected -> {
+                    state.copies().migrateLastValidSpec(resource.get());
                     return new Result(withLastAcceptedSpec(resource.get(), states), rejected.report());
                 }
             }

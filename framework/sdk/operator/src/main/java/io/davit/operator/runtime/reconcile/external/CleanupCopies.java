@@ -81,7 +81,8 @@ public record CleanupCopies(ExternalPlan plan, ApiClient api, Events events, Sta
 
     /** Returns the resource with the spec, labels and annotations that last passed the checks. */
     public Optional<HasMetadata> withLastValidSpec(HasMetadata resource) {
-        if (!(stateStore.currentState().savedCleanupInput(SPEC_KEY) instanceof ObjectNode copy)) {
+        ObjectNode copy = findLastValidSpec(resource).orElse(null);
+        if (copy == null) {
             return Optional.empty();
         }
         ObjectNode current = api.tree(resource).retain("metadata", "status");
@@ -89,6 +90,19 @@ public record CleanupCopies(ExternalPlan plan, ApiClient api, Events events, Sta
                 .remove(List.of("labels", "annotations"))
                 .setAll(copy.withObjectProperty("metadata"));
         return Optional.of(api.value(copy.setAll(current), resource.getClass()));
+    }
+
+    /** Stores the copy of a rejected resource in the reconciled version, because a later release may lack the conversion. */
+    public void migrateLastValidSpec(HasMetadata rejected) {
+        findLastValidSpec(rejected)
+                .filter(copy -> !copy.equals(stateStore.currentState().savedCleanupInput(SPEC_KEY)))
+                .ifPresent(copy -> stateStore.update(state -> state.trySaveCleanupInput(SPEC_KEY, copy)));
+    }
+
+    private Optional<ObjectNode> findLastValidSpec(HasMetadata resource) {
+        return stateStore.currentState().savedCleanupInput(SPEC_KEY) instanceof ObjectNode copy
+                ? api.scheme().inVersionOf(resource.getClass(), copy)
+                : Optional.empty();
     }
 
     private ObjectNode contentToSave(HasMetadata object) {

@@ -1,0 +1,71 @@
+package io.davit.operator.runtime.api;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Records in an annotation that a conversion has failed for a part of a resource, so that the fields which it would
+ * have set are not mistaken for absent ones.
+ *
+ * @param from the version in which the value was written
+ * @param to the version that lacks it
+ * @param message names the field and the cause, but not the value
+ * @param placeholders the default of each affected field, or null, by its JSON pointer. Setting one of them to another
+ *     value corrects the resource.
+ */
+public record UnconvertedValue(String from, String to, String message, ObjectNode placeholders) {
+    public static final String ANNOTATION = "conversion.davit.io/failures";
+
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    /** Returns the records of a resource. Anyone can write an annotation, so a malformed one is ignored. */
+    public static List<UnconvertedValue> readAll(JsonNode resource) {
+        try {
+            return MAPPER.readTree(resource.path("metadata")
+                            .path("annotations")
+                            .path(ANNOTATION)
+                            .asText())
+                    .valueStream()
+                    .filter(each -> each.path("placeholders").isObject())
+                    .map(each -> new UnconvertedValue(
+                            each.path("from").asText(),
+                            each.path("to").asText(),
+                            each.path("message").asText(),
+                            (ObjectNode) each.path("placeholders")))
+                    .toList();
+        } catch (JsonProcessingException e) {
+            return List.of();
+        }
+    }
+
+    public static String serialize(List<UnconvertedValue> values) {
+        return MAPPER.valueToTree(values).toString();
+    }
+
+    /** Describes the first value that the resource still lacks, and the remedy. */
+    public static Optional<String> findProblem(JsonNode resource) {
+        return readAll(resource).stream()
+                .filter(each -> each.affects(resource))
+                .findFirst()
+                .map(each -> "%s; write a valid value in either version, or remove the annotation %s to do without it"
+                        .formatted(each.message(), ANNOTATION));
+    }
+
+    public boolean affects(JsonNode resource) {
+        String apiVersion = resource.path("apiVersion").asText();
+        if (!apiVersion.endsWith("/" + to)) {
+            return !apiVersion.endsWith("/" + from);
+        }
+        return placeholders
+                .propertyStream()
+                .filter(field -> field.getKey().startsWith("/"))
+                .allMatch(field -> {
+                    JsonNode value = resource.at(field.getKey());
+                    return value.isMissingNode() || Digest.compute(value) == Digest.compute(field.getValue());
+                });
+    }
+}

@@ -1,0 +1,80 @@
+package io.davit.operator.runtime.conversion;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.api.Digest;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A value that a conversion to another version and back would lose or respell.
+ *
+ * <p>Each has its own annotation. Server-side apply decides what to remove by the paths that exist in each manager's
+ * version, so a field that shared an annotation with another one could not be removed.
+ *
+ * @param path field names and {@link ListIndex} selectors
+ * @param value missing if the round trip adds a field
+ * @param replaces what the round trip yields. If it yields anything else, a client has changed the field since.
+ * @param lostParents the number of enclosing objects and lists that the round trip loses as well
+ */
+record PreservedValue(List<JsonNode> path, JsonNode value, JsonNode replaces, int lostParents) {
+    /** The order in which lost lists get their elements back. */
+    static final Comparator<PreservedValue> LIST_ORDER = Comparator.comparing(
+            each -> each.path().stream()
+                    .filter(JsonNode::isObject)
+                    .mapToInt(step -> step.path(ListIndex.INDEX).asInt())
+                    .toArray(),
+            Arrays::compare);
+
+    private static final int MAX_PATH_LENGTH = 100;
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    static String annotationPrefix(String version) {
+        return version + ".conversion.davit.io/";
+    }
+
+    /** Returns nothing for a malformed annotation, which anyone could have written. */
+    static Optional<PreservedValue> parse(String annotation) {
+        try {
+            JsonNode json = MAPPER.readTree(annotation);
+            List<JsonNode> path = json.path("path").valueStream().toList();
+            return path.isEmpty()
+                            || path.size() > MAX_PATH_LENGTH
+                            || !(json.has("value") || path.getLast().isTextual())
+                            || JsonTrees.ENVELOPE_FIELDS.contains(
+                                    path.getFirst().asText())
+                    ? Optional.empty()
+                    : Optional.of(new PreservedValue(
+                            path,
+                            json.path("value"),
+                            json.path("replaces"),
+                            json.path("lostParents").asInt()));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The name does not depend on the position of a keyed element, which changes when another one is removed. */
+    String annotationName(String version) {
+        ArrayNode identity = MAPPER.createArrayNode();
+        path.forEach(step -> identity.add(
+                step.isObject() ? step.get(step.has(ListIndex.KEY) ? ListIndex.KEY : ListIndex.INDEX) : step));
+        return annotationPrefix(version) + Long.toHexString(Digest.compute(identity));
+    }
+
+    String serialize() {
+        ObjectNode json = MAPPER.createObjectNode();
+        json.putArray("path").addAll(path);
+        JsonTrees.put(json, "value", value);
+        JsonTrees.put(json, "replaces", replaces);
+        if (lostParents > 0) {
+            json.put("lostParents", lostParents);
+        }
+        return json.toString();
+    }
+}

@@ -1,0 +1,299 @@
+package io.davit.operator.runtime.conversion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Conversion;
+import io.davit.operator.FieldConversion;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.api.UnconvertedValue;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Version;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ConversionsTest {
+    record OldPort(String name, Integer port) {}
+
+    record Port(String name, Integer number, String zone) {}
+
+    record Scale(Integer replicas, Integer surge) {}
+
+    record Time(int hour, @Default("0") Integer minute) {
+        static Time parse(String text) {
+            String[] parts = text.split(":", 2);
+            return new Time(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
+        }
+
+        String format() {
+            return hour + ":" + minute;
+        }
+    }
+
+    @Group("example.org")
+    @Version("v1")
+    @Kind("Note")
+    public static class V1 extends CustomResource<V1.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(
+                Integer size, String at, URI link, Duration every, List<OldPort> ports, OldPort admin, String legacy) {}
+    }
+
+    @Group("example.org")
+    @Version(value = "v2", storage = false)
+    @Kind("Note")
+    public static class V2 extends CustomResource<V2.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(
+                Scale scale,
+                Time at,
+                URI link,
+                Duration every,
+                List<Port> endpoints,
+                Port admin,
+                String zone,
+                Set<String> tags,
+                List<Port> extra) {}
+    }
+
+    @Group("example.org")
+    @Version(value = "v3", storage = false)
+    @Kind("Note")
+    public static class V3 extends CustomResource<V3.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(Integer copies) {}
+    }
+
+    private static final ObjectMapper MAPPER = new KubernetesJson().mapper();
+    private static final FieldConversion<V1, V2> FIELDS = FieldConversion.between(V1.class, V2.class)
+            .rename("spec.size", "spec.scale.replicas")
+            .rename("spec.ports", "spec.endpoints")
+            .rename("spec.ports[*].port", "spec.endpoints[*].number")
+            .convert("spec.at", Time::parse, Time::format);
+
+    private Conversions conversions = new Conversions(
+            MAPPER,
+            List.of(FIELDS, FieldConversion.between(V2.class, V3.class).rename("spec.scale.replicas", "spec.copies")));
+
+    private static JsonNode json(String text) {
+        try {
+            return MAPPER.reader()
+                    .with(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+                    .readTree(text.replace('\'', '"'));
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    private static ObjectNode note(String version, String spec) {
+        return (ObjectNode) json("{apiVersion: 'example.org/%s', kind: 'Note', metadata: {name: 'a'}, spec: %s}"
+                .formatted(version, spec));
+    }
+
+    private ObjectNode to(String version, ObjectNode note) {
+        return conversions.convert(note, "example.org/" + version);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            v1 | {size: 5, at: '4:30'}                  | v2 | {scale: {replicas: 5}, at: {hour: 4, minute: 30}} | 0
+            v1 | {link: 'a b', every: '90m', other: 1}  | v2 | {link: 'a b', every: '90m', other: 1}             | 0
+            v1 | {ports: [{port: 1}, {}]}               | v2 | {endpoints: [{number: 1}, {}]}                    | 0
+            v1 | null                                   | v2 | null                                              | 0
+            v1 | {at: '04:00', legacy: 'x'}             | v2 | {at: {hour: 4, minute: 0}}                        | 2
+            v1 | {at: 'noon'}                           | v2 | {}                                                | 2
+            v2 | {at: {hour: 4}, scale: {}}             | v1 | {at: '4:0'}                                       | 2
+            v2 | {zone: 'x', tags: ['b', 'c', 'a']}     | v1 | {}                                                | 4
+            v2 | {extra: [{name: 'b', zone: 'x'}, {name: 'a'}]} | v1 | {}                                        | 3
+            v2 | {endpoints: [{zone: 'x'}, {zone: 'y'}]} | v1 | {ports: [{}, {}]}                                | 2
+            v1 | {size: 5, legacy: 'x', at: 'noon'}     | v3 | {copies: 5}                                       | 3
+            """)
+    void changesOnlyWhatHasMovedAndRestoresTheRest(
+            String from, String spec, String target, String expected, int annotations) {
+        ObjectNode converted = to(target, note(from, spec));
+
+        assertThat(converted.get("spec")).isEqualTo(json(expected));
+        assertThat(converted.at("/metadata/annotations")).hasSize(annotations);
+        assertThat(to(from, converted)).isEqualTo(note(from, spec));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {endpoints: [{name: 'a', zone: 'x'}]}              | {ports: [{name: 'b'}, {name: 'a', port: 1}]} | {endpoints: [{name: 'b'}, {name: 'a', number: 1, zone: 'x'}]}
+            {endpoints: [{name: 'a', zone: 'x'}]}              | {ports: [{name: 'b'}]}          | {endpoints: [{name: 'b'}]}
+            {endpoints: [{number: 1, zone: 'x'}, {number: 2}]} | {ports: [{port: 2}, {port: 1}]} | {endpoints: [{number: 2}, {number: 1, zone: 'x'}]}
+            {endpoints: [{number: 1, zone: 'x'}, {number: 2}]} | {ports: [{port: 3}, {port: 2}]} | {endpoints: [{number: 3, zone: 'x'}, {number: 2}]}
+            {endpoints: [{number: 1, zone: 'x'}, {number: 2}]} | {ports: [{port: 2}]}            | {endpoints: [{number: 2}]}
+            {admin: {name: 'a', zone: 'x'}, zone: 'y'}         | {}                              | {zone: 'y'}
+            {scale: {replicas: 1, surge: 2}}                   | {}                              | {scale: {surge: 2}}
+            {at: {hour: 4}}                                    | {at: '4:30'}                    | {at: {hour: 4, minute: 30}}
+            """)
+    void followsAnEditInTheOtherVersion(String original, String edited, String expected) {
+        ObjectNode old = to("v1", note("v2", original)).set("spec", json(edited));
+
+        assertThat(to("v2", old)).isEqualTo(note("v2", expected));
+    }
+
+    @Test
+    void aRemovedFieldStaysRemoved() {
+        ObjectNode read = to("v2", to("v1", note("v2", "{zone: 'x'}")));
+        assertThat(read.withObjectProperty("spec").remove("zone")).isEqualTo(json("'x'"));
+
+        assertThat(to("v1", read)).isEqualTo(note("v1", "{}"));
+    }
+
+    @Test
+    void theStoredFormatIsStable() {
+        assertThat(to("v1", note("v2", "{endpoints: [{number: 1, zone: 'x'}]}"))
+                        .at("/metadata/annotations")
+                        .properties())
+                .singleElement()
+                .satisfies(
+                        annotation -> assertThat(annotation.getKey() + " "
+                                        + annotation.getValue().asText().replace('"', '\''))
+                                .isEqualTo(
+                                        "v2.conversion.davit.io/66ea5c958a7139f6 {'path':['spec','endpoints',"
+                                                + "{'index':0,'digest':-1198533225623560510,'occurrence':0,'others':0},'zone'],'value':'x'}"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{path: ['spec', 'scale', 'replicas'], value: 1000, replaces: 1}",
+                "{path: ['spec', 'link'], value: 'urn:a'}",
+                "{path: ['spec', 'zone'], value: 7}",
+                "{path: ['spec', 'zone', 'a'], value: 7}",
+                "{path: ['status', 'conditions'], value: []}",
+                "{path: ['metadata', 'uid'], value: 'b'}",
+                "{path: [{}, 3]}",
+                "{path: ['spec', 'extra', {key: {name: 'a'}}]}",
+                "[]"
+            })
+    void anAnnotationCannotOverrideWhatTheApiServerHasValidated(String annotation) {
+        ObjectNode forged = to("v1", note("v2", "{scale: {replicas: 1, surge: 2}}"));
+        forged.withObject("/metadata/annotations")
+                .put("v2.conversion.davit.io/1", json(annotation).toString());
+
+        ObjectNode converted = to("v2", forged);
+        converted.withObjectProperty("metadata").remove("annotations");
+
+        assertThat(converted).isEqualTo(note("v2", "{scale: {replicas: 1, surge: 2}}"));
+    }
+
+    @Test
+    void anUnconvertedValueIsNotAbsentUntilItIsReplaced() {
+        ObjectNode converted = to("v2", note("v1", "{at: 'noon'}"));
+        assertThat(UnconvertedValue.findProblem(converted).orElseThrow())
+                .startsWith("spec.at: cannot be converted from v1 to v2")
+                .doesNotContain("noon");
+
+        converted.set("spec", json("{at: {hour: 12, minute: 0}}"));
+
+        assertThat(UnconvertedValue.findProblem(converted)).isEmpty();
+        assertThat(to("v1", converted)).isEqualTo(note("v1", "{at: '12:0'}"));
+    }
+
+    @Test
+    void rejectsRulesThatDoNotFitTheClasses() {
+        Map.of(
+                        FIELDS.rename("spec.legacy", "spec.zome"),
+                        "V2 has no field spec.zome",
+                        FIELDS.rename("spec.size", "spec.zone"),
+                        "spec.size is covered by more than one rule",
+                        FIELDS.rename("spec.ports[*].name", "spec.zone"),
+                        "not in the same list",
+                        FIELDS.rename("metadata.name", "spec.zone"),
+                        "outside the metadata")
+                .forEach((bean, message) -> assertThatThrownBy(() -> new Conversions(MAPPER, List.of(bean)))
+                        .hasMessageContaining(message));
+    }
+
+    @Group("example.org")
+    @Version("v1")
+    @Kind("Note")
+    public static class Line extends CustomResource<Line.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(String text, URI link, Duration every) {}
+    }
+
+    @Group("example.org")
+    @Version(value = "v2", storage = false)
+    @Kind("Note")
+    public static class Words extends CustomResource<Words.Spec, Void> implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(
+                List<String> words,
+                URI link,
+                Duration every,
+                @Nullable String zone) {}
+    }
+
+    static class WholeObjects implements Conversion<Line, Words> {
+        @Override
+        public Words fromStored(Line line) {
+            Words words = new Words();
+            Line.Spec spec = line.getSpec();
+            words.setMetadata(line.getMetadata());
+            words.setSpec(new Words.Spec(
+                    List.of(spec.text().split(" ", -1)),
+                    spec.link(),
+                    spec.every(),
+                    line.getMetadata().getAnnotations().remove("zone")));
+            return words;
+        }
+
+        @Override
+        public Line toStored(Words words) {
+            Line line = new Line();
+            Words.Spec spec = words.getSpec();
+            if (spec.words().isEmpty()) {
+                throw new IllegalArgumentException("the schema requires a word");
+            }
+            line.setSpec(new Line.Spec(String.join(" ", spec.words()), spec.link(), spec.every()));
+            if (spec.zone() != null) {
+                line.getMetadata().setAnnotations(Map.of("zone", spec.zone()));
+            }
+            return line;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {words: ['a', 'b'], link: 'a b', every: '90m'} | {text: 'a b', link: 'a b', every: '90m'} | false
+            {words: ['a b'], zone: 'x'}                    | {text: 'a b'}                            | false
+            {every: '90m', zone: 'x'}                      | {every: '90m'}                           | true
+            """)
+    void aConversionBeanNeitherFailsNorRespells(String spec, String expected, boolean incomplete) {
+        conversions = new Conversions(MAPPER, List.of(new WholeObjects()));
+        ObjectNode original = note("v2", spec);
+        original.withObject("/metadata/annotations").put("team", "a");
+
+        ObjectNode converted = to("v1", original);
+
+        assertThat(converted.get("spec")).isEqualTo(json(expected));
+        assertThat(UnconvertedValue.findProblem(converted).isPresent()).isEqualTo(incomplete);
+        assertThat(to("v2", converted)).isEqualTo(original);
+    }
+}
