@@ -31,6 +31,11 @@
       <artifactId>generator-annotations</artifactId>
     </dependency>
 
+    <!-- the API server's validation of CRDs, and the schemas of built-in types -->
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-kinds</artifactId>
+    </dependency>
     <!-- the API server's regular expressions -->
     <dependency>
       <groupId>com.google.re2j</groupId>

@@ -74,11 +74,15 @@ val generateCrdClasses = tasks.register("generateCrdClasses") {
 sourceSets.main {
     java.srcDir(generateCrdClasses)
 }
+#end
 
 davit {
+#if crd
     crdSources.from(crds)
-}
 #end
+    // Kubernetes types in a spec, such as a pod template, keep their required fields and list keys in the CRD.
+    strictEmbeddedTypes = true
+}
 
 tasks.test {
     useJUnitPlatform()

@@ -19,6 +19,8 @@
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m --enable-native-access=ALL-UNNAMED</argLine>
     <!-- The second test run creates a CDS archive of the dependencies in target, with which later runs start faster. -->
     <davit.archiveTestDependencies>true</davit.archiveTestDependencies>
+    <!-- Kubernetes types in a spec, such as a pod template, keep their required fields and list keys in the CRD. -->
+    <davit.strictEmbeddedTypes>true</davit.strictEmbeddedTypes>
   </properties>
 #if bundled
 

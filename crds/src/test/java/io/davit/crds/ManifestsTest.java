@@ -31,7 +31,15 @@ class ManifestsTest {
 
     private static void generate(Path crdDirectory) {
         List<String> warnings = new ArrayList<>();
-        Generation.run(Map.of("classes", "target/classes", "definitions", crdDirectory.toString()), warnings::add);
+        Generation.run(
+                Map.of(
+                        "classes",
+                        "target/classes",
+                        "definitions",
+                        crdDirectory.toString(),
+                        "strictEmbeddedTypes",
+                        "false"),
+                warnings::add);
         assertThat(warnings).isEmpty();
     }
 

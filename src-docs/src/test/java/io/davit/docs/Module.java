@@ -31,7 +31,7 @@ enum Module {
     CONSOLE("io.davit.console", APISERVER),
     STARTER("io.davit.starter", APISERVER, STORAGE_EMBEDDED),
     ANNOTATIONS("io.davit.operator"),
-    GENERATOR("io.davit.generator", ANNOTATIONS, MODEL),
+    GENERATOR("io.davit.generator", ANNOTATIONS, KINDS),
     MAVEN_PLUGIN("io.davit.maven"),
     OPERATOR("io.davit.operator.runtime", ANNOTATIONS, MODEL),
     WEBHOOK("io.davit.webhook", OPERATOR, PKI),

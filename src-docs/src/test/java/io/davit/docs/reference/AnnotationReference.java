@@ -3,6 +3,7 @@ package io.davit.docs.reference;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
+import io.davit.generator.reference.MarkdownText;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -34,9 +35,9 @@ final class AnnotationReference {
                 .filter(MethodTree.class::isInstance)
                 .map(MethodTree.class::cast)
                 .map(element -> List.of(
-                        Markdown.code(element.getName()),
-                        Markdown.code(element.getReturnType()),
-                        element.getDefaultValue() == null ? "required" : Markdown.code(element.getDefaultValue()),
+                        MarkdownText.code(element.getName()),
+                        MarkdownText.code(element.getReturnType()),
+                        element.getDefaultValue() == null ? "required" : MarkdownText.code(element.getDefaultValue()),
                         Markdown.fromJavadoc(source.javadoc(element))));
         return "## @%s\n\nIn `%s`, on a %s.\n\n%s\n\n%s"
                 .formatted(
@@ -44,6 +45,6 @@ final class AnnotationReference {
                         source.packageName(),
                         target,
                         Markdown.fromJavadoc(source.javadoc(type)),
-                        Markdown.table(List.of("Element", "Type", "Default", "Meaning"), elements));
+                        MarkdownText.table(List.of("Element", "Type", "Default", "Meaning"), elements));
     }
 }

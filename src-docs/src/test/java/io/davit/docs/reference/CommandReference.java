@@ -1,6 +1,7 @@
 package io.davit.docs.reference;
 
 import io.davit.app.Davit;
+import io.davit.generator.reference.MarkdownText;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -38,16 +39,17 @@ final class CommandReference {
                         command.options().stream().filter(option -> !option.usageHelp() && !option.versionHelp()))
                 .filter(argument -> !argument.hidden())
                 .map(argument -> List.of(
-                        Markdown.code(formatUsage(argument)),
+                        MarkdownText.code(formatUsage(argument)),
                         (argument.isOption() && argument.required() && argument.group() == null ? "Required. " : "")
-                                + Markdown.escape(String.join(" ", argument.description()))));
+                                + MarkdownText.escape(String.join(" ", argument.description()))));
         String footer = String.join("\n", command.usageMessage().footer()).strip();
         return "%s %s\n\n%s\n\n%s%s"
                 .formatted(
                         headingPrefix,
                         command.qualifiedName(),
-                        Markdown.escape(String.join(" ", command.usageMessage().description())),
-                        Markdown.table(List.of("Argument", "Meaning"), arguments),
+                        MarkdownText.escape(
+                                String.join(" ", command.usageMessage().description())),
+                        MarkdownText.table(List.of("Argument", "Meaning"), arguments),
                         footer.isEmpty() ? "" : "```\n" + footer + "\n```\n\n");
     }
 

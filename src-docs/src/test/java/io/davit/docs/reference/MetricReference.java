@@ -8,6 +8,7 @@ import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.VariableTree;
+import io.davit.generator.reference.MarkdownText;
 import io.davit.registry.metrics.AuditMetrics;
 import io.davit.registry.metrics.FlowControlMetrics;
 import io.davit.registry.metrics.Metrics;
@@ -52,14 +53,14 @@ final class MetricReference {
                 .flatMap(List::stream)
                 .distinct()
                 .map(metric -> List.of(
-                        Markdown.code(metric.name()),
+                        MarkdownText.code(metric.name()),
                         metric.type(),
-                        Markdown.escape(metric.help())
+                        MarkdownText.escape(metric.help())
                                 + (metric.labelNames().isEmpty()
                                         ? ""
                                         : " Labels: "
                                                 + metric.labelNames().stream()
-                                                        .map(Markdown::code)
+                                                        .map(MarkdownText::code)
                                                         .collect(Collectors.joining(", ")))))
                 .sorted(Comparator.comparing(List::getFirst));
         Map<String, List<String>> others = new TreeMap<>();
@@ -69,9 +70,9 @@ final class MetricReference {
                         row.getFirst(), row, (one, other) -> one.getLast().isEmpty() ? other : one));
         List<String> header = List.of("Metric", "Type", "Meaning");
         return "[Metrics and health](metrics.md) says how to collect them. A metric with labels appears when it first has a value.\n\n"
-                + "## Requests to the API server\n\n" + Markdown.table(header, server)
+                + "## Requests to the API server\n\n" + MarkdownText.table(header, server)
                 + "## Operators, controllers and stored objects\n\nA timer has the series `_count`, `_sum` and `_max`, and most have `_bucket`.\n\n"
-                + Markdown.table(header, others.values().stream());
+                + MarkdownText.table(header, others.values().stream());
     }
 
     private static Stream<List<String>> meterRows(SourceFile source) {
@@ -131,9 +132,11 @@ final class MetricReference {
                 ? Optional.of(call.getArguments().get(1))
                 : findChainedArgument(method, call, "description").or(() -> findChainedArgument(method, call, "help"));
         return List.of(
-                Markdown.code(evaluate(nameExpression(method, call), names).replace('.', '_') + suffix),
+                MarkdownText.code(evaluate(nameExpression(method, call), names).replace('.', '_') + suffix),
                 type,
-                description.map(text -> Markdown.escape(evaluate(text, names))).orElse(""));
+                description
+                        .map(text -> MarkdownText.escape(evaluate(text, names)))
+                        .orElse(""));
     }
 
     private static ExpressionTree nameExpression(MethodTree method, MethodInvocationTree call) {

@@ -3,6 +3,7 @@ package io.davit.docs.reference;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import io.davit.generator.reference.MarkdownText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,8 +25,12 @@ final class PropertyReference {
                             .ifPresent(prefix -> sections.put(
                                     prefix,
                                     "## " + prefix + "\n\n" + Markdown.fromJavadoc(source.javadoc(type)) + "\n\n"
-                                            + Markdown.table(
-                                                    List.of(Markdown.code(prefix + "."), "Type", "Default", "Meaning"),
+                                            + MarkdownText.table(
+                                                    List.of(
+                                                            MarkdownText.code(prefix + "."),
+                                                            "Type",
+                                                            "Default",
+                                                            "Meaning"),
                                                     propertyRows(source, type, "")))));
         }
         return "Set them as any property of Spring Boot: in `application.properties`, as environment variables, or under `configuration` in a chart's values.\n\n"
@@ -53,9 +58,9 @@ final class PropertyReference {
                         return propertyRows(source, nested.get(), name + (type.startsWith("Map<") ? ".NAME." : "."));
                     }
                     return Stream.of(List.of(
-                            Markdown.code(name),
-                            Markdown.code(type),
-                            Markdown.code(SourceFile.findAnnotationArguments(field.getModifiers(), "DefaultValue")
+                            MarkdownText.code(name),
+                            MarkdownText.code(type),
+                            MarkdownText.code(SourceFile.findAnnotationArguments(field.getModifiers(), "DefaultValue")
                                     .orElse("")),
                             findParamDescription(
                                     source.javadoc(record), field.getName().toString())));

@@ -70,7 +70,7 @@ class ReferenceTest {
         verifyOrUpdate(
                 "crds",
                 "CRD fields",
-                CrdReference.render(
+                BundledCrdReference.render(
                         Path.of("../crds/manifests"), Path.of("../charts/admission-webhooks/files/policy-crds")),
                 "| `spec.verifyImages.pinDigest` | boolean |",
                 "## EtcdSnapshotSchedule",

@@ -3,6 +3,7 @@ package io.davit.gradle;
 import org.gradle.api.file.ConfigurableFileCollection;
 import org.gradle.api.file.DirectoryProperty;
 import org.gradle.api.file.RegularFileProperty;
+import org.gradle.api.provider.ListProperty;
 import org.gradle.api.provider.Property;
 
 /** The {@code davit} block of a build script. Its properties have the names of the Maven plugin's parameters. */
@@ -10,6 +11,15 @@ public interface DavitExtension {
 
     /** Files and directories with existing CRDs, which are shipped instead of generated ones. */
     ConfigurableFileCollection getCrdSources();
+
+    /** The API groups whose CRDs the project ships, or {@code none}. By default, those that it reconciles or converts. */
+    ListProperty<String> getApiGroups();
+
+    /** Gives embedded Kubernetes types their list keys and required fields. This makes a released CRD stricter. */
+    Property<Boolean> getStrictEmbeddedTypes();
+
+    /** The output directory for the API reference, {@code api.md}. */
+    DirectoryProperty getReference();
 
     /** The application's image without a tag. The tag is the project version. */
     Property<String> getImage();

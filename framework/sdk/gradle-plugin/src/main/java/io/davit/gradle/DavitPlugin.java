@@ -82,6 +82,8 @@ public final class DavitPlugin implements Plugin<Project> {
                             davit.getChart(),
                             "manifests",
                             davit.getManifests(),
+                            "reference",
+                            davit.getReference(),
                             "bundle",
                             davit.getBundle()));
             task.getArgumentProviders().add(new GeneratorArguments(values, paths));
@@ -130,6 +132,7 @@ public final class DavitPlugin implements Plugin<Project> {
         davit.getChart().convention(build.dir("davit/chart"));
         davit.getManifests().convention(build.dir("davit/manifests"));
         davit.getBundle().convention(build.dir("davit/bundle"));
+        davit.getReference().convention(build.dir("davit/reference"));
         davit.getChartFiles().convention(sources.dir("chart"));
         davit.getManifestValues().convention(sources.file("manifest-values.yaml"));
         davit.getBundleFiles().convention(sources.dir("bundle"));
@@ -167,6 +170,11 @@ public final class DavitPlugin implements Plugin<Project> {
         values.put("image", davit.getImage());
         values.put("kubeVersion", davit.getKubeVersion().orElse(""));
         values.put("namespace", davit.getNamespace().orElse(""));
+        values.put("apiGroups", davit.getApiGroups().map(groups -> String.join(",", groups)));
+        values.put(
+                "strictEmbeddedTypes",
+                davit.getStrictEmbeddedTypes().map(Object::toString).orElse(""));
+        values.put("reference", davit.getReference().map(DavitPlugin::toPathString));
         values.put("update", davit.getUpdateBaseline().map(String::valueOf));
         values.put("strict", davit.getStrict().map(String::valueOf));
         values.put("definitions", resources.map(directory -> toPathString(directory.dir("META-INF/fabric8"))));

@@ -43,6 +43,18 @@ public final class GenerateMojo extends AbstractMojo {
     @Parameter
     List<File> crdSources = List.of();
 
+    /** The API groups whose CRDs the project ships, or {@code none}. By default, those that it reconciles or converts. */
+    @Parameter(property = "davit.apiGroups")
+    List<String> apiGroups = List.of();
+
+    /** Gives embedded Kubernetes types their list keys and required fields. This makes a released CRD stricter. */
+    @Parameter(property = "davit.strictEmbeddedTypes")
+    Boolean strictEmbeddedTypes;
+
+    /** The output directory for the API reference, {@code api.md}. */
+    @Parameter(defaultValue = "${project.build.directory}/davit/reference", required = true)
+    File reference;
+
     /** The output directory for CRDs, one file each. */
     @Parameter(defaultValue = "${project.build.outputDirectory}/META-INF/fabric8", required = true)
     File definitions;
@@ -149,6 +161,11 @@ public final class GenerateMojo extends AbstractMojo {
                         .collect(Collectors.joining(File.pathSeparator)));
         settings.put("manifestValues", manifestValues.getPath());
         settings.put("bundleFiles", bundleFiles.getPath());
+        settings.put("reference", reference.getPath());
+        settings.put("apiGroups", String.join(",", apiGroups));
+        if (strictEmbeddedTypes != null) {
+            settings.put("strictEmbeddedTypes", strictEmbeddedTypes.toString());
+        }
         if (!skipManifests) {
             settings.put("manifests", manifests.getPath());
         }

@@ -61,6 +61,7 @@ class GenerateMojoTest {
                 projectDir.resolve("src/main/manifest-values.yaml").toFile();
         mojo.bundle = projectDir.resolve("bundle").toFile();
         mojo.bundleFiles = projectDir.resolve("src/main/bundle").toFile();
+        mojo.reference = projectDir.resolve("reference").toFile();
         mojo.image = "ships";
         mojo.setLog(new RecordingLog());
         compileResourceAndOperator("int crew");

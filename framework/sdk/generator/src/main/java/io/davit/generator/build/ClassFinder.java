@@ -28,6 +28,7 @@ final class ClassFinder {
             "Lio/davit/operator/ControllerFor;",
             "Lio/davit/operator/RbacRule",
             "io/davit/operator/Conversion",
+            "io/davit/operator/FieldConversion",
             "io/davit/webhook/review/ReviewEndpoint",
             "io/javaoperatorsdk/operator/api/",
             "Lio/fabric8/kubernetes/model/annotation/Group;");

@@ -8,12 +8,13 @@ import io.davit.generator.chart.Chart;
 import io.davit.generator.chart.ChartWebhooks;
 import io.davit.generator.crd.CrdGenerator;
 import io.davit.generator.crd.Descriptions;
+import io.davit.generator.crd.EmbeddedTypes;
 import io.davit.generator.crd.SourceCrd;
 import io.davit.generator.rbac.Permission;
 import io.davit.generator.rbac.PermissionsFile;
 import io.davit.generator.rbac.RbacGenerator;
 import io.davit.generator.rbac.RecordedPermissions;
-import io.davit.generator.rbac.StorageMigrationPermissions;
+import io.davit.generator.reference.CrdReference;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
 import io.davit.operator.plan.Fabric8Versions;
@@ -31,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,7 +40,11 @@ import java.util.stream.Stream;
 /** Generates CRDs, a Helm chart, plain manifests and an OLM bundle from an application's classes. */
 public final class Generation {
 
-    private static final String MULTI_VERSION_CRDS_FILE = "multi-version-crds.txt";
+    private static final Set<String> RESOURCE_FILES = Set.of(
+            MigratedKinds.MULTI_VERSION_FILE,
+            MigratedKinds.SINGLE_VERSION_FILE,
+            Descriptions.FILE_NAME,
+            EmbeddedTypes.FILE_NAME);
 
     private Generation() {}
 
@@ -62,6 +68,9 @@ public final class Generation {
      * <tr><td>{@code update}</td><td>{@code true} rewrites the baseline</td></tr>
      * <tr><td>{@code name}, {@code version}, {@code description}, {@code image}</td><td>application metadata</td></tr>
      * <tr><td>{@code kubeVersion}</td><td>the minimum Kubernetes version, such as {@code 1.30}</td></tr>
+     * <tr><td>{@code apiGroups}</td><td>the comma-separated API groups whose CRDs the project ships</td></tr>
+     * <tr><td>{@code strictEmbeddedTypes}</td><td>whether Kubernetes types get their list keys and required fields</td></tr>
+     * <tr><td>{@code reference}</td><td>the output directory for the API reference</td></tr>
      * </table>
      *
      * @param warnings receives problems that do not fail the build
@@ -83,21 +92,33 @@ public final class Generation {
                 .forEach(warnings);
         CrdSources sources = new CrdSources(generatorSettings, classes, warnings);
         Descriptions descriptions = new Descriptions(generatorSettings.sources());
-        List<CustomResourceDefinition> crds = CrdGenerator.of(
-                ProjectKinds.excludeThirdPartyKinds(classes), sources::findForKind, descriptions, warnings);
+        EmbeddedTypes embeddedTypes = new EmbeddedTypes(generatorSettings.strictEmbeddedTypes(), projectClasses);
+        ProjectKinds kinds = new ProjectKinds(classes, generatorSettings.apiGroups());
+        List<CustomResourceDefinition> crds = kinds.retainDeclared(CrdGenerator.of(
+                kinds.select(classes, releasedCrdNames(generatorSettings), warnings),
+                sources::findForKind,
+                descriptions,
+                embeddedTypes,
+                warnings));
         List<Permission> permissions = new ArrayList<>(collectPermissions(generatorSettings, classes, warnings));
         WebhookClasses webhooks = WebhookClasses.scan(classes, loader);
         boolean isLibrary = permissions.isEmpty() && !webhooks.hasWebhooks();
-        List<CustomResourceDefinition> multiVersionCrds = crds.stream()
-                .filter(each -> !isLibrary && each.getSpec().getVersions().size() > 1)
-                .toList();
-        multiVersionCrds.stream()
-                .flatMap(StorageMigrationPermissions::requiredFor)
-                .forEach(permissions::add);
+        MigratedKinds migrated = MigratedKinds.of(
+                isLibrary ? List.of() : crds,
+                generatorSettings.resourceDirectory().isPresent() ? classes : List.of());
+        migrated.permissions().forEach(permissions::add);
+        validateCrds(crds, migrated, classes, sources, warnings);
         Map<String, String> files = CrdFiles.render(crds, sources);
         if (generatorSettings.crdDirectory() != null) {
             new TextFileDirectory(generatorSettings.crdDirectory()).write(files, CrdFiles::isGenerated);
-            writeResources(generatorSettings.crdDirectory(), descriptions, multiVersionCrds);
+        }
+        generatorSettings
+                .resourceDirectory()
+                .ifPresent(directory -> writeResources(directory, descriptions, embeddedTypes, migrated));
+        if (generatorSettings.reference() != null && !crds.isEmpty()) {
+            String page = "# API reference\n\n"
+                    + new CrdReference((field, schema) -> embeddedTypes.nameAt(field), undocumented -> {}).render(crds);
+            new TextFileDirectory(generatorSettings.reference()).writeFile("api.md", page);
         }
         List<CustomResourceDefinition> shipped = crds.stream()
                 .map(each -> sources.findByName(each.getMetadata().getName())
@@ -133,25 +154,46 @@ public final class Generation {
         }
     }
 
-    /** Writes what the application reads at run time, if the CRDs are written to its class path. */
+    private static Set<String> releasedCrdNames(GeneratorSettings settings) {
+        return Stream.ofNullable(settings.baseline())
+                .flatMap(baseline -> CrdFiles.read(new TextFileDirectory(baseline).read()).stream())
+                .map(crd -> crd.getMetadata().getName())
+                .collect(Collectors.toSet());
+    }
+
+    private static void validateCrds(
+            List<CustomResourceDefinition> crds,
+            MigratedKinds migrated,
+            List<Class<?>> classes,
+            CrdSources sources,
+            Consumer<String> warnings) {
+        List<String> errors = new ArrayList<>();
+        try {
+            for (CustomResourceDefinition crd : crds) {
+                // Another tool may complete a handwritten CRD before it is installed.
+                sources.findByName(crd.getMetadata().getName())
+                        .ifPresentOrElse(
+                                source -> ServerValidation.findErrors(source.toCrdWithRawSchemas())
+                                        .forEach(warnings),
+                                () -> errors.addAll(ServerValidation.findErrors(crd)));
+            }
+        } catch (LinkageError e) {
+            warnings.accept(
+                    "the CRDs are not validated, because a dependency of the project conflicts with the validator: "
+                            + e);
+        }
+        migrated.multiVersionCrds().forEach(crd -> MissingConversions.check(crd, classes, errors::add, warnings));
+        if (!errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", errors));
+        }
+    }
+
     private static void writeResources(
-            Path crdDirectory, Descriptions descriptions, List<CustomResourceDefinition> multiVersionCrds) {
-        if (!crdDirectory.endsWith("META-INF/fabric8")) {
-            return;
-        }
-        Map<String, String> files = new HashMap<>();
+            Path directory, Descriptions descriptions, EmbeddedTypes embeddedTypes, MigratedKinds migrated) {
+        Map<String, String> files = new HashMap<>(migrated.files());
         descriptions.toJson().ifPresent(text -> files.put(Descriptions.FILE_NAME, text));
-        if (!multiVersionCrds.isEmpty()) {
-            files.put(
-                    MULTI_VERSION_CRDS_FILE,
-                    multiVersionCrds.stream()
-                            .map(each -> each.getMetadata().getName() + "\n")
-                            .collect(Collectors.joining()));
-        }
-        new TextFileDirectory(crdDirectory.resolveSibling("davit"))
-                .write(
-                        files,
-                        (name, text) -> name.equals(MULTI_VERSION_CRDS_FILE) || name.equals(Descriptions.FILE_NAME));
+        embeddedTypes.toJson().ifPresent(text -> files.put(EmbeddedTypes.FILE_NAME, text));
+        new TextFileDirectory(directory).write(files, (name, text) -> RESOURCE_FILES.contains(name));
     }
 
     private static List<Permission> collectPermissions(

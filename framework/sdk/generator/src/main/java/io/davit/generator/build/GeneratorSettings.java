@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * The generator's inputs and outputs, passed as named strings so that any build tool can supply them.
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param permissions the file of permissions recorded by tests
  * @param baseline the CRDs of the previous release
  * @param update whether to rewrite the baseline
+ * @param apiGroups the API groups whose CRDs the project ships; empty if it does not declare them
+ * @param strictEmbeddedTypes whether embedded Kubernetes types get their list keys and required fields; null if undecided
+ * @param reference the output directory for the API reference
  */
 record GeneratorSettings(
         List<Path> classes,
@@ -48,6 +53,9 @@ record GeneratorSettings(
         @Nullable Path permissions,
         @Nullable Path baseline,
         boolean update,
+        Set<String> apiGroups,
+        @Nullable Boolean strictEmbeddedTypes,
+        @Nullable Path reference,
         Application application) {
 
     private static final Set<String> KEYS = Set.of(
@@ -66,6 +74,9 @@ record GeneratorSettings(
             "rights",
             "baseline",
             "update",
+            "apiGroups",
+            "strictEmbeddedTypes",
+            "reference",
             "name",
             "version",
             "description",
@@ -95,6 +106,11 @@ record GeneratorSettings(
                 parsePath(settings, "rights"),
                 parsePath(settings, "baseline"),
                 Boolean.parseBoolean(settings.get("update")),
+                Set.copyOf(List.of(StringUtils.tokenizeToStringArray(settings.get("apiGroups"), ","))),
+                settings.containsKey("strictEmbeddedTypes")
+                        ? Boolean.valueOf(settings.get("strictEmbeddedTypes"))
+                        : null,
+                parsePath(settings, "reference"),
                 new Application(
                         name,
                         settings.getOrDefault("version", "0.0.0"),
@@ -105,6 +121,13 @@ record GeneratorSettings(
                         settings.containsKey("kubeVersion")
                                 ? KubeVersion.parse(settings.get("kubeVersion"))
                                 : KubeVersion.OLDEST_SUPPORTED));
+    }
+
+    /** Returns the directory for what the application reads at run time, if the CRDs are written to its class path. */
+    Optional<Path> resourceDirectory() {
+        return Optional.ofNullable(crdDirectory)
+                .filter(each -> each.endsWith("META-INF/fabric8"))
+                .map(each -> each.resolveSibling("davit"));
     }
 
     private static void rejectUnknownKeys(Map<String, String> settings) {

@@ -77,4 +77,13 @@ record TextFileDirectory(Path path) {
             throw new UncheckedIOException("cannot write to " + path, e);
         }
     }
+
+    /** Writes one file, whatever else the directory contains. */
+    void writeFile(String name, String text) {
+        try {
+            Files.writeString(Files.createDirectories(path).resolve(name), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write to " + path, e);
+        }
+    }
 }

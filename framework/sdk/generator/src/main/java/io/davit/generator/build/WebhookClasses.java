@@ -1,16 +1,12 @@
 package io.davit.generator.build;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.type.TypeFactory;
-import io.davit.operator.Conversion;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
+import io.davit.operator.plan.ConvertedVersions;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
-import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +37,7 @@ record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
     }
 
     /**
-     * Returns an error for each {@code @Webhook} class and each check that takes an {@code Admission} if {@code
+     * Returns an error for each {@code @Webhook} class, conversion and check that takes an {@code Admission} if {@code
      * davit-webhook} is missing, because they would never be called.
      */
     static List<String> findErrors(Collection<Class<?>> classes, ClassLoader loader) {
@@ -70,6 +66,10 @@ record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
     }
 
     private static Stream<String> findMissingLibraryErrors(Class<?> type) {
+        if (convertedCrdNames(type).findAny().isPresent()) {
+            return Stream.of(type.getSimpleName()
+                    + " declares a conversion, which requires io.davit:davit-webhook; add the dependency");
+        }
         if (type.isAnnotationPresent(Webhook.class)) {
             return Stream.of(
                     type.getSimpleName() + " is a @Webhook, which requires io.davit:davit-webhook; add the dependency");
@@ -93,14 +93,6 @@ record WebhookClasses(boolean hasWebhooks, Set<String> convertedCrds) {
     }
 
     private static Stream<String> convertedCrdNames(Class<?> type) {
-        if (!Conversion.class.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
-            return Stream.empty();
-        }
-        JavaType[] versions = TypeFactory.defaultInstance()
-                .findTypeParameters(TypeFactory.defaultInstance().constructType(type), Conversion.class);
-        return Stream.of(versions)
-                .map(JavaType::getRawClass)
-                .filter(version -> CustomResource.class.isAssignableFrom(version) && version != CustomResource.class)
-                .map(CustomResource::getCRDName);
+        return ConvertedVersions.declaredBy(type).map(ConvertedVersions::crdName);
     }
 }

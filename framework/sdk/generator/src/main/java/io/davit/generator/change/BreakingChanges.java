@@ -86,6 +86,7 @@ public final class BreakingChanges {
             return;
         }
         if (Boolean.TRUE.equals(before.getServed())
+                && !Boolean.TRUE.equals(before.getDeprecated())
                 && matchingVersion
                         .filter(version -> Boolean.TRUE.equals(version.getServed()))
                         .isEmpty()) {

@@ -50,12 +50,32 @@ final class SchemaComparison {
         compareFields(path, before, after);
         compareMapValues(path, before, after);
         compareLimits(path, before, after);
+        compareDefaults(path, before.getDefault(), after.getDefault());
         if (before.getItems() != null && after.getItems() != null) {
             compare(
                     path + "[*]",
                     before.getItems().getSchema(),
                     after.getItems().getSchema());
         }
+    }
+
+    /** The generator itself gives defaults to the status and to an optional spec. */
+    private void compareDefaults(String path, @Nullable JsonNode before, @Nullable JsonNode after) {
+        if (Objects.equals(before, after)
+                || path.equals(".spec")
+                || path.equals(".status")
+                || (before != null
+                        && after != null
+                        && before.isNumber()
+                        && after.isNumber()
+                        && before.decimalValue().compareTo(after.decimalValue()) == 0)) {
+            return;
+        }
+        addChange(
+                path,
+                "changes its default from %s to %s, which changes the objects and manifests that omit it"
+                        .formatted(Objects.toString(before, "none"), Objects.toString(after, "none")),
+                KEEP_OR_ADD_VERSION_REMEDY);
     }
 
     private static String typeName(JSONSchemaProps schema) {

@@ -57,7 +57,28 @@ final class ConstraintReader {
                 .filter(name::startsWith)
                 .flatMap(start -> BuiltInConstraints.toLimits(name.substring(start.length()), constraint))
                 .map(limit -> new Constraint(limit, ConstraintMessage.resolve(constraint)));
-        return Stream.concat(direct, composingConstraints(constraint));
+        List<Constraint> translated =
+                Stream.concat(direct, composingConstraints(constraint)).toList();
+        if (!translated.isEmpty() && !hasOwnValidator(constraint.type())) {
+            return translated.stream();
+        }
+        String reason = "@%s runs only in the JVM; add a @ValidationRule"
+                .formatted(constraint.type().getSimpleName());
+        return Stream.concat(translated.stream(), Stream.of(new Constraint(new Limit.Unenforceable(reason), null)));
+    }
+
+    /** Hibernate Validator registers that of {@code @URL} without naming it in the annotation. */
+    private static boolean hasOwnValidator(Class<?> type) {
+        return type.getName().equals("org.hibernate.validator.constraints.URL")
+                || Arrays.stream(type.getAnnotations())
+                        .filter(each -> isBeanValidationType(each.annotationType(), "Constraint"))
+                        .anyMatch(each -> AnnotationAttributes.of(each).values().get("validatedBy")
+                                        instanceof Class<?>[] validators
+                                && validators.length > 0);
+    }
+
+    static boolean isBeanValidation(Class<?> type) {
+        return IS_CONSTRAINT.get(type) && !type.getName().startsWith(FABRIC8_PACKAGE);
     }
 
     private static boolean isConstraint(Class<?> type) {

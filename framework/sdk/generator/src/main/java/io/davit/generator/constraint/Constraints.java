@@ -24,6 +24,11 @@ public final class Constraints {
         return new Constraints(ConstraintReader.read(annotations));
     }
 
+    /** Returns whether an annotation is a constraint of Jakarta Validation, or a list of them. */
+    public static boolean isBeanValidation(Annotation annotation) {
+        return ConstraintReader.isBeanValidation(annotation.annotationType());
+    }
+
     /** Returns whether the constraints reject null. */
     public boolean requiresValue() {
         return constraints.stream().anyMatch(each -> each.limit() instanceof Limit.Required);

@@ -51,7 +51,17 @@ public final class CrdGenerator {
             Function<Class<?>, Optional<SourceCrd>> sources,
             Descriptions descriptions,
             Consumer<String> warnings) {
-        return new CrdReader(sources, descriptions, warnings)
+        return of(classes, sources, descriptions, EmbeddedTypes.fromClassPath(), warnings);
+    }
+
+    /** Like {@link #of(Collection, Function, Descriptions, Consumer)}, with a build's choice for embedded types. */
+    public static List<CustomResourceDefinition> of(
+            Collection<? extends Class<?>> classes,
+            Function<Class<?>, Optional<SourceCrd>> sources,
+            Descriptions descriptions,
+            EmbeddedTypes embeddedTypes,
+            Consumer<String> warnings) {
+        return new CrdReader(sources, descriptions, embeddedTypes, warnings)
                 .read(KindClasses.find(classes), KindClasses.findReconciledKinds(classes), classes);
     }
 
@@ -62,8 +72,20 @@ public final class CrdGenerator {
      */
     public static List<CustomResourceDefinition> ofKinds(
             Collection<? extends Class<?>> kinds, Collection<? extends Class<?>> beans) {
-        return new CrdReader(sourcesOnClassPath(beans, warning -> {}), new Descriptions(List.of()), warning -> {})
-                .read(KindClasses.find(kinds), KindClasses.findReconciledKinds(kinds), beans);
+        return readerForTests(beans).read(KindClasses.find(kinds), KindClasses.findReconciledKinds(kinds), beans);
+    }
+
+    /** Returns a CRD with the schemas of these versions of one kind, for a test. It may lack a storage version. */
+    public static CustomResourceDefinition ofVersions(List<Class<?>> versions) {
+        return readerForTests(versions).readVersions(versions);
+    }
+
+    private static CrdReader readerForTests(Collection<? extends Class<?>> beans) {
+        return new CrdReader(
+                sourcesOnClassPath(beans, warning -> {}),
+                new Descriptions(List.of()),
+                EmbeddedTypes.fromClassPath(),
+                warning -> {});
     }
 
     private static Function<Class<?>, Optional<SourceCrd>> sourcesOnClassPath(

@@ -32,9 +32,10 @@ final class CrdReader {
     CrdReader(
             Function<Class<?>, Optional<SourceCrd>> sourceCrdLookup,
             Descriptions descriptions,
+            EmbeddedTypes embeddedTypes,
             Consumer<String> warnings) {
         this.sourceCrdLookup = sourceCrdLookup;
-        versionReader = new VersionReader(descriptions, new Diagnostics(errors, warnings));
+        versionReader = new VersionReader(descriptions, embeddedTypes, new Diagnostics(errors, warnings));
     }
 
     List<CustomResourceDefinition> read(
@@ -65,6 +66,18 @@ final class CrdReader {
             throw new CrdGenerationException(errors);
         }
         return List.copyOf(crds);
+    }
+
+    /** Reads some versions of a kind, none of which needs to be the storage version. */
+    CustomResourceDefinition readVersions(List<Class<?>> versions) {
+        CustomResourceDefinition crd = sourceCrdLookup
+                .apply(versions.getFirst())
+                .map(source -> readAndValidateSourceCrd(source, versions))
+                .orElseGet(() -> buildCrd(versions, true));
+        if (!errors.isEmpty()) {
+            throw new CrdGenerationException(errors);
+        }
+        return crd;
     }
 
     /** Returns the existing CRD, and checks that the classes address the resources that it defines. */

@@ -72,20 +72,22 @@ public final class Descriptions {
         }
         return type.getClassLoader() == null
                 ? Map.of()
-                : descriptionsByClassLoader.computeIfAbsent(type.getClassLoader(), Descriptions::loadFromClassPath);
+                : descriptionsByClassLoader.computeIfAbsent(
+                        type.getClassLoader(), loader -> loadFromClassPath(loader, FILE_NAME));
     }
 
-    private static Map<String, String> loadFromClassPath(ClassLoader loader) {
+    /** Merges the files of that name which the builds of all modules have saved. */
+    static Map<String, String> loadFromClassPath(ClassLoader loader, String fileName) {
         Map<String, String> all = new HashMap<>();
         try {
             // A dependency comes later, and overrides what an earlier build of this module copied from it.
-            for (URL file : Collections.list(loader.getResources("META-INF/davit/" + FILE_NAME))) {
+            for (URL file : Collections.list(loader.getResources("META-INF/davit/" + fileName))) {
                 try (InputStream in = file.openStream()) {
                     all.putAll(OBJECT_MAPPER.readerForMapOf(String.class).<Map<String, String>>readValue(in));
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + FILE_NAME, e);
+            throw new UncheckedIOException("cannot read " + fileName, e);
         }
         return all;
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor
 import com.fasterxml.jackson.databind.ser.AnyGetterWriter;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.davit.generator.constraint.Constraints;
+import io.davit.operator.ListKeys;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
 import io.fabric8.generator.annotation.Default;
@@ -124,12 +125,30 @@ final class FieldReader {
         if (field.getAnnotation(PreserveUnknownFields.class) != null) {
             schema.setXKubernetesPreserveUnknownFields(true);
         }
+        if (field.getAnnotation(ListKeys.class) instanceof ListKeys keys) {
+            applyListKeys(schema, List.of(keys.value()), schemaPath);
+        }
         applyConstraints(schema, annotations(field), schemaPath);
         CelRules.addToSchema(schema, validationRules(field));
         Default annotation = field.getAnnotation(Default.class);
         String value = annotation == null ? metadata.getDefaultValue() : annotation.value();
         if (value != null) {
             defaultValues.setDefault(schema, value, schemaPath);
+        }
+    }
+
+    private void applyListKeys(JSONSchemaProps list, List<String> keys, SchemaPath schemaPath) {
+        List<String> scalarFields = Stream.ofNullable(list.getItems())
+                .flatMap(items -> items.getSchema().getProperties().entrySet().stream())
+                .filter(field -> SchemaReader.isScalar(field.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (keys.isEmpty() || !scalarFields.containsAll(keys)) {
+            diagnostics.error(
+                    "%s: @ListKeys has %s, but must name scalar fields of a list's elements, which are %s",
+                    schemaPath, keys, scalarFields);
+        } else {
+            Schemas.setListKeys(list, keys);
         }
     }
 

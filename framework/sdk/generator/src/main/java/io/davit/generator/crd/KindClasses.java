@@ -1,12 +1,10 @@
 package io.davit.generator.crd;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.davit.generator.josdk.Reconcilers;
 import io.davit.operator.ControllerFor;
-import io.davit.operator.Conversion;
 import io.davit.operator.Operator;
 import io.davit.operator.Reconciled;
+import io.davit.operator.plan.ConvertedVersions;
 import io.davit.operator.plan.OperatorPlan;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.Modifier;
@@ -63,8 +61,6 @@ public final class KindClasses {
     }
 
     private static Stream<Class<?>> conversionKinds(Class<?> type) {
-        JavaType[] versions = TypeFactory.defaultInstance()
-                .findTypeParameters(TypeFactory.defaultInstance().constructType(type), Conversion.class);
-        return versions == null ? Stream.empty() : Stream.of(versions).map(JavaType::getRawClass);
+        return ConvertedVersions.declaredBy(type).flatMap(ConvertedVersions::classes);
     }
 }

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -21,10 +22,17 @@ import java.util.TreeMap;
 final class ModelClasses {
 
     private final SchemaReader schemaReader;
-    private final Map<Class<?>, Map<String, JSONSchemaProps>> propertiesByClass = new HashMap<>();
+    private final EmbeddedTypes embeddedTypes;
+    private final Diagnostics diagnostics;
+    private final Map<Variant, Map<String, JSONSchemaProps>> propertiesByVariant = new HashMap<>();
+    private boolean hasWarned;
 
-    ModelClasses(SchemaReader schemaReader) {
+    private record Variant(Class<?> type, Optional<Boolean> strict, boolean writtenByUsers) {}
+
+    ModelClasses(SchemaReader schemaReader, EmbeddedTypes embeddedTypes, Diagnostics diagnostics) {
         this.schemaReader = schemaReader;
+        this.embeddedTypes = embeddedTypes;
+        this.diagnostics = diagnostics;
     }
 
     static boolean isModelClass(Class<?> type) {
@@ -35,14 +43,35 @@ final class ModelClasses {
     }
 
     JSONSchemaProps readSchema(Class<?> type, SchemaPath schemaPath) {
-        JSONSchemaProps schema = Schemas.object();
-        Map<String, JSONSchemaProps> cached = propertiesByClass.get(type);
-        if (cached == null) {
-            cached = readFields(type, schemaPath.enterType(type));
-            propertiesByClass.put(type, cached);
+        embeddedTypes.add(schemaPath, type);
+        Variant variant =
+                new Variant(type, embeddedTypes.areStrictIn(schemaPath.kind()), schemaPath.isNonStatusField());
+        if (variant.strict().isEmpty() && variant.writtenByUsers()) {
+            warnAboutMissingMarkers(type, schemaPath);
         }
-        schema.setProperties(cached);
+        Optional<BuiltInMarkers> markers =
+                variant.strict().orElse(false) ? BuiltInMarkers.find(type) : Optional.empty();
+        if (!propertiesByVariant.containsKey(variant)) {
+            Map<String, JSONSchemaProps> fields = readFields(type, schemaPath.enterType(type));
+            markers.ifPresent(each -> each.applyToFields(fields));
+            propertiesByVariant.put(variant, fields);
+        }
+        JSONSchemaProps schema = Schemas.object();
+        schema.setProperties(propertiesByVariant.get(variant));
+        markers.ifPresent(each -> each.applyTo(schema));
         return schema;
+    }
+
+    private void warnAboutMissingMarkers(Class<?> type, SchemaPath schemaPath) {
+        if (!hasWarned
+                && BuiltInMarkers.find(type)
+                        .filter(BuiltInMarkers::restrictValues)
+                        .isPresent()) {
+            hasWarned = true;
+            diagnostics.warning(
+                    "%s: the CRD lacks the required fields and list keys of %s and other Kubernetes types; set the plugin's strictEmbeddedTypes to true to add them, or to false to keep the CRD as it is",
+                    schemaPath, type.getSimpleName());
+        }
     }
 
     private Map<String, JSONSchemaProps> readFields(Class<?> type, SchemaPath schemaPath) {

@@ -38,9 +38,12 @@ final class SchemaReader {
     private final PolymorphicTypeReader polymorphicTypeReader;
     private final Diagnostics diagnostics;
     private final FieldReader fieldReader;
-    private final ModelClasses modelReader = new ModelClasses(this);
+    private final ModelClasses modelReader;
+    private final UnusedAnnotations unusedAnnotations;
 
-    SchemaReader(Descriptions descriptions, Diagnostics diagnostics) {
+    SchemaReader(Descriptions descriptions, EmbeddedTypes embeddedTypes, Diagnostics diagnostics) {
+        this.modelReader = new ModelClasses(this, embeddedTypes, diagnostics);
+        this.unusedAnnotations = new UnusedAnnotations(mapper.getSerializationConfig(), diagnostics);
         this.diagnostics = diagnostics;
         this.deserializationCheck = new DeserializationCheck(mapper, diagnostics);
         this.polymorphicTypeReader = new PolymorphicTypeReader(this, mapper.getDeserializationConfig(), diagnostics);
@@ -109,7 +112,7 @@ final class SchemaReader {
         return schema;
     }
 
-    private static boolean isScalar(JSONSchemaProps schema) {
+    static boolean isScalar(JSONSchemaProps schema) {
         return schema.getType() != null
                 && !schema.getType().equals("object")
                 && !schema.getType().equals("array");
@@ -140,6 +143,7 @@ final class SchemaReader {
         visitor.setProvider(serializers);
         try {
             serializers.findValueSerializer(type).acceptJsonFormatVisitor(visitor, type);
+            unusedAnnotations.report(type, schemaPath);
         } catch (JsonMappingException e) {
             diagnostics.error("%s: %s", schemaPath, e.getOriginalMessage());
         }

@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaPropsOrArray;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaPropsOrBool;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Factory methods for basic schemas. */
 final class Schemas {
@@ -88,5 +90,19 @@ final class Schemas {
         schema.setXKubernetesIntOrString(true);
         schema.setAnyOf(List.of(ofType("integer"), ofType("string")));
         return schema;
+    }
+
+    /** Makes a list of objects a map. The API server demands that each key be required or have a default. */
+    static void setListKeys(JSONSchemaProps list, List<String> keys) {
+        JSONSchemaProps items = list.getItems().getSchema();
+        Set<String> required = new TreeSet<>(items.getRequired());
+        items.getProperties().forEach((name, field) -> {
+            if (keys.contains(name) && field.getDefault() == null) {
+                required.add(name);
+            }
+        });
+        items.setRequired(List.copyOf(required));
+        list.setXKubernetesListType("map");
+        list.setXKubernetesListMapKeys(keys);
     }
 }

@@ -23,9 +23,9 @@ final class VersionReader {
     private final SchemaReader schemaReader;
     private final Descriptions descriptions;
 
-    VersionReader(Descriptions descriptions, Diagnostics diagnostics) {
+    VersionReader(Descriptions descriptions, EmbeddedTypes embeddedTypes, Diagnostics diagnostics) {
         this.descriptions = descriptions;
-        schemaReader = new SchemaReader(descriptions, diagnostics);
+        schemaReader = new SchemaReader(descriptions, embeddedTypes, diagnostics);
     }
 
     CustomResourceDefinitionVersion read(Class<?> kind, boolean hasStandardConditions) {

@@ -43,4 +43,9 @@ public final class StorageMigrationPermissions {
                         List.of("patch"),
                         MIGRATION_REASONS));
     }
+
+    /** Returns the permission to repair the managed fields after a version was removed or rolled back. */
+    public static Permission forRemovedVersions(Class<?> kind) {
+        return Permission.forKind(kind, "", "removed API versions", "list", "patch");
+    }
 }

@@ -415,7 +415,7 @@ class GenerationTest {
                         required: []
                         x-kubernetes-validations: [{rule: self.copies > 0}]
                         properties:
-                          copies: &number {type: integer, default: 2, maximum: 9223372036854775807}
+                          copies: &number {type: integer, default: 2, maximum: 9007199254740993}
                           spares: *number
             status: {storedVersions: [v1]}
             """;

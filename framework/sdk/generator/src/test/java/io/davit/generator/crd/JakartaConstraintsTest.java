@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
 import jakarta.validation.MessageInterpolator;
 import jakarta.validation.Validation;
 import jakarta.validation.Validator;
@@ -185,8 +186,11 @@ class JakartaConstraintsTest {
     @Test
     void reportsConstraintsThatTheServerCannotEnforce() {
         assertThat(warnings)
-                .containsExactly("Thing.spec.ahead: the API server cannot enforce a constraint, "
-                        + "because its regular expression engine (RE2) does not support (?=");
+                .containsExactly(
+                        "Thing.spec.ahead: the API server cannot enforce a constraint, "
+                                + "because its regular expression engine (RE2) does not support (?=",
+                        "Thing.spec.then: the API server cannot enforce a constraint, "
+                                + "because @Future runs only in the JVM; add a @ValidationRule");
     }
 
     private String createAndGetResultMessage(ObjectNode spec) {
