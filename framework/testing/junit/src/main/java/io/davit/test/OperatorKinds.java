@@ -2,9 +2,9 @@ package io.davit.test;
 
 import io.davit.generator.josdk.Reconcilers;
 import io.davit.operator.ControllerFor;
-import io.davit.operator.Conversion;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
+import io.davit.operator.plan.ConvertedVersions;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.WebhookPlan;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -67,7 +67,7 @@ record OperatorKinds(
         Reconcilers.dependentsOf(bean)
                 .filter(Reconcilers.Dependent::isTypedKubernetesResource)
                 .forEach(dependent -> addIfResource(secondaryKinds, dependent.kind()));
-        typeArguments(bean, Conversion.class).forEach(kind -> {
+        ConvertedVersions.declaredBy(bean).flatMap(ConvertedVersions::classes).forEach(kind -> {
             addIfResource(primaryKinds, kind);
             addIfResource(convertedKinds, kind);
         });

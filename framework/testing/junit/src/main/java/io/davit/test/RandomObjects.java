@@ -79,6 +79,18 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
         return object;
     }
 
+    /** Returns a copy without some fields, whether or not they are required. */
+    ObjectNode randomPart(ObjectNode object) {
+        ObjectNode part = object.deepCopy();
+        removeRandomFields(part);
+        return part;
+    }
+
+    private void removeRandomFields(JsonNode value) {
+        value.properties().removeIf(field -> random.nextInt(3) == 0);
+        value.forEach(this::removeRandomFields);
+    }
+
     private ArrayNode randomArray(JSONSchemaProps schema, String path, int depth) {
         ArrayNode array = NODE_FACTORY.arrayNode();
         long min = Objects.requireNonNullElse(schema.getMinItems(), 0L);
@@ -100,7 +112,7 @@ record RandomObjects(RandomGenerator random, Map<String, Function<RandomGenerato
     }
 
     private String randomString(JSONSchemaProps schema, String path) {
-        if (schema.getPattern() != null) {
+        if (schema.getPattern() != null && !"duration".equals(schema.getFormat())) {
             return stringMatching(Pattern.compile(schema.getPattern()), path);
         }
         String sample = sampleOfFormat(schema.getFormat());

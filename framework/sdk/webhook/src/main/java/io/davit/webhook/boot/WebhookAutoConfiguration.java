@@ -1,6 +1,5 @@
 package io.davit.webhook.boot;
 
-import io.davit.operator.Conversion;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
 import io.davit.operator.plan.InvalidOperatorException;
@@ -11,6 +10,7 @@ import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
 import io.davit.operator.runtime.boot.OperatorMode;
 import io.davit.operator.runtime.boot.OperatorProperties;
 import io.davit.operator.runtime.boot.StartFailure;
+import io.davit.operator.runtime.conversion.Conversions;
 import io.davit.webhook.WebhookStatus;
 import io.davit.webhook.Webhooks;
 import io.davit.webhook.review.AdmissionWebhook;
@@ -18,7 +18,6 @@ import io.davit.webhook.review.ConstraintCheck;
 import io.davit.webhook.review.ConversionReviews;
 import io.davit.webhook.review.JakartaConstraints;
 import io.davit.webhook.review.ReviewEndpoint;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -29,7 +28,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -42,13 +40,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
  * Auto-configuration that serves and registers webhooks for the {@code @Check} and {@code @Defaults} methods of every
- * {@link Operator} and {@link Webhook}, and for every {@link Conversion} and {@link ReviewEndpoint}.
+ * {@link Operator} and {@link Webhook}, and for every conversion and {@link ReviewEndpoint}.
  */
 @AutoConfiguration(
         after = OperatorAutoConfiguration.class,
@@ -65,12 +62,11 @@ public final class WebhookAutoConfiguration {
             ObjectProvider<MeterRegistry> meters,
             ObjectProvider<KubernetesClient> client,
             KubernetesJson json,
+            Conversions conversions,
             OperatorProperties operators,
             OperatorMode mode,
             WebhookProperties properties,
             Environment environment) {
-        ConversionReviews conversions = new ConversionReviews(json.mapper());
-        beans.getBeansOfType(Conversion.class).values().forEach(bean -> registerConversion(bean, conversions));
         String application = environment.getProperty("spring.application.name", "operator");
         return new WebhookFactory(
                         properties,
@@ -83,7 +79,7 @@ public final class WebhookAutoConfiguration {
                 .create(
                         admissionWebhooks(beans, environment),
                         List.copyOf(beans.getBeansOfType(ReviewEndpoint.class).values()),
-                        conversions,
+                        new ConversionReviews(json.mapper(), conversions),
                         constraints.getIfAvailable(ConstraintCheck::none),
                         meters.getIfAvailable(CompositeMeterRegistry::new));
     }
@@ -133,18 +129,6 @@ public final class WebhookAutoConfiguration {
             }
         });
         return plans;
-    }
-
-    @SuppressWarnings({"unchecked", "rawtypes"}) // The interface's type parameters guarantee the types.
-    private static void registerConversion(Conversion bean, ConversionReviews conversions) {
-        Class<?>[] versions = Objects.requireNonNull(
-                GenericTypeResolver.resolveTypeArguments(
-                        ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)), Conversion.class),
-                () -> bean.getClass().getName() + " does not declare the type arguments of Conversion");
-        conversions.register(
-                bean,
-                (Class) versions[0].asSubclass(CustomResource.class),
-                versions[1].asSubclass(CustomResource.class));
     }
 
     /** Active if the application has a Jakarta Validator bean. */

@@ -43,9 +43,14 @@ public final class DeclaredWebhooks {
         NamespaceScope scope = NamespaceScope.of(Set.of(), Set.of());
         List<AdmissionWebhook> declared = AdmissionWebhook.of(operators, webhooks);
         for (AdmissionWebhook webhook : declared) {
-            if (webhook.selector().contains("${")) {
+            String selector = webhook.settings().objectSelector();
+            if (selector.contains("${")) {
                 throw new IllegalArgumentException(
-                        "the selector '%s' of a webhook is known only at run time".formatted(webhook.selector()));
+                        "the selector '%s' of a webhook is known only at run time".formatted(selector));
+            }
+            if (!webhook.settings().namespaceSelector().isEmpty()) {
+                throw new IllegalArgumentException(
+                        "the installer would replace the namespaceSelector of the webhook " + webhook.name());
             }
         }
         return declared.stream()

@@ -1,5 +1,6 @@
 package io.davit.webhook.registration;
 
+import io.davit.operator.Admission;
 import io.davit.operator.client.LabelSelectors;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.davit.webhook.review.ReviewEndpoint;
@@ -38,11 +39,20 @@ public final class WebhookEntries {
 
     /** Returns the entries for {@code @Check} and {@code @Defaults} methods. */
     public static List<WebhookEntry> create(AdmissionWebhook webhook, NamespaceScope scope) {
-        ValidatingWebhook entry = withScope(webhookBuilder(webhook), scope, NOT_TERMINATING_CEL);
-        WebhookEntry check = new WebhookEntry(false, WebhookPaths.VALIDATE_PATH_PREFIX + webhook.name(), entry);
-        return webhook.defaults().isEmpty()
-                ? List.of(check)
-                : List.of(new WebhookEntry(true, WebhookPaths.MUTATE_PATH_PREFIX + webhook.name(), entry), check);
+        WebhookEntry check = entryFor(webhook, false, scope);
+        return webhook.defaults().isEmpty() ? List.of(check) : List.of(entryFor(webhook, true, scope), check);
+    }
+
+    private static WebhookEntry entryFor(AdmissionWebhook webhook, boolean mutates, NamespaceScope scope) {
+        List<String> operations = webhook.settings().operations().stream()
+                .filter(each -> !mutates || each != Admission.Operation.DELETE)
+                .map(Enum::name)
+                .toList();
+        String prefix = mutates ? WebhookPaths.MUTATE_PATH_PREFIX : WebhookPaths.VALIDATE_PATH_PREFIX;
+        return new WebhookEntry(
+                mutates,
+                prefix + webhook.name(),
+                withScope(webhookBuilder(webhook, operations), scope, NOT_TERMINATING_CEL));
     }
 
     public static List<WebhookEntry> create(ReviewEndpoint endpoint, NamespaceScope scope) {
@@ -55,7 +65,7 @@ public final class WebhookEntries {
                 .toList();
     }
 
-    private static ValidatingWebhookBuilder webhookBuilder(AdmissionWebhook webhook) {
+    private static ValidatingWebhookBuilder webhookBuilder(AdmissionWebhook webhook, List<String> operations) {
         String apiVersion = webhook.kind().apiVersion();
         int slash = apiVersion.indexOf('/');
         return new ValidatingWebhookBuilder()
@@ -63,14 +73,14 @@ public final class WebhookEntries {
                 .addNewRule()
                 .withApiGroups(slash < 0 ? "" : apiVersion.substring(0, slash))
                 .withApiVersions(apiVersion.substring(slash + 1))
-                .withOperations("CREATE", "UPDATE")
+                .withOperations(operations)
                 .withResources(webhook.kind().plural())
                 .withScope(webhook.kind().namespaced() ? "Namespaced" : "Cluster")
                 .endRule()
                 .withMatchPolicy("Equivalent")
-                .withFailurePolicy(webhook.failurePolicy().name())
-                .withObjectSelector(
-                        webhook.selector().isEmpty() ? new LabelSelector() : LabelSelectors.parse(webhook.selector()));
+                .withFailurePolicy(webhook.settings().failurePolicy().name())
+                .withObjectSelector(LabelSelectors.parse(webhook.settings().objectSelector()))
+                .withNamespaceSelector(LabelSelectors.parse(webhook.settings().namespaceSelector()));
     }
 
     private static ValidatingWebhook withScope(

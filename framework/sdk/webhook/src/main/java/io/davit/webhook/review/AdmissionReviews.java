@@ -8,12 +8,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Admission;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
+import io.davit.operator.runtime.api.UnconvertedValue;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -68,31 +73,56 @@ public final class AdmissionReviews {
         if (isExempt.test(request)) {
             return respond(request, newResponse(true));
         }
-        HasMetadata object;
-        try {
-            object = readObject(webhook, request.path("object"));
-        } catch (UnreadableObjectException e) {
-            // The validating webhook reports the error.
-            return respond(request, newResponse(true));
-        }
-        JsonNode before = mapper.valueToTree(object);
+        Update update = Update.of(request);
         ObjectNode response = newResponse(true);
         try {
-            JsonNode after = mapper.valueToTree(applyDefaults(webhook, object));
-            ArrayNode patch = JsonPatchGenerator.compute(request.path("object"), before, after);
+            List<JsonNode> patch = permittedPatch(webhook, update);
             if (!patch.isEmpty()) {
                 response.put("patchType", "JSONPatch").put("patch", mapper.writeValueAsBytes(patch));
             }
+        } catch (UnreadableObjectException e) {
+            // The validating webhook reports the error.
         } catch (Stalled e) {
-            return respond(request, denialResponse(request, List.of(String.valueOf(e.getMessage()))));
+            // For an existing object, the validating webhook decides whether the violation is new.
+            if (!update.keepsContent()) {
+                return respond(request, denialResponse(request, List.of(String.valueOf(e.getMessage()))));
+            }
         } catch (Waiting e) {
             response.putArray("warnings").add(String.valueOf(e.getMessage()));
         }
         return respond(request, response);
     }
 
+    private List<JsonNode> permittedPatch(AdmissionWebhook webhook, Update update) throws Exception {
+        if (!update.requested().isObject()
+                || findUnconvertedValue(webhook, update.requested()).isPresent()) {
+            return List.of();
+        }
+        ArrayNode patch = computePatch(webhook, update.requested());
+        if (patch.isEmpty() || !update.stored().isObject()) {
+            return patch.valueStream().toList();
+        }
+        Set<JsonNode> missed = new HashSet<>();
+        try {
+            if (update.keepsContent()) {
+                computePatch(webhook, update.stored()).forEach(missed::add);
+            }
+        } catch (RuntimeException | UnreadableObjectException e) {
+            // The update corrects the object.
+        }
+        return update.permittedOperations(
+                patch, missed, ImmutableFields.of(webhook.kind().type(), update.stored(), mapper));
+    }
+
+    private ArrayNode computePatch(AdmissionWebhook webhook, JsonNode json) throws Exception {
+        HasMetadata object = readObject(webhook, json);
+        JsonNode before = mapper.valueToTree(object);
+        return JsonPatchGenerator.compute(json, before, mapper.valueToTree(applyDefaults(webhook, object)));
+    }
+
     /**
-     * Handles a validating review, and reports all violations.
+     * Handles a validating review, and reports all violations. If an update changes only the metadata, the violations
+     * that the stored object already has become warnings.
      *
      * @throws MalformedReviewException if the body is not a valid review
      * @throws Exception if a method fails unexpectedly
@@ -102,30 +132,33 @@ public final class AdmissionReviews {
         if (isExempt.test(request)) {
             return respond(request, newResponse(true));
         }
-        HasMetadata object;
-        HasMetadata old;
-        try {
-            object = readObject(webhook, request.path("object"));
-            old = request.path("oldObject").isObject() ? readOldObject(webhook, request.path("oldObject")) : null;
-        } catch (UnreadableObjectException e) {
-            return respond(request, denialResponse(request, List.of(String.valueOf(e.getMessage()))));
+        Update update = Update.of(request);
+        Admission.Operation operation = operationOf(request);
+        HasMetadata old = update.stored().isObject() ? readOldObject(webhook, update.stored()) : null;
+        UserInfo user = mapper.treeToValue(request.path("userInfo"), UserInfo.class);
+        Supplier<Admission<HasMetadata>> admissions = () ->
+                new Admission<>(operation, old, user, request.path("dryRun").asBoolean());
+        Validation validation;
+        if (operation == Admission.Operation.DELETE) {
+            // If the object is unreadable, the failure policy decides.
+            validation = new Validation(List.of());
+            validation.runChecks(webhook, readObject(webhook, update.stored()), admissions);
+        } else {
+            validation = validate(webhook, update.requested(), admissions, update.keepsContent());
         }
-        Admission<HasMetadata> admission = new Admission<>(
-                old,
-                mapper.treeToValue(request.path("userInfo"), UserInfo.class),
-                request.path("dryRun").asBoolean());
-        List<String> problems = new ArrayList<>(constraints.violations(object));
-        if (problems.isEmpty()) {
-            problems.addAll(findViolations(webhook, object, admission));
+        if (!validation.violations().isEmpty() && update.keepsContent()) {
+            validation.ratchet(validateStored(webhook, update.stored(), user));
         }
-        ObjectNode response = problems.isEmpty() ? newResponse(true) : denialResponse(request, problems);
-        if (!admission.warnings().isEmpty()) {
+        ObjectNode response = validation.violations().isEmpty()
+                ? newResponse(true)
+                : denialResponse(request, validation.violations());
+        if (!validation.warnings().isEmpty()) {
             ArrayNode warnings = response.putArray("warnings");
-            admission.warnings().forEach(warnings::add);
+            validation.warnings().forEach(warnings::add);
         }
-        if (!admission.auditAnnotations().isEmpty()) {
+        if (!validation.auditAnnotations().isEmpty()) {
             ObjectNode auditAnnotations = response.putObject("auditAnnotations");
-            admission.auditAnnotations().forEach(auditAnnotations::put);
+            validation.auditAnnotations().forEach(auditAnnotations::put);
         }
         return respond(request, response);
     }
@@ -140,28 +173,55 @@ public final class AdmissionReviews {
         return respond(request, denialResponse(request, List.of(message)));
     }
 
-    private static List<String> findViolations(
-            AdmissionWebhook webhook, HasMetadata object, Admission<HasMetadata> admission) throws Exception {
-        List<String> problems = new ArrayList<>();
-        HasMetadata defaulted;
+    private static Admission.Operation operationOf(JsonNode request) {
+        if (request.path("operation").asText().equals("DELETE")) {
+            return Admission.Operation.DELETE;
+        }
+        return request.path("oldObject").isObject() ? Admission.Operation.UPDATE : Admission.Operation.CREATE;
+    }
+
+    /** Judges the stored object as if it were created, which leaves out the rules about changes. */
+    private Validation validateStored(AdmissionWebhook webhook, JsonNode stored, UserInfo user) throws Exception {
         try {
-            defaulted = applyDefaults(webhook, object);
-        } catch (Stalled e) {
-            return List.of(String.valueOf(e.getMessage()));
-        } catch (Waiting e) {
-            defaulted = object;
+            return validate(webhook, stored, () -> new Admission<>(null, user, true), true);
+        } catch (RuntimeException e) {
+            return new Validation(List.of()); // no violation is known to be old
         }
-        for (BeanMethod check : webhook.checks()) {
-            try {
-                check.check(defaulted, admission);
-            } catch (Stalled e) {
-                problems.add(String.valueOf(e.getMessage()));
-            } catch (Waiting e) {
-                // A method that has to wait does not make the object invalid.
-                admission.warn(String.valueOf(e.getMessage()));
+    }
+
+    /** @param exhaustive whether the checks run after a violated constraint, so that an old violation hides no new one */
+    private Validation validate(
+            AdmissionWebhook webhook, JsonNode json, Supplier<Admission<HasMetadata>> admissions, boolean exhaustive)
+            throws Exception {
+        HasMetadata object;
+        try {
+            object = readObject(webhook, json);
+        } catch (UnreadableObjectException e) {
+            return new Validation(List.of(String.valueOf(e.getMessage())));
+        }
+        List<String> violations =
+                new ArrayList<>(findUnconvertedValue(webhook, json).stream().toList());
+        violations.addAll(constraints.violations(object));
+        try {
+            if (violations.isEmpty()) {
+                object = applyDefaults(webhook, object);
             }
+        } catch (Stalled e) {
+            violations.add(String.valueOf(e.getMessage()));
+        } catch (Waiting e) {
+            // The checks receive the object without its defaults.
         }
-        return problems;
+        Validation validation = new Validation(violations);
+        if (violations.isEmpty() || exhaustive) {
+            validation.runChecks(webhook, object, admissions);
+        }
+        return validation;
+    }
+
+    private static Optional<String> findUnconvertedValue(AdmissionWebhook webhook, JsonNode object) {
+        return CustomResource.class.isAssignableFrom(webhook.kind().type())
+                ? UnconvertedValue.findProblem(object)
+                : Optional.empty();
     }
 
     private static HasMetadata applyDefaults(AdmissionWebhook webhook, HasMetadata object) throws Exception {
@@ -174,9 +234,9 @@ public final class AdmissionReviews {
 
     private ObjectNode parseRequest(byte[] body) {
         ObjectNode request = ReviewEnvelope.parseRequest(body, API_VERSION, REVIEW_KIND, mapper);
-        if (!request.path("object").isObject()) {
-            throw new MalformedReviewException(
-                    "the AdmissionReview has no request.object; only CREATE and UPDATE are supported");
+        String field = operationOf(request) == Admission.Operation.DELETE ? "oldObject" : "object";
+        if (!request.path(field).isObject()) {
+            throw new MalformedReviewException("the AdmissionReview has no request." + field);
         }
         return request;
     }

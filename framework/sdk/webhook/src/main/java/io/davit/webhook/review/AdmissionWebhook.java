@@ -1,5 +1,9 @@
 package io.davit.webhook.review;
 
+import io.davit.model.error.ApiException;
+import io.davit.model.selector.LabelSelector;
+import io.davit.operator.Admission;
+import io.davit.operator.Webhook;
 import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
@@ -12,20 +16,48 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The admission webhook for one kind, with its handler methods.
  *
  * @param name shown to users in denials, such as {@code webpages.example.com} or {@code image-policy.pods.core}
- * @param selector a label selector, or empty for all objects
  */
 public record AdmissionWebhook(
-        String name,
-        Kind<?> kind,
-        String selector,
-        FailurePolicy failurePolicy,
-        List<BeanMethod> defaults,
-        List<BeanMethod> checks) {
+        String name, Kind<?> kind, Settings settings, List<BeanMethod> defaults, List<BeanMethod> checks) {
+
+    /** When the API server calls the webhook. An empty selector matches everything. */
+    public record Settings(
+            List<Admission.Operation> operations,
+            String objectSelector,
+            String namespaceSelector,
+            FailurePolicy failurePolicy) {
+        static Settings of(OperatorPlan operator) {
+            return new Settings(
+                    List.of(Admission.Operation.CREATE, Admission.Operation.UPDATE),
+                    operator.selector(),
+                    "",
+                    FailurePolicy.Ignore);
+        }
+
+        static Settings of(Webhook webhook) {
+            for (String selector : List.of(webhook.objectSelector(), webhook.namespaceSelector())) {
+                try {
+                    LabelSelector.parse(selector);
+                } catch (ApiException e) {
+                    throw new IllegalArgumentException(
+                            "webhook %s: '%s' is not a label selector: %s"
+                                    .formatted(webhook.name(), selector, e.getMessage()),
+                            e);
+                }
+            }
+            return new Settings(
+                    Stream.of(webhook.operations()).distinct().sorted().toList(),
+                    webhook.objectSelector(),
+                    webhook.namespaceSelector(),
+                    webhook.failurePolicy());
+        }
+    }
 
     /**
      * Returns the webhooks of an application's beans.
@@ -42,8 +74,7 @@ public record AdmissionWebhook(
                             webhooksByName,
                             operatorWebhookName(plan),
                             plan.resource(),
-                            plan.selector(),
-                            FailurePolicy.Ignore,
+                            Settings.of(plan),
                             invoker,
                             step));
         });
@@ -53,7 +84,7 @@ public record AdmissionWebhook(
                 Class<? extends HasMetadata> kind =
                         step.method().getParameterTypes()[0].asSubclass(HasMetadata.class);
                 String name = qualifiedName(plan.settings().name(), kind);
-                addStep(webhooksByName, name, kind, "", plan.settings().failurePolicy(), invoker, step);
+                addStep(webhooksByName, name, kind, Settings.of(plan.settings()), invoker, step);
             });
         });
         return List.copyOf(webhooksByName.values());
@@ -63,20 +94,17 @@ public record AdmissionWebhook(
             Map<String, AdmissionWebhook> webhooksByName,
             String name,
             Class<? extends HasMetadata> kind,
-            String selector,
-            FailurePolicy failurePolicy,
+            Settings settings,
             MethodInvoker invoker,
             Step step) {
         if (step.role() != Role.CHECK && step.role() != Role.DEFAULTS) {
             return;
         }
         AdmissionWebhook webhook = webhooksByName.computeIfAbsent(
-                name,
-                any -> new AdmissionWebhook(
-                        name, Kind.of(kind), selector, failurePolicy, new ArrayList<>(), new ArrayList<>()));
-        if (webhook.failurePolicy != failurePolicy) {
+                name, any -> new AdmissionWebhook(name, Kind.of(kind), settings, new ArrayList<>(), new ArrayList<>()));
+        if (!webhook.settings.equals(settings)) {
             throw new IllegalArgumentException(
-                    "two classes declare a webhook named %s with different failure policies; rename one"
+                    "two classes declare a webhook named %s with different failure policies, operations or selectors; rename one"
                             .formatted(name));
         }
         (step.role() == Role.CHECK ? webhook.checks : webhook.defaults).add(new BeanMethod(invoker, step));

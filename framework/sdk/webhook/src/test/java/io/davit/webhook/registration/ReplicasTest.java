@@ -2,6 +2,7 @@ package io.davit.webhook.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.Admission;
 import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.webhook.ApiServer;
@@ -32,7 +33,12 @@ class ReplicasTest {
             new WebhookLocation.InCluster("default", "pages-webhook", 443, "pages-1");
     private static final NamespaceScope SCOPE = NamespaceScope.of(Set.of(), List.of("default"));
     private static final List<WebhookEntry> ENTRIES = WebhookEntries.create(
-            new AdmissionWebhook("pages.pods.core", Kind.of(Pod.class), "", FailurePolicy.Fail, List.of(), List.of()),
+            new AdmissionWebhook(
+                    "pages.pods.core",
+                    Kind.of(Pod.class),
+                    new AdmissionWebhook.Settings(List.of(Admission.Operation.CREATE), "", "", FailurePolicy.Fail),
+                    List.of(),
+                    List.of()),
             SCOPE);
 
     private Registration registration;

@@ -11,6 +11,8 @@ import io.davit.webhook.Boats;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AdmissionReviewsTest {
 
@@ -69,6 +71,15 @@ class AdmissionReviewsTest {
         JsonNode response = validationResponse("joe", "null", "{\"name\":\"Ada\",\"colour\":\"ice\"}");
         assertThat(response.path("allowed").asBoolean()).isTrue();
         assertThat(response.path("warnings")).singleElement().hasToString("\"the harbour is frozen\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"name\":\"Ada\",\"length\":101}", "{\"name\":\"Ada\",\"turnaround\":\"soon\"}"})
+    void warnsAboutAViolationThatAnUpdateLeavesAlone(String spec) throws Exception {
+        JsonNode response = validationResponse("joe", "{\"spec\":" + spec + "}", spec);
+
+        assertThat(response.path("allowed").asBoolean()).isTrue();
+        assertThat(response.at("/warnings/0").asText()).startsWith("existing violation: spec.");
     }
 
     @Test

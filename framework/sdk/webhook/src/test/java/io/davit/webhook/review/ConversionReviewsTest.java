@@ -5,23 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.webhook.Boat;
-import io.davit.webhook.BoatV2;
+import io.davit.operator.runtime.conversion.Conversions;
 import io.davit.webhook.BoatVersions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ConversionReviewsTest {
 
     private final ObjectMapper mapper = new KubernetesJson().mapper();
-    private final ConversionReviews conversions = new ConversionReviews(mapper);
-
-    @BeforeEach
-    void registerConversion() {
-        conversions.register(new BoatVersions(), Boat.class, BoatV2.class);
-    }
+    private final ConversionReviews conversions =
+            new ConversionReviews(mapper, new Conversions(mapper, List.of(new BoatVersions())));
 
     private JsonNode convert(String to, String object) throws IOException {
         byte[] review = """
@@ -46,13 +41,13 @@ class ConversionReviewsTest {
     }
 
     @Test
-    void includesObjectNameInConversionFailure() throws IOException {
+    void copiesAnUnreadableValue() throws IOException {
         JsonNode response = convert(
                 "v2",
                 "{\"apiVersion\":\"harbour.example.com/v1\",\"kind\":\"Boat\",\"metadata\":{\"name\":\"ada\",\"namespace\":\"sea\"},"
                         + "\"spec\":{\"turnaround\":\"soon\"}}");
-        assertThat(response.path("result").path("status").asText()).isEqualTo("Failure");
-        assertThat(response.path("result").path("message").asText()).startsWith("Boat sea/ada: spec.turnaround: ");
+        assertThat(response.path("result").path("status").asText()).isEqualTo("Success");
+        assertThat(response.at("/convertedObjects/0/spec/turnaround").asText()).isEqualTo("soon");
     }
 
     @Test
