@@ -35,7 +35,7 @@ class CronJobVersionsTest {
 
     @Test
     void convertsWithoutDataLoss() {
-        RoundTrip.of(new CronJobVersions())
+        RoundTrip.of(new CronJobVersions().cronJobConversion())
                 .with("spec.schedule", random -> "%d */%d * * 1-5".formatted(random.nextInt(60), random.nextInt(1, 24)))
                 .verify();
     }
