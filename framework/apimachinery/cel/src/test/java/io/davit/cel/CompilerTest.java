@@ -81,4 +81,15 @@ class CompilerTest {
         assertThat(Compiler.compile("self.n", DECLARATIONS, List.of(Type.BOOL)))
                 .isEqualTo(new Compilation.Mistyped("int"));
     }
+
+    @Test
+    void optionalChainYieldsNoneForAMissingComputedKey() {
+        String self = "{\"s\":\"b\",\"n\":1,\"m\":{\"a\":\"x\"},\"l\":[\"x\"]}";
+
+        assertThat(List.of("self.?m[self.s]", "self.?l[self.n]", "optional.of(self.m)[self.s]"))
+                .allSatisfy(each -> assertThat(
+                                evaluateToJson(each + ".orValue('none')", self).stringValue())
+                        .isEqualTo("none"));
+        assertThat(eval("self.m[self.s]", self)).isEqualTo(new Outcome.Failed("no such key: b"));
+    }
 }

@@ -81,7 +81,8 @@ final class Attribute extends Step {
             Qualifier qualifier = qualifiers.get(i);
             boolean testing = presenceTestOnly && i == last;
             optional |= qualifier.optional();
-            Object part = qualifier.find(evaluation, value);
+            Object key = qualifier.key(evaluation);
+            Object part = key instanceof Failure ? key : Qualifier.lookup(value, key);
             if (!optional || part != null && !(part instanceof Failure)) {
                 evaluation.addCost(1);
             }
@@ -94,7 +95,7 @@ final class Attribute extends Step {
             if (part == null) {
                 return optional
                         ? presenceTestOnly ? (Object) false : Optional.empty()
-                        : qualifier.notFoundError(evaluation, value);
+                        : Qualifier.absentKeyError(value, key);
             }
             value = part;
         }

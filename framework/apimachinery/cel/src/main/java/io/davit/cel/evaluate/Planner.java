@@ -99,7 +99,7 @@ final class Planner {
         }
         CelExpr.CelSelect select = expr.select();
         Attribute operand = Attribute.of(planExpression(select.operand()));
-        Qualifier qualifier = new Qualifier.FieldName(select.field(), false);
+        Qualifier qualifier = new Qualifier.ConstantKey(select.field(), false);
         return select.testOnly() ? operand.withPresenceTest(qualifier) : operand.withQualifier(qualifier);
     }
 
@@ -127,9 +127,7 @@ final class Planner {
 
     private static Qualifier planIndex(Step index, boolean optional) {
         if (index instanceof Constant constant) {
-            return constant.value() instanceof String name
-                    ? new Qualifier.FieldName(name, optional)
-                    : new Qualifier.ConstantKey(constant.value(), optional);
+            return new Qualifier.ConstantKey(constant.value(), optional);
         }
         return new Qualifier.ComputedKey(index, optional);
     }

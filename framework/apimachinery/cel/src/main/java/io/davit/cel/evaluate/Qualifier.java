@@ -21,35 +21,10 @@ abstract class Qualifier {
         return optional;
     }
 
-    /** Returns the selected value, null if it is absent, or a failure. */
-    abstract @Nullable Object find(Evaluation evaluation, Object value);
+    /** Returns the key or index, or a failure. */
+    abstract Object key(Evaluation evaluation);
 
-    /** Returns the error for an absent value. */
-    abstract Failure notFoundError(Evaluation evaluation, Object value);
-
-    /** A constant field name. */
-    static final class FieldName extends Qualifier {
-
-        private final String name;
-
-        FieldName(String name, boolean optional) {
-            super(optional);
-            this.name = name;
-        }
-
-        @Override
-        @Nullable
-        Object find(Evaluation evaluation, Object value) {
-            return value instanceof MapValue map ? map.find(name) : lookup(value, name);
-        }
-
-        @Override
-        Failure notFoundError(Evaluation evaluation, Object value) {
-            return absentKeyError(value, name);
-        }
-    }
-
-    /** A constant key or index. */
+    /** A field name, or a constant key or index. */
     static final class ConstantKey extends Qualifier {
 
         private final Object key;
@@ -60,14 +35,8 @@ abstract class Qualifier {
         }
 
         @Override
-        @Nullable
-        Object find(Evaluation evaluation, Object value) {
-            return lookup(value, key);
-        }
-
-        @Override
-        Failure notFoundError(Evaluation evaluation, Object value) {
-            return absentKeyError(value, key);
+        Object key(Evaluation evaluation) {
+            return key;
         }
     }
 
@@ -82,24 +51,13 @@ abstract class Qualifier {
         }
 
         @Override
-        @Nullable
-        Object find(Evaluation evaluation, Object value) {
-            Object key = step instanceof Attribute attribute ? attribute.resolve(evaluation) : step.eval(evaluation);
-            if (key instanceof Failure) {
-                return key;
-            }
-            Object found = lookup(value, key);
-            // build the error now, while the key is available; an optional access needs none
-            return found == null && !optional() ? absentKeyError(value, key) : found;
-        }
-
-        @Override
-        Failure notFoundError(Evaluation evaluation, Object value) {
-            return new Failure("no such key");
+        Object key(Evaluation evaluation) {
+            return step instanceof Attribute attribute ? attribute.resolve(evaluation) : step.eval(evaluation);
         }
     }
 
-    private static @Nullable Object lookup(Object value, Object key) {
+    /** Returns the selected value, null if it is absent, or a failure. */
+    static @Nullable Object lookup(Object value, Object key) {
         if (value instanceof MapValue map) {
             return map.find(key);
         }
@@ -119,7 +77,7 @@ abstract class Qualifier {
         return index >= 0 && index < list.size() ? list.get((int) (long) index) : null;
     }
 
-    private static Failure absentKeyError(Object value, Object key) {
+    static Failure absentKeyError(Object value, Object key) {
         return value instanceof ListValue ? Failure.outOfBounds(key) : Failure.noSuchKey(key);
     }
 }
