@@ -48,7 +48,7 @@ abstract class KubernetesTestBase {
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
         workDir = directory;
-        runControlPlaneScript("up", "--disable-admission-plugins", "ServiceAccount");
+        runControlPlaneScript(workDir, "up", "--disable-admission-plugins", "ServiceAccount");
         // The client retries each write that an outage blocks.
         cluster = AdmissionTestCluster.of(new ConfigBuilder(
                         Config.fromKubeconfig(workDir.resolve("kubeconfig").toFile()))
@@ -83,7 +83,7 @@ abstract class KubernetesTestBase {
             installation.close();
             cluster.close();
         } finally {
-            runControlPlaneScript("down");
+            runControlPlaneScript(workDir, "down");
         }
     }
 
@@ -102,7 +102,8 @@ abstract class KubernetesTestBase {
         return cluster.get(resource).at("/status/conditions/0");
     }
 
-    private void runControlPlaneScript(String verb, String... flags) throws IOException, InterruptedException {
+    static void runControlPlaneScript(Path workDir, String verb, String... flags)
+            throws IOException, InterruptedException {
         Process process = new ProcessBuilder(Stream.concat(
                                 Stream.of(CONTROL_PLANE_SCRIPT.toString(), verb, workDir.toString()), Stream.of(flags))
                         .toList())
