@@ -18,18 +18,6 @@
 {{- $_ := set $admission "image-verification" .Values.imageVerification }}
 {{- end }}
 {{- $spread := list (dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "ScheduleAnyway") -}}
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ $name }}-policies
-  namespace: {{ toYaml .Release.Namespace }}
-  labels: {{- include "davit.labels" . | nindent 4 }}
-# Stored as binary data, so that files in any encoding are preserved.
-binaryData:
-  {{- range $file, $text := .Values.policies.files }}
-  {{ $file | quote }}: {{ b64enc $text | quote }}
-  {{- end }}
----
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -126,7 +114,7 @@ spec:
       {{- with include "davit.trustedCAVolume" . }}{{ nindent 6 . }}{{ end }}
       - name: policies
         configMap:
-          name: {{ $name }}-policies
+          name: {{ include "davit.policyFilesName" . }}
       {{- if $certManager }}
       - name: webhook
         secret:

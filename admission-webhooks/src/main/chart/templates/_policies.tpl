@@ -8,6 +8,11 @@
 {{- if and .Values.scan.enabled .Values.scan.policyReports }}true{{ end }}
 {{- end }}
 
+{{- /* The name of the ConfigMap with the policy files, which changes with them. */}}
+{{- define "davit.policyFilesName" -}}
+{{ include "davit.name" . }}-policies{{ with .Values.policies.files }}-{{ toJson . | sha256sum | trunc 10 }}{{ end }}
+{{- end }}
+
 {{- /* The install notes on enforcement, which a parent chart also shows. */}}
 {{- define "davit.enforcementNotes" -}}
 {{- if .Values.webhooks.enabled }}

@@ -205,12 +205,31 @@ class HelmTest {
                 "the withdrawal", () -> configuration.get().getWebhooks().isEmpty());
     }
 
+    static String mountedConfigMap(KubernetesClient client) {
+        return client
+                .apps()
+                .deployments()
+                .inNamespace(NAMESPACE)
+                .withName(RELEASE)
+                .get()
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getVolumes()
+                .stream()
+                .filter(each -> each.getName().equals("policies"))
+                .findFirst()
+                .orElseThrow()
+                .getConfigMap()
+                .getName();
+    }
+
     /** Those of the Deployment, with its ConfigMap in a directory here. */
     static String[] deploymentArguments(KubernetesClient client, Path home) throws IOException {
         Path policies = Files.createDirectory(home.resolve("policies"));
         for (var file : client.configMaps()
                 .inNamespace(NAMESPACE)
-                .withName(RELEASE + "-policies")
+                .withName(mountedConfigMap(client))
                 .get()
                 .getBinaryData()
                 .entrySet()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.await.Await;
+import io.davit.generator.chart.Helm;
 import io.davit.model.meta.Meta;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -237,6 +238,30 @@ class KubernetesTest extends KubernetesTestBase {
         assertThat(cluster.patch(service, "{\"metadata\": {\"finalizers\": null}}")
                         .isOk())
                 .isTrue();
+    }
+
+    @Test
+    @Order(8)
+    void keepsThePolicyFilesOfRunningReplicasInAnUpgrade() throws Exception {
+        String running = HelmTest.mountedConfigMap(cluster.client());
+        var before = cluster.client()
+                .configMaps()
+                .inNamespace(NAMESPACE)
+                .withName(running)
+                .require();
+        cluster.client().services().inNamespace(NAMESPACE).delete();
+
+        new Helm(workDir)
+                .run(
+                        "upgrade",
+                        RELEASE_NAME,
+                        ChartTest.CHART.toString(),
+                        "--namespace=" + NAMESPACE,
+                        "--reuse-values",
+                        "--set=policies.files.team=broken");
+
+        assertThat(HelmTest.mountedConfigMap(cluster.client())).isNotEqualTo(running);
+        assertThat(cluster.client().resource(before).require().getBinaryData()).isEqualTo(before.getBinaryData());
     }
 
     private static ObjectNode manifestFromGuide(String part) throws IOException {
