@@ -23,8 +23,8 @@ rules:
   resources: [{{ $parts._0 }}]
   verbs: [list]
 {{- end }}
-{{- if or $resources .Values.policies.allowExistingViolations (contains "PolicyException" $own) (contains "davit.io/allow-existing-violations" $own) }}
-# Pods inherit the exceptions and existing violations of their owners.
+{{- if or $resources .Values.scan.enabled .Values.policies.allowExistingViolations (contains "PolicyException" $own) (contains "davit.io/allow-existing-violations" $own) }}
+# Pods inherit the exceptions and existing violations of their owners, and the scan skips earlier revisions.
 - apiGroups: [""]
   resources: [replicationcontrollers]
   verbs: [get]
@@ -34,6 +34,12 @@ rules:
 - apiGroups: [batch]
   resources: [cronjobs, jobs]
   verbs: [get]
+{{- end }}
+{{- if or $resources (get .Values.policies.ready "memory-limits") (get .Values.policies.ready "resource-requests") (contains "davit.io/pod-templates" $own) }}
+# Pod templates are checked with the defaults that their pods will get.
+- apiGroups: [""]
+  resources: [limitranges]
+  verbs: [list, watch]
 {{- end }}
 {{- if get .Values.policies.ready "ingress-hosts" }}
 - apiGroups: [networking.k8s.io]
@@ -67,8 +73,8 @@ rules:
   resources: [subjectaccessreviews]
   verbs: [create]
 {{- end }}
-{{- if or $resources (contains "ApplyConfiguration" $own) }}
-# CRD schemas define how lists are merged.
+{{- if or $resources (contains "ApplyConfiguration" $own) (contains "PolicyException" $own) }}
+# CRDs define how lists are merged, and to which kind a subresource belongs.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
   verbs: [get]

@@ -17,6 +17,7 @@ import io.davit.admission.resource.PolicyDiagnostics;
 import io.davit.admission.scan.PolicyReportWriter;
 import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.ActivePolicies;
+import io.davit.admission.verdict.AdmissionScope;
 import io.davit.admission.verdict.JavaPolicy;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.WorkloadOwnerResolver;
@@ -31,10 +32,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -44,9 +47,12 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 
 /**
  * Evaluates admission policies as a webhook, and scans a cluster's existing objects. With the argument {@code
@@ -147,6 +153,7 @@ public class AdmissionApplication {
                 .register(meters);
         try {
             watched.watch(policies.get().requiredObjects());
+            watched.watchIfPossible(policies.get().optionalObjects());
             return watched;
         } catch (ClusterReader.RequestFailedException e) {
             watched.close();
@@ -184,9 +191,41 @@ public class AdmissionApplication {
     }
 
     @Bean
-    PolicyDiagnostics policyDiagnostics(ClusterClient api, WatchedObjects watched, Optional<WebhookStatus> webhooks) {
-        Set<String> excluded = webhooks.map(WebhookStatus::excludedNamespaces).orElse(Set.of());
-        return new PolicyDiagnostics(WatchedObjects.createReader(api), watched, excluded, Clock.systemUTC());
+    PeriodicTask watchMonitoring(WatchedObjects watched, Optional<PolicyController> controller, MeterRegistry meters) {
+        List<WatchedObjects> caches = Stream.concat(
+                        Stream.of(watched), controller.map(PolicyController::resourceCache).stream())
+                .toList();
+        Gauge.builder(
+                        "davit.admission.cache.stale.watches",
+                        () -> caches.stream()
+                                .mapToInt(each -> each.staleWatches().size())
+                                .sum())
+                .description("Watches that keep failing, so that policies or the objects that they read are outdated")
+                .register(meters);
+        return new PeriodicTask(
+                "watch monitoring", Duration.ofSeconds(1), () -> caches.forEach(WatchedObjects::checkWatches));
+    }
+
+    /** A service that only scans reports on what its webhooks would check. */
+    @Bean
+    AdmissionScope admissionScope(Optional<WebhookStatus> webhooks, Environment environment) {
+        Set<String> excluded = new HashSet<>(AdmissionScope.SYSTEM_NAMESPACES);
+        Binder.get(environment)
+                .bind("davit.webhook.excluded-namespaces", Bindable.setOf(String.class))
+                .ifBound(excluded::addAll);
+        return AdmissionScope.excluding(
+                webhooks.map(WebhookStatus::excludedNamespaces).orElse(excluded));
+    }
+
+    @Bean
+    PolicyDiagnostics policyDiagnostics(
+            ClusterClient api, WatchedObjects watched, AdmissionScope scope, ActivePolicies configured) {
+        PolicyDiagnostics diagnostics =
+                new PolicyDiagnostics(WatchedObjects.createReader(api), watched, scope, Clock.systemUTC());
+        diagnostics
+                .findUnmatchedRules(configured.get())
+                .forEach(warning -> LOG.warn("Check the policies: {}", warning));
+        return diagnostics;
     }
 
     /** Activates the cluster's policies before any review is served. */
@@ -279,6 +318,7 @@ public class AdmissionApplication {
     @Bean
     BackgroundScan scan(
             ActivePolicies policies,
+            AdmissionScope scope,
             WatchedObjects watched,
             ClusterClient api,
             AdmissionProperties properties,
@@ -288,7 +328,7 @@ public class AdmissionApplication {
                 properties.scan().maxResultsPerNamespace(), properties.scan().maxResults());
         PolicyReportWriter writer = properties.scan().policyReports() ? new PolicyReportWriter(api, name) : null;
         return new BackgroundScan(
-                policies, WatchedObjects.createReader(api), watched, writer, limits, Clock.systemUTC(), meters);
+                policies, scope, WatchedObjects.createReader(api), watched, writer, limits, Clock.systemUTC(), meters);
     }
 
     @Bean

@@ -7,6 +7,7 @@ import io.davit.admission.scan.PolicyReportWriter;
 import io.davit.admission.scan.ScanReports;
 import io.davit.admission.scan.WorkloadResults;
 import io.davit.admission.verdict.ActivePolicies;
+import io.davit.admission.verdict.AdmissionScope;
 import io.davit.model.error.ApiException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -26,6 +27,7 @@ final class BackgroundScan implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundScan.class);
 
     private final ActivePolicies policies;
+    private final AdmissionScope scope;
     private final @Nullable PolicyReportWriter reportWriter;
     private final ClusterReader cluster;
     private final WatchedObjects watchedObjects;
@@ -38,6 +40,7 @@ final class BackgroundScan implements Runnable {
     /** @param reportWriter null if reports are not stored in the cluster */
     BackgroundScan(
             ActivePolicies policies,
+            AdmissionScope scope,
             ClusterReader cluster,
             WatchedObjects watchedObjects,
             @Nullable PolicyReportWriter reportWriter,
@@ -45,6 +48,7 @@ final class BackgroundScan implements Runnable {
             Clock clock,
             MeterRegistry meters) {
         this.policies = policies;
+        this.scope = scope;
         this.cluster = cluster;
         this.watchedObjects = watchedObjects;
         this.reportWriter = reportWriter;
@@ -80,6 +84,7 @@ final class BackgroundScan implements Runnable {
         WorkloadResults workloads = new WorkloadResults();
         ClusterScan.run(
                 policies.get(),
+                scope,
                 cluster,
                 watchedObjects.knownObjects(),
                 this::getNamespace,

@@ -12,6 +12,7 @@ import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.UndefinedField;
 import io.davit.model.meta.Meta;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,10 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /** Loads the configured policies. Any error fails startup, so that a bad upgrade leaves the old replicas running. */
 final class ConfiguredPolicies {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConfiguredPolicies.class);
 
     private ConfiguredPolicies() {}
 
@@ -54,7 +59,11 @@ final class ConfiguredPolicies {
             }
             List<JavaPolicy> javaPolicies = Stream.concat(BuiltInPolicies.JAVA_POLICIES.stream(), beans.stream())
                     .toList();
-            return new PolicySet(validate(manifests, properties, javaPolicies), javaPolicies, clock, images);
+            List<Manifest> valid = validate(manifests, properties, javaPolicies);
+            valid.stream()
+                    .filter(each -> !PolicyObjects.isBuiltIn(each.object()))
+                    .forEach(ConfiguredPolicies::checkFields);
+            return new PolicySet(valid, javaPolicies, clock, images);
         } catch (UnreadableManifestException e) {
             throw new FailureAnalyzedException(
                     String.valueOf(e.getMessage()),
@@ -74,6 +83,15 @@ final class ConfiguredPolicies {
                 List.of(),
                 clock,
                 images);
+    }
+
+    private static void checkFields(Manifest policy) {
+        for (UndefinedField field : UndefinedField.findAll(policy)) {
+            if (field.failsEvaluation()) {
+                throw policy.toRejectionException(field.message());
+            }
+            LOG.warn("Check the policies: {}: {}", policy.title(), field.message());
+        }
     }
 
     private static List<Manifest> validate(

@@ -177,6 +177,19 @@ final class DryRunApiServer implements AutoCloseable {
         return apply("/api/v1/namespaces", desired);
     }
 
+    /** Deletes the LimitRanges of an earlier check, which would change the pods of the next one. */
+    void deleteLimitRanges() {
+        for (JsonNode each : get("/api/v1/limitranges").body().path("items")) {
+            Meta meta = Meta.of((ObjectNode) each);
+            send(
+                    "DELETE",
+                    "/api/v1/namespaces/" + meta.namespace() + "/limitranges/" + meta.name(),
+                    "Accept",
+                    JSON_MEDIA_TYPE,
+                    null);
+        }
+    }
+
     /** Creates a CRD without its conversion webhook, so that a manifest cannot trigger outbound requests. */
     Response createCrd(ObjectNode crd) {
         Response response = dryRun(CRD_PATH, crd);

@@ -6,6 +6,7 @@ import io.davit.admission.known.ParamResolver;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.UndefinedField;
 import io.davit.admission.verdict.UnknownAnnotations;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.meta.Meta;
@@ -48,9 +49,7 @@ final class IneffectivePolicyDetector {
                 String policy = binding
                         ? each.object().at("/spec/policyName").asString("")
                         : Meta.of(each.object()).name();
-                List<Finding> findings = (binding
-                                ? findBindingWarnings(each, policy)
-                                : findPolicyWarnings(each.object()))
+                List<Finding> findings = (binding ? findBindingWarnings(each, policy) : findPolicyWarnings(each))
                         .stream()
                                 .distinct()
                                 .map(reason -> new Finding(policy, false, reason))
@@ -63,11 +62,13 @@ final class IneffectivePolicyDetector {
         return warnings;
     }
 
-    private List<String> findPolicyWarnings(ObjectNode policy) {
-        return Stream.concat(
-                        findRuleWarnings(resourceRulesOf(policy)).stream(),
-                        UnknownAnnotations.findWarnings(policy).stream())
-                .toList();
+    private List<String> findPolicyWarnings(Manifest policy) {
+        List<String> warnings = new ArrayList<>(findRuleWarnings(resourceRulesOf(policy.object())));
+        warnings.addAll(UnknownAnnotations.findWarnings(policy.object()));
+        if (!PolicyObjects.isBuiltIn(policy.object())) {
+            UndefinedField.findAll(policy).forEach(each -> warnings.add(each.message()));
+        }
+        return warnings;
     }
 
     private static List<ResourceRule> resourceRulesOf(ObjectNode policy) {

@@ -8,11 +8,15 @@ import io.davit.admission.known.KnownObjects;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.AdmissionScope;
+import io.davit.admission.verdict.ExpressionText;
+import io.davit.admission.verdict.LimitRanges;
 import io.davit.admission.verdict.PolicyException;
 import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.meta.Meta;
@@ -24,7 +28,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -37,6 +43,23 @@ public final class ManifestCheck implements AutoCloseable {
 
     private final DryRunApiServer api = new DryRunApiServer();
     private final UnknownKindHandler unknownKinds = new UnknownKindHandler(api);
+    private final AdmissionScope scope;
+    private final boolean isSelfContained;
+
+    /** Creates a check for the examples of policies. A namespace that is not among them has no labels. */
+    public ManifestCheck() {
+        this(AdmissionScope.API_SERVER, true);
+    }
+
+    private ManifestCheck(AdmissionScope scope, boolean isSelfContained) {
+        this.scope = scope;
+        this.isSelfContained = isSelfContained;
+    }
+
+    /** Returns a check for manifests that will be applied to a cluster, whose Namespaces and users are unknown. */
+    public static ManifestCheck forCluster(AdmissionScope scope) {
+        return new ManifestCheck(scope, false);
+    }
 
     /**
      * Returns one result for each manifest, in order, followed by the warnings about policies that can match nothing.
@@ -74,14 +97,18 @@ public final class ManifestCheck implements AutoCloseable {
                 .toList();
         activePolicies.addAll(accepted);
         List<ServedResource> servedResources = api.servedResources();
+        List<Manifest> bound =
+                Stream.concat(activePolicies.stream(), bindings.stream()).toList();
+        Stream<Manifest> limitRanges =
+                activePolicies.stream().filter(each -> each.kind().equals(LimitRanges.KIND));
         EvaluationContext evaluation = new EvaluationContext(
-                new PolicySet(
-                        Stream.concat(activePolicies.stream(), bindings.stream())
-                                .toList(),
-                        BuiltInPolicies.JAVA_POLICIES,
-                        Clock.systemUTC()),
-                KnownObjects.of(accepted.stream().map(Manifest::object).toList()),
-                servedResources);
+                new PolicySet(bound, BuiltInPolicies.JAVA_POLICIES, Clock.systemUTC()),
+                KnownObjects.of(Stream.concat(limitRanges, accepted.stream())
+                        .map(Manifest::object)
+                        .toList()),
+                servedResources,
+                new UnknownNamespaces(bound),
+                findPoliciesAboutUsers(bound));
         return Stream.concat(
                         manifests.stream()
                                 .map(each -> new CheckedManifest(
@@ -92,7 +119,22 @@ public final class ManifestCheck implements AutoCloseable {
     }
 
     private record EvaluationContext(
-            PolicySet policies, KnownObjects knownObjects, List<ServedResource> servedResources) {}
+            PolicySet policies,
+            KnownObjects knownObjects,
+            List<ServedResource> servedResources,
+            UnknownNamespaces unknownNamespaces,
+            Set<String> policiesAboutUsers) {}
+
+    /** Returns the policies that are left out of scans because they depend on who writes. */
+    private static Set<String> findPoliciesAboutUsers(List<Manifest> manifests) {
+        return manifests.stream()
+                .map(Manifest::object)
+                .filter(each -> PolicyObjects.isPolicy(each)
+                        && "false".equals(Meta.of(each).annotations().get(PolicyObjects.SCAN_ANNOTATION))
+                        && ExpressionText.of(each).readsUser())
+                .map(each -> Meta.of(each).name())
+                .collect(Collectors.toSet());
+    }
 
     private static Manifest withObject(Manifest manifest, ObjectNode object) {
         return new Manifest(manifest.file(), manifest.line(), object);
@@ -141,22 +183,42 @@ public final class ManifestCheck implements AutoCloseable {
                             ? Finding.notChecked("it is encrypted with SOPS")
                             : Finding.invalid(response.message()));
         }
-        evaluation
-                .policies()
-                .validate(buildCreateRequest(resource.resource(), object), evaluation.knownObjects())
-                .stream()
-                .flatMap(result -> result.nonExemptViolations().stream()
-                        .map(each -> each.message().contains(ImageVerifier.OFFLINE_MESSAGE)
-                                        && evaluation
-                                                .policies()
-                                                .imagePolicyNames()
-                                                .contains(result.policy())
-                                ? Finding.partlyChecked(each.message())
-                                : new Finding(result.policy(), each.action() == Action.Deny, each.message())))
-                .distinct()
-                .forEach(findings::add);
-        findings.addAll(findPoliciesNeedingConversion(resource.resource(), object, evaluation));
+        ReviewedRequest request = buildCreateRequest(resource.resource(), object);
+        if (scope.includes(request)) {
+            findings.addAll(evaluatePolicies(request, object, evaluation));
+            findings.addAll(findPoliciesNeedingConversion(resource.resource(), object, evaluation));
+        }
         return findings;
+    }
+
+    private List<Finding> evaluatePolicies(ReviewedRequest request, ObjectNode object, EvaluationContext evaluation) {
+        UnknownNamespaces.Verdict verdict =
+                !isSelfContained && evaluation.unknownNamespaces().affects(object)
+                        ? evaluation.unknownNamespaces().evaluate(request, evaluation.knownObjects())
+                        : new UnknownNamespaces.Verdict(
+                                evaluation.policies().validate(request, evaluation.knownObjects()), Set.of());
+        return Stream.concat(
+                        verdict.results().stream()
+                                .flatMap(result -> result.nonExemptViolations().stream()
+                                        .map(each -> toFinding(result.policy(), each, evaluation))),
+                        verdict.undecidedPolicies().stream()
+                                .map(policy -> Finding.partlyChecked(
+                                        "the policy %s depends on the Namespace %s; add it to the files"
+                                                .formatted(policy, request.namespace()))))
+                .distinct()
+                .toList();
+    }
+
+    private Finding toFinding(String policy, Result.Violation violation, EvaluationContext evaluation) {
+        if (violation.message().contains(ImageVerifier.OFFLINE_MESSAGE)
+                && evaluation.policies().imagePolicyNames().contains(policy)) {
+            return Finding.partlyChecked(violation.message());
+        }
+        if (!isSelfContained && evaluation.policiesAboutUsers().contains(policy)) {
+            return Finding.partlyChecked(
+                    "the policy " + policy + " depends on who applies the object: " + violation.message());
+        }
+        return new Finding(policy, violation.action() == Action.Deny, violation.message());
     }
 
     private ReviewedRequest buildCreateRequest(GroupVersionResource resource, ObjectNode object) {

@@ -6,6 +6,7 @@ import io.davit.admission.cluster.ClusterTypes;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.RequiredObjects;
 import io.davit.admission.manifest.Manifest;
+import io.davit.admission.verdict.LimitRanges;
 import io.davit.admission.verdict.PolicyException;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
@@ -42,6 +43,7 @@ final class ManifestSubmitter {
         this.api = api;
         this.manifests = manifests;
         api.mutationStep().configure(null);
+        api.deleteLimitRanges();
         createObjectsOfKinds(CRD_KIND::equals);
         unknownKinds.createMissingCrds(manifests.stream()
                 .filter(each -> !each.kind().equals(PolicyException.KIND))
@@ -52,6 +54,7 @@ final class ManifestSubmitter {
             createMutatingPolicies();
         }
         createObjectsOfKinds(KnownObjects.NAMESPACE::equals);
+        createObjectsOfKinds(LimitRanges.KIND::equals);
     }
 
     private static boolean isMutatingPolicyOrBinding(GroupVersionKind kind) {

@@ -1,5 +1,6 @@
 package io.davit.admission.cluster;
 
+import io.davit.admission.builtin.AdmissionTarget;
 import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.GroupVersionResource;
@@ -9,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,12 +19,44 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
 
     /** Discovers the cluster's resources, with each group's preferred version first. */
     public static List<ServedResource> discover(ClusterReader cluster) {
-        return discover(cluster, "list"::equals);
+        List<ServedResource> all = new ArrayList<>();
+        forEachDiscovered(cluster, (served, entry) -> {
+            if (verbsOf(entry).contains("list")) {
+                all.add(served);
+            }
+        });
+        return all;
     }
 
-    /** Discovers the resources that support any of some verbs. */
-    public static List<ServedResource> discover(ClusterReader cluster, Predicate<String> verbs) {
-        List<ServedResource> all = new ArrayList<>();
+    /** Discovers all resources and subresources. */
+    public static List<AdmissionTarget> discoverTargets(ClusterReader cluster) {
+        List<AdmissionTarget> all = new ArrayList<>();
+        forEachDiscovered(cluster, (served, entry) -> {
+            all.add(served.toTarget(entry));
+            entry.path("subresources").forEach(each -> all.add(served.toTarget(each)));
+        });
+        return all;
+    }
+
+    private AdmissionTarget toTarget(JsonNode entry) {
+        JsonNode type = entry.path("responseKind");
+        GroupVersion version = type.path("version").asString("").isEmpty()
+                ? kind.groupVersion()
+                : new GroupVersion(
+                        type.path("group").asString(""), type.path("version").asString(""));
+        return AdmissionTarget.of(
+                resource,
+                entry.path("subresource").asString(""),
+                version.kind(type.path("kind").asString("")),
+                namespaced,
+                verbsOf(entry));
+    }
+
+    private static List<String> verbsOf(JsonNode entry) {
+        return entry.path("verbs").valueStream().map(verb -> verb.asString("")).toList();
+    }
+
+    private static void forEachDiscovered(ClusterReader cluster, BiConsumer<ServedResource, JsonNode> action) {
         for (String root : List.of("/api", "/apis")) {
             ObjectNode groups = cluster.get(root, ApiResources.ACCEPT);
             ApiResources.requireAggregated(groups.path("kind").asString(""));
@@ -32,19 +65,19 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
                     GroupVersion groupVersion = new GroupVersion(
                             group.at("/metadata/name").asString(""),
                             version.path("version").asString(""));
-                    version.path("resources")
-                            .valueStream()
-                            .filter(each ->
-                                    each.path("verbs").valueStream().anyMatch(verb -> verbs.test(verb.asString(""))))
-                            .forEach(each -> all.add(new ServedResource(
-                                    groupVersion.resource(each.path("resource").asString("")),
-                                    groupVersion.kind(
-                                            each.at("/responseKind/kind").asString("")),
-                                    each.path("scope").asString("").equals("Namespaced"))));
+                    for (JsonNode each : version.path("resources")) {
+                        action.accept(
+                                new ServedResource(
+                                        groupVersion.resource(
+                                                each.path("resource").asString("")),
+                                        groupVersion.kind(
+                                                each.at("/responseKind/kind").asString("")),
+                                        each.path("scope").asString("").equals("Namespaced")),
+                                each);
+                    }
                 }
             }
         }
-        return all;
     }
 
     public static Optional<ServedResource> findByKind(GroupVersionKind kind, List<ServedResource> resources) {

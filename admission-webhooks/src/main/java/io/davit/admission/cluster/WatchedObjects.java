@@ -21,6 +21,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,6 +46,9 @@ public final class WatchedObjects implements AutoCloseable {
     private static final Duration INITIAL_SYNC_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration WATCH_SUSPENSION_DURATION = Duration.ofMinutes(5);
 
+    /** Long enough for a watch to reconnect after a restart of the API server. */
+    private static final Duration STALE_AFTER = Duration.ofSeconds(30);
+
     private final ClusterClient api;
     private final ClusterReader cluster;
     private final KnownObjects knownObjects = new KnownObjects();
@@ -51,6 +57,9 @@ public final class WatchedObjects implements AutoCloseable {
     private final CacheBudget budget;
     private final Clock clock;
     private final Set<GroupVersionKind> unservedKinds = ConcurrentHashMap.newKeySet();
+    private final Set<RequiredObjects> optionalObjects = ConcurrentHashMap.newKeySet();
+    private final Map<RequiredObjects, Instant> failingSince = new ConcurrentHashMap<>();
+    private volatile Map<RequiredObjects, String> staleWatches = Map.of();
     private volatile Runnable listener = () -> {};
 
     /** @param maxBytes the {@linkplain CacheBudget memory budget} */
@@ -114,7 +123,51 @@ public final class WatchedObjects implements AutoCloseable {
         });
     }
 
-    /** Like {@link #watch}, and also reloads the evicted objects that may fit again. */
+    /** Watches objects that policies can do without. After a failure, {@link #refresh} tries again. */
+    public synchronized void watchIfPossible(Collection<RequiredObjects> optional) {
+        for (RequiredObjects each : optional) {
+            if (optionalObjects.add(each)) {
+                tryWatch(each)
+                        .ifPresent(e -> LOG.warn(
+                                "Policies ignore the {} until the service can list and watch them: {}",
+                                each,
+                                e.getMessage()));
+            }
+        }
+    }
+
+    private Optional<RuntimeException> tryWatch(RequiredObjects objects) {
+        try {
+            watch(List.of(objects));
+            return Optional.empty();
+        } catch (ClusterReader.RequestFailedException e) {
+            return Optional.of(e);
+        }
+    }
+
+    /** Updates {@link #staleWatches}. Call it every few seconds, from one thread. */
+    public void checkWatches() {
+        Instant now = clock.instant();
+        Map<RequiredObjects, String> stale = new HashMap<>();
+        failingSince.keySet().retainAll(informers.keySet());
+        informers.forEach((objects, informer) -> {
+            String problem = informer.problem();
+            if (problem == null) {
+                failingSince.remove(objects);
+            } else if (!now.isBefore(
+                    failingSince.computeIfAbsent(objects, any -> now).plus(STALE_AFTER))) {
+                stale.put(objects, problem);
+            }
+        });
+        staleWatches = Map.copyOf(stale);
+    }
+
+    /** Returns the objects whose watch keeps failing, with the error. The cache still has their last known state. */
+    public Map<RequiredObjects, String> staleWatches() {
+        return staleWatches;
+    }
+
+    /** Starts each missing watch that it can, and reloads the evicted objects that may fit again. */
     public synchronized void refresh(Collection<RequiredObjects> required) {
         suspendedUntil.forEach((kind, until) -> {
             if (!clock.instant().isBefore(until)) {
@@ -122,8 +175,18 @@ public final class WatchedObjects implements AutoCloseable {
                 suspendedUntil.remove(kind);
             }
         });
-        watch(required);
-        List.copyOf(knownObjects.evicted()).forEach(each -> budget.markSynced(each.kind()));
+        Set<GroupVersionKind> failed = new HashSet<>();
+        Stream.concat(required.stream(), optionalObjects.stream())
+                .forEach(each -> tryWatch(each).ifPresent(e -> {
+                    failed.add(each.kind());
+                    if (required.contains(each)) {
+                        LOG.warn("Failed to watch the {}: {}", each, e.getMessage());
+                    }
+                }));
+        List.copyOf(knownObjects.evicted()).stream()
+                .map(RequiredObjects::kind)
+                .filter(kind -> !failed.contains(kind))
+                .forEach(budget::markSynced);
         budget.reloadEvicted((collection, action) -> ServedResource.findByKind(
                         collection.kind(), ServedResource.discover(cluster))
                 .ifPresent(resource -> cluster.list(resource, collection.namespace(), object -> {
@@ -135,7 +198,7 @@ public final class WatchedObjects implements AutoCloseable {
     /** Stops all other watches, and drops the objects that only they cached. */
     public synchronized void stopWatchesExcept(Set<RequiredObjects> required) {
         for (RequiredObjects each : List.copyOf(informers.keySet())) {
-            if (!required.contains(each)) {
+            if (!required.contains(each) && !optionalObjects.contains(each)) {
                 // A narrower watch takes over before the wider one ends.
                 List<RequiredObjects> remaining = required.stream()
                         .filter(other -> other.kind().equals(each.kind()))

@@ -77,7 +77,7 @@ public final class BuiltInPolicies {
     /** Returns a policy with its examples and matching parameters. */
     public static PolicyTestSuite loadWithExamples(String name) {
         List<Manifest> manifests = Stream.concat(
-                        loadPolicyWithBinding(name, Action.Deny).stream(), readExampleParameters(name).stream())
+                        loadPolicyWithBinding(name, Action.Deny, false).stream(), readExampleParameters(name).stream())
                 .map(object -> new Manifest(name, 1, object))
                 .toList();
         List<Manifest> bad = new ArrayList<>(readManifests(name + "/bad.yaml"));
@@ -98,11 +98,9 @@ public final class BuiltInPolicies {
         rejectUnknownParameters(parameters.keySet());
         List<Manifest> all = new ArrayList<>();
         actions.forEach((name, action) -> {
-            List<ObjectNode> objects = new ArrayList<>(loadPolicyWithBinding(name, action));
             Action baseline = actions.get(BASELINE_POLICY_NAME);
-            if (name.equals(RESTRICTED_POLICY_NAME) && (baseline == action || baseline == Action.Deny)) {
-                removeBaselineValidations(objects.getFirst());
-            }
+            List<ObjectNode> objects =
+                    new ArrayList<>(loadPolicyWithBinding(name, action, baseline == action || baseline == Action.Deny));
             Optional.ofNullable(parameters.get(POD_SECURITY_VERSION))
                     .ifPresent(version -> setPodSecurityVersion(objects.getFirst(), version));
             parameterName(name).filter(parameters::containsKey).ifPresent(parameter -> {
@@ -156,14 +154,19 @@ public final class BuiltInPolicies {
      * Returns a policy, unless it is a Java policy, and its binding. System namespaces are excluded so that system
      * components can always start.
      */
-    private static List<ObjectNode> loadPolicyWithBinding(String name, Action action) {
+    private static List<ObjectNode> loadPolicyWithBinding(String name, Action action, boolean isBaselineEnforced) {
         if (!names().contains(name)) {
             throw new UnreadableManifestException(name, "is not a known policy: see ./davit policy list");
         }
         if (findJavaPolicy(name).isPresent()) {
             return List.of(createBinding(name, action));
         }
-        return List.of(readPolicy(name), createBinding(name, action));
+        ObjectNode policy = readPolicy(name);
+        if (name.equals(RESTRICTED_POLICY_NAME) && isBaselineEnforced) {
+            removeBaselineValidations(policy);
+        }
+        PolicySource.moveValuesToAnnotation(policy);
+        return List.of(policy, createBinding(name, action));
     }
 
     private static Optional<JavaPolicy> findJavaPolicy(String name) {
@@ -208,7 +211,7 @@ public final class BuiltInPolicies {
     public static String description(String name) {
         return findJavaPolicy(name)
                 .map(JavaPolicy::description)
-                .orElseGet(() -> loadPolicyWithBinding(name, Action.Deny)
+                .orElseGet(() -> loadPolicyWithBinding(name, Action.Deny, false)
                         .getFirst()
                         .at("/metadata/annotations/kubernetes.io~1description")
                         .asString(""));
@@ -218,6 +221,7 @@ public final class BuiltInPolicies {
     private static ObjectNode readPolicy(String name) {
         ObjectNode policy = readManifests(name + "/policy.yaml").getFirst().object();
         ObjectNode spec = policy.withObjectProperty("spec");
+        PolicySource.expandValidations(spec);
         if (!spec.has("matchConstraints")) {
             ObjectNode base = name.equals(RESTRICTED_POLICY_NAME)
                     ? readPolicy(BASELINE_POLICY_NAME).withObjectProperty("spec")
@@ -225,7 +229,6 @@ public final class BuiltInPolicies {
             spec = PolicySource.mergeSpec(base, spec);
             policy.set("spec", spec);
         }
-        PolicySource.expandValidations(spec);
         return policy;
     }
 

@@ -1,7 +1,13 @@
 package io.davit.admission.library;
 
+import io.davit.admission.verdict.PolicyObjects;
 import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -12,11 +18,17 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>A validation with {@code require} instead of {@code expression} tests each element {@code it} of the list {@code
  * forEach}, which defaults to all containers. Its message ends with the {@code offender} expression of each element
  * that fails.
+ *
+ * <p>{@code values} lists the expressions that tell one violation from another, each for a value or a list of values. An
+ * existing violation may keep its combinations of them, but not gain one. Null stands for all values. The default is the
+ * {@code offender}, and {@code $repository} is the image of {@code it} without its tag and digest.
  */
 final class PolicySource {
 
     private static final String CONTAINERS_EXPRESSION = "variables.containers";
     private static final String DEFAULT_VIOLATOR_NAME_EXPRESSION = "has(it.name) ? 'container ' + it.name : 'the pod'";
+
+    private static final String REPOSITORY_EXPRESSION = "it.image.split('@')[0].find('^(.*/)?[^:/]*')";
 
     private PolicySource() {}
 
@@ -35,7 +47,10 @@ final class PolicySource {
 
     static void expandValidations(ObjectNode spec) {
         for (JsonNode each : spec.path("validations")) {
-            if (each instanceof ObjectNode validation && validation.has("require")) {
+            ObjectNode validation = (ObjectNode) each;
+            if (!validation.has("require")) {
+                validation.put("values", "[" + valuesRow(validation, "''") + "]");
+            } else {
                 String list = removeField(validation, "forEach", CONTAINERS_EXPRESSION);
                 String test = removeField(validation, "require", "");
                 String offender = removeField(validation, "offender", DEFAULT_VIOLATOR_NAME_EXPRESSION);
@@ -43,6 +58,9 @@ final class PolicySource {
                         validation,
                         "messageExpression",
                         Json.quote(validation.path("message").asString("")));
+                validation.put(
+                        "values",
+                        "%s.filter(it, !(%s)).map(it, %s)".formatted(list, test, valuesRow(validation, offender)));
                 validation.put("expression", "%s.all(it, %s)".formatted(list, test));
                 validation.put(
                         "messageExpression",
@@ -50,6 +68,23 @@ final class PolicySource {
                                 .formatted(message, list, test, offender));
             }
         }
+    }
+
+    private static String valuesRow(ObjectNode validation, String fallback) {
+        return (validation.has("values")
+                        ? validation.path("values").valueStream().map(JsonNode::asString)
+                        : Stream.of(fallback))
+                .map(each -> "dyn(" + each.replace("$repository", REPOSITORY_EXPRESSION) + ")")
+                .collect(Collectors.joining(", ", "[", "]"));
+    }
+
+    /** Moves the expanded {@code values} of the validations into an annotation, which makes the policy valid. */
+    static void moveValuesToAnnotation(ObjectNode policy) {
+        List<String> expressions = new ArrayList<>();
+        policy.at("/spec/validations")
+                .forEach(each -> expressions.add(
+                        removeField((ObjectNode) each, "values", "").replace('\n', ' ')));
+        Meta.of(policy).annotation(PolicyObjects.OFFENDING_VALUES_ANNOTATION, String.join("\n", expressions));
     }
 
     private static String removeField(ObjectNode validation, String field, String fallback) {

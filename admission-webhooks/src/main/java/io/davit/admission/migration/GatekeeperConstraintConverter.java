@@ -1,5 +1,6 @@
 package io.davit.admission.migration;
 
+import io.davit.admission.builtin.AdmissionTarget;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.migration.KindResolver.Target;
 import io.davit.admission.verdict.PolicyObjects;
@@ -8,8 +9,10 @@ import io.davit.model.meta.Meta;
 import io.davit.schema.Defaulter;
 import io.davit.schema.Schema;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +27,24 @@ final class GatekeeperConstraintConverter {
 
     private static final Set<String> ADMISSION_ENFORCEMENT_POINTS =
             Set.of("validation.gatekeeper.sh", "vap.k8s.io", "*");
+
+    /** The subresources that Gatekeeper's webhook receives. A constraint matches them by the kind of their objects. */
+    private static final Set<String> REVIEWED_SUBRESOURCES = Set.of(
+            "deployments/scale",
+            "nodes/proxy",
+            "pods/attach",
+            "pods/binding",
+            "pods/ephemeralcontainers",
+            "pods/eviction",
+            "pods/exec",
+            "pods/portforward",
+            "pods/proxy",
+            "pods/resize",
+            "replicasets/scale",
+            "replicationcontrollers/scale",
+            "services/proxy",
+            "services/status",
+            "statefulsets/scale");
 
     private GatekeeperConstraintConverter() {}
 
@@ -64,6 +85,7 @@ final class GatekeeperConstraintConverter {
         variables.addAll(Fields.list(source, "variables"));
         draft.setValidations(Fields.list(source, "validations"), "");
         draft.addBinding(translateActions(spec));
+        draft.setScanned(isAudited(spec));
         return draft;
     }
 
@@ -105,16 +127,15 @@ final class GatekeeperConstraintConverter {
         if (!Set.of("All", "Original").contains(match.path("source").asString("All"))) {
             throw new NotConvertibleException("spec.match.source selects the objects of ExpansionTemplates");
         }
-        List<Target> targets = resolveTargets(match, kinds);
-        targets.forEach(each -> draft.addResourceRule(each, operations));
+        List<Target> targets = resolveTargets(match, operations, kinds);
+        targets.forEach(each ->
+                draft.addResourceRule(each, each.subresource().isEmpty() ? operations : operationsOfSubresource(each)));
         if (!targets.stream().allMatch(Target::isExact)) {
             draft.addMatchCondition(
                     "gatekeeper-kinds",
                     Cel.any(targets.stream().map(Target::matchExpr).toList()));
         }
-        if (targets.stream().anyMatch(each -> each.isExact() && each.resource().equals(KindResolver.WILDCARD))) {
-            draft.addNote("matches all resources, but none of their subresources");
-        }
+
         if (match.hasNonNull("scope")) {
             draft.matchConstraints()
                     .path("resourceRules")
@@ -154,7 +175,7 @@ final class GatekeeperConstraintConverter {
         }
     }
 
-    private static List<Target> resolveTargets(JsonNode match, KindResolver kinds) {
+    private static List<Target> resolveTargets(JsonNode match, List<String> operations, KindResolver kinds) {
         List<JsonNode> entries = Fields.list(match, "kinds");
         List<Target> targets = new ArrayList<>();
         for (JsonNode entry : entries.isEmpty() ? List.<JsonNode>of(Json.object()) : entries) {
@@ -162,7 +183,9 @@ final class GatekeeperConstraintConverter {
             for (String kind : orWildcard(Fields.strings(entry, "kinds"))) {
                 List<String> groups = orWildcard(Fields.strings(entry, "apiGroups"));
                 List<Target> found = groups.stream()
-                        .flatMap(group -> kinds.resolve(group, KindResolver.WILDCARD, kind, "").stream())
+                        .flatMap(group -> Stream.concat(
+                                kinds.resolve(group, KindResolver.WILDCARD, kind, "").stream(),
+                                resolveSubresources(group, kind, operations)))
                         .toList();
                 if (found.isEmpty()) {
                     throw new NotConvertibleException(
@@ -171,7 +194,43 @@ final class GatekeeperConstraintConverter {
                 targets.addAll(found);
             }
         }
+        // The target for pods includes their ephemeral containers.
+        boolean hasPods = targets.stream().anyMatch(Target::isPod);
+        targets.removeIf(each -> hasPods && each.subresource().equals("ephemeralcontainers"));
         return targets;
+    }
+
+    private static Stream<Target> resolveSubresources(String group, String kind, List<String> operations) {
+        return AdmissionTarget.builtIn().stream()
+                .filter(each -> REVIEWED_SUBRESOURCES.contains(each.name())
+                        && List.of(KindResolver.WILDCARD, each.kind().group()).contains(group)
+                        && List.of(KindResolver.WILDCARD, each.kind().kind()).contains(kind)
+                        && (operations.contains(KindResolver.WILDCARD)
+                                || !Collections.disjoint(operations, each.operations())))
+                .map(each -> new Target(
+                        each.resource().group(),
+                        KindResolver.WILDCARD,
+                        each.resource().resource(),
+                        each.subresource(),
+                        KindResolver.WILDCARD,
+                        each.namespaced()));
+    }
+
+    private static List<String> operationsOfSubresource(Target target) {
+        return AdmissionTarget.builtIn().stream()
+                .filter(each -> each.name().equals(target.resource() + "/" + target.subresource()))
+                .flatMap(each -> each.operations().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static boolean isAudited(JsonNode spec) {
+        return !spec.path("enforcementAction").asString("").equals("scoped")
+                || Fields.list(spec, "scopedEnforcementActions").stream()
+                        .flatMap(each -> Fields.list(each, "enforcementPoints").stream())
+                        .anyMatch(point -> Set.of("audit.gatekeeper.sh", "*")
+                                .contains(point.path("name").asString("")));
     }
 
     private static List<String> orWildcard(List<String> values) {

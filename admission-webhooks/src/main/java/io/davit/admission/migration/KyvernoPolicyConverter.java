@@ -42,6 +42,7 @@ final class KyvernoPolicyConverter {
                 : rule.path("validate");
         requireAdmissionPolicy(spec);
         PolicyDraft draft = newDraft(source, type.equals(MUTATE_FIELD), nameSuffix(spec, rule));
+        draft.setScanned(spec.path("background").asBoolean(true));
         KyvernoMatch match = new KyvernoMatch(rule, kinds);
         List<String> operations = match.addRulesAndConditionsTo(
                 draft,
@@ -371,6 +372,7 @@ final class KyvernoPolicyConverter {
             throw new NotConvertibleException("with this spec.evaluation, it does not apply to admission requests");
         }
         PolicyDraft draft = newDraft(source, mutates, "");
+        draft.setScanned(spec.at("/evaluation/background/enabled").asBoolean(true));
         Fields.list(spec, "variables")
                 .forEach(each -> draft.variables().reserveName(each.path("name").asString("")));
         new KyvernoLibraryRewriter(draft, kinds).rewrite(spec);

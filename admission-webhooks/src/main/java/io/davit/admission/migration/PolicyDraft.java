@@ -71,6 +71,12 @@ final class PolicyDraft {
         Meta.of(policy).annotation(key, value);
     }
 
+    void setScanned(boolean scanned) {
+        if (!scanned && !isMutating()) {
+            annotate(PolicyObjects.SCAN_ANNOTATION, "false");
+        }
+    }
+
     /** Copies the fields that have a value into the spec. */
     void copyToSpec(JsonNode from, String... fields) {
         for (String field : fields) {

@@ -7,6 +7,7 @@ import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.CleanupUpdates;
 import io.davit.admission.verdict.Mutator;
 import io.davit.admission.verdict.PodTemplate;
+import io.davit.admission.verdict.PodUpdate;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
@@ -53,6 +54,7 @@ public final class MutatingPolicyChain {
     private final ParamResolver paramResolver;
     private final ReviewedRequest request;
     private final TypeResolver typeResolver;
+    private final Optional<PodUpdate> podUpdate;
     private final List<Result> results = new ArrayList<>();
     private final List<Result> templateResults = new ArrayList<>();
 
@@ -76,6 +78,7 @@ public final class MutatingPolicyChain {
         this.policies = policies;
         this.paramResolver = policies.paramResolver(knownObjects);
         this.request = request;
+        this.podUpdate = PodUpdate.of(request);
         this.typeResolver = typeResolver;
     }
 
@@ -104,6 +107,8 @@ public final class MutatingPolicyChain {
 
     /** Mutations that are not applied to a template do not report their failures either. */
     private List<Result> finish() {
+        podUpdate.ifPresent(update -> request.replaceObject(
+                update.keepPermittedMutations(Objects.requireNonNull(request.object(request.objectVersion())))));
         if (templateUpdate != null) {
             templateUpdate
                     .keepOnlyRestorations(Objects.requireNonNull(request.object(request.objectVersion())))

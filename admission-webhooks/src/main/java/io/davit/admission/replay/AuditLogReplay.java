@@ -4,6 +4,7 @@ import io.davit.admission.builtin.CheckableKind;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.RequiredObjects;
 import io.davit.admission.manifest.Manifest;
+import io.davit.admission.verdict.AdmissionScope;
 import io.davit.admission.verdict.DenyAllAuthorizer;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -50,6 +52,7 @@ public final class AuditLogReplay {
             Map.of("create", "CREATE", "update", "UPDATE", "patch", "UPDATE", "delete", "DELETE");
 
     private final PolicySet policies;
+    private final AdmissionScope scope;
     private final PoliciesByResource<MatchConstraints> constraintsByResource;
     private final Set<GroupVersionKind> lookedUpKinds;
     private final Instant since;
@@ -60,12 +63,14 @@ public final class AuditLogReplay {
     /**
      * @param since earlier writes are used only as old objects
      */
-    public AuditLogReplay(PolicySet policies, Instant since) {
+    public AuditLogReplay(PolicySet policies, AdmissionScope scope, Instant since) {
         this.policies = policies;
+        this.scope = scope;
         this.constraintsByResource = new PoliciesByResource<>(
                 List.copyOf(policies.validatingConstraints().values()), each -> each);
-        this.lookedUpKinds =
-                policies.requiredObjects().stream().map(RequiredObjects::kind).collect(Collectors.toSet());
+        this.lookedUpKinds = Stream.concat(policies.requiredObjects().stream(), policies.optionalObjects().stream())
+                .map(RequiredObjects::kind)
+                .collect(Collectors.toSet());
         this.since = since;
         this.denialSummary = new DenialSummary(policies.validatingConstraints().keySet());
     }
@@ -174,8 +179,9 @@ public final class AuditLogReplay {
         } else {
             request.set("object", object).set("oldObject", old);
         }
-        List<Result> results = policies.validate(
-                new ReviewedRequest(request, knownObjects::namespace, any -> new DenyAllAuthorizer()), knownObjects);
+        ReviewedRequest reviewed =
+                new ReviewedRequest(request, knownObjects::namespace, any -> new DenyAllAuthorizer());
+        List<Result> results = scope.includes(reviewed) ? policies.validate(reviewed, knownObjects) : List.of();
         denialSummary.recordResults(object, user.path("username").asString(""), results, oldObjectMissing && !created);
     }
 

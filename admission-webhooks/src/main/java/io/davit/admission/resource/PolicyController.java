@@ -47,10 +47,12 @@ public final class PolicyController implements AutoCloseable {
     private final Map<String, PolicyResourceState> resourceStates = new HashMap<>();
     private final PolicyDiagnostics diagnostics;
     private final FailurePolicy failurePolicy;
+    private final Clock clock;
     private List<PolicySet> activatedPolicies = List.of();
     private volatile Runnable listener = () -> {};
     private volatile WebhookState webhookState = new WebhookState.Unknown();
     private volatile Set<RequiredObjects> evictedObjects = Set.of();
+    private volatile Set<RequiredObjects> staleObjects = Set.of();
     private volatile int notReadyCount;
 
     /**
@@ -66,6 +68,7 @@ public final class PolicyController implements AutoCloseable {
             PolicyDiagnostics diagnostics,
             FailurePolicy failurePolicy,
             Clock clock) {
+        this.clock = clock;
         this.diagnostics = diagnostics;
         this.failurePolicy = failurePolicy;
         this.configuredPolicies = activePolicies.get();
@@ -82,15 +85,22 @@ public final class PolicyController implements AutoCloseable {
         policyResourceCache.onChange(listener);
     }
 
-    /** Calls the listener if the state of the webhooks or the evicted objects have changed since the last call. */
+    /** Calls the listener if the state of the webhooks or of the cache has changed since the last call. */
     public void notifyIfChanged(WebhookState state) {
         Set<RequiredObjects> current =
                 Set.copyOf(referencedObjects.knownObjects().evicted());
-        if (!state.equals(webhookState) || !current.equals(evictedObjects)) {
+        Set<RequiredObjects> stale = referencedObjects.staleWatches().keySet();
+        if (!state.equals(webhookState) || !current.equals(evictedObjects) || !stale.equals(staleObjects)) {
+            staleObjects = stale;
             webhookState = state;
             evictedObjects = current;
             listener.run();
         }
+    }
+
+    /** Returns the cache of the policy resources themselves. */
+    public WatchedObjects resourceCache() {
+        return policyResourceCache;
     }
 
     /** Returns the number of resources that are not ready. */
@@ -143,14 +153,12 @@ public final class PolicyController implements AutoCloseable {
     private PolicyResourceState getOrCreateResourceState(ObjectNode resource) {
         return resourceStates.computeIfAbsent(
                 Meta.of(resource).uid(),
-                uid -> new PolicyResourceState(
-                        compiler,
-                        compiled -> referencedObjects.watch(requiredObjects(compiled)),
-                        failurePolicy == FailurePolicy.Fail));
+                uid -> new PolicyResourceState(compiler, this::cacheObjectsOf, failurePolicy == FailurePolicy.Fail));
     }
 
-    private Set<RequiredObjects> requiredObjects(PolicySet compiled) {
-        return configuredPolicies.mergedWith(List.of(compiled)).requiredObjects();
+    private void cacheObjectsOf(PolicySet compiled) {
+        referencedObjects.watch(configuredPolicies.mergedWith(List.of(compiled)).requiredObjects());
+        referencedObjects.watchIfPossible(compiled.optionalObjects());
     }
 
     private boolean hasNameConflict(ObjectNode resource) {
@@ -180,14 +188,15 @@ public final class PolicyController implements AutoCloseable {
             case WebhookState.Unavailable(String reason) ->
                 Optional.of(new Readiness(Reason.WebhookUnavailable, "Not evaluated on admission: " + reason));
             case WebhookState.Available _ ->
-                Optional.of(diagnostics
-                        .findProblem(resource, resourcePolicies, configuredPolicies)
-                        .orElse(loaded));
-            case WebhookState.Disabled _ ->
-                Optional.of(diagnostics
-                        .findProblem(resource, resourcePolicies, configuredPolicies)
-                        .orElse(new Readiness(
-                                Reason.Active, "the webhooks are disabled, so only scans evaluate policies")));
+                Optional.of(diagnostics.diagnose(resource, resourcePolicies, configuredPolicies));
+            case WebhookState.Disabled _ -> {
+                Readiness diagnosed = diagnostics.diagnose(resource, resourcePolicies, configuredPolicies);
+                yield Optional.of(
+                        diagnosed.isReady()
+                                ? new Readiness(
+                                        Reason.Active, "the webhooks are disabled, so only scans evaluate policies")
+                                : diagnosed);
+            }
         };
     }
 
@@ -201,6 +210,13 @@ public final class PolicyController implements AutoCloseable {
         if (resourcePolicies == null || !state.readiness().isReady()) {
             return state.readiness();
         }
+        for (PolicyException each : resourcePolicies.exceptions()) {
+            if (each.isExpired(clock.instant())) {
+                return new Readiness(
+                        Reason.Expired,
+                        "Not in effect: it expired at " + each.expiresAt() + "; extend spec.until, or delete it");
+            }
+        }
         List<String> unknown = resourcePolicies.exceptions().stream()
                 .flatMap(each -> each.policies().stream())
                 .filter(name -> !policies.contains(name))
@@ -209,8 +225,7 @@ public final class PolicyController implements AutoCloseable {
             return new Readiness(
                     Reason.UnknownPolicy, "spec.policies: no policy is named " + String.join(" or ", unknown));
         }
-        return new Readiness(
-                Reason.Active, String.join("; ", resourcePolicies.warnings().values()));
+        return Readiness.ACTIVE;
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.UnreadableManifestException;
 import io.davit.admission.resource.Readiness.Reason;
 import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.UndefinedField;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ final class PolicyResourceState {
     private final boolean failsClosed;
     private @Nullable Revision loadedRevision;
     private @Nullable PolicySet policies;
-    private @Nullable Revision invalidRevision;
+    private @Nullable Revision evaluatedRevision;
     private Readiness readiness = Readiness.ACTIVE;
 
     /**
@@ -37,12 +39,9 @@ final class PolicyResourceState {
     /** Loads the current revision. If that fails, keeps the newest valid one. */
     void update(ObjectNode resource) {
         Revision current = Revision.of(resource);
-        if (current.equals(loadedRevision)) {
-            invalidRevision = null;
-            readiness = Readiness.ACTIVE;
-        } else if (!current.equals(invalidRevision)) {
-            readiness = load(current, resource);
-            invalidRevision = readiness.reason() == Reason.Invalid ? current : null;
+        if (!current.equals(evaluatedRevision) || readiness.reason() == Reason.ObjectsUnavailable) {
+            readiness = load(current, resource, true);
+            evaluatedRevision = current;
         }
         if (!readiness.isReady()) {
             Revision.findLastValid(resource)
@@ -51,32 +50,45 @@ final class PolicyResourceState {
         }
     }
 
+    /** A revision that has been in effect stays so, even if it has an undefined field. */
     private void restore(Revision stored, ObjectNode resource) {
-        if (load(stored, resource).reason() == Reason.ObjectsUnavailable && failsClosed && policies == null) {
+        if (load(stored, resource, false).reason() == Reason.ObjectsUnavailable && failsClosed && policies == null) {
             policies = stored.toFailClosedPolicy()
                     .map(each -> compiler.apply(each.toManifest(resource)))
                     .orElse(null);
         }
     }
 
-    private Readiness load(Revision revision, ObjectNode resource) {
+    private Readiness load(Revision revision, ObjectNode resource, boolean checksFields) {
         try {
-            PolicySet compiled = compiler.apply(revision.toManifest(resource));
-            cacheWarmer.accept(compiled);
-            loadedRevision = revision;
-            policies = compiled;
-            return Readiness.ACTIVE;
+            Manifest manifest = revision.toManifest(resource);
+            PolicySet compiled = compiler.apply(manifest);
+            List<UndefinedField> undefined = checksFields ? UndefinedField.findAll(manifest) : List.of();
+            return undefined.isEmpty()
+                    ? activate(revision, compiled)
+                    : new Readiness(Reason.UndefinedField, undefined.getFirst().message());
         } catch (UnreadableManifestException e) {
             return new Readiness(
                     Reason.Invalid, e.reason().replaceFirst("^is rejected: (\\S+ \"[^\"]*\" is invalid: )?", ""));
-        } catch (ClusterReader.RequestFailedException e) {
-            return new Readiness(
-                    Reason.ObjectsUnavailable,
-                    "cannot read its parameters or lookups; check the chart value policies.reads: " + e.getMessage());
+
         } catch (RuntimeException | StackOverflowError e) {
             // No resource may keep the others from being loaded.
             return new Readiness(Reason.Invalid, "cannot be compiled: " + e);
         }
+    }
+
+    /** Any failure here is the cluster's and not the policy's, so it is retried. */
+    private Readiness activate(Revision revision, PolicySet compiled) {
+        try {
+            cacheWarmer.accept(compiled);
+        } catch (RuntimeException e) {
+            return new Readiness(
+                    Reason.ObjectsUnavailable,
+                    "cannot read its parameters or lookups; check the chart value policies.reads: " + e.getMessage());
+        }
+        loadedRevision = revision;
+        policies = compiled;
+        return Readiness.ACTIVE;
     }
 
     /** Returns what is in effect, or null if no revision could be loaded. */

@@ -1,5 +1,6 @@
 package io.davit.admission.resource;
 
+import io.davit.admission.verdict.UndefinedField;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import java.time.Duration;
@@ -22,9 +23,11 @@ record Readiness(Reason reason, String message) {
     /** The reasons of the condition. */
     enum Reason {
         Active,
+        Expired,
         Invalid,
         NameConflict,
         NeverMatches,
+        ObjectsStale,
         ObjectsUnavailable,
         OverBudget,
         ParameterNotFound,
@@ -61,8 +64,9 @@ record Readiness(Reason reason, String message) {
     private boolean isStalled(Instant since, Instant now) {
         return switch (reason) {
             case Active -> false;
-            case Invalid, NameConflict, UndefinedField -> true;
+            case Expired, Invalid, NameConflict, UndefinedField -> true;
             case NeverMatches,
+                    ObjectsStale,
                     ObjectsUnavailable,
                     OverBudget,
                     ParameterNotFound,

@@ -59,12 +59,7 @@ public final class WorkloadResults {
     public void addResults(ObjectNode object, List<Result> objectResults) {
         Reference self = toReference(Meta.of(object).namespace(), object, object.path("metadata"));
         Optional<Reference> controller = findController(object, self);
-        if (controller.isPresent()
-                && self.isKind("apps/v1", "ReplicaSet")
-                && object.at("/spec/replicas").asInt(1) == 0) {
-            // A Deployment keeps its earlier revisions, which run no pods.
-            return;
-        }
+
         if (remainingBytes <= 0) {
             objectResults.forEach(result -> omittedCountsByNamespace
                     .computeIfAbsent(self.namespace(), any -> new HashMap<>())

@@ -68,6 +68,11 @@ abstract class ForwardingRequest implements PolicyRequest {
     }
 
     @Override
+    public boolean isNamespaceKnown() {
+        return delegate.isNamespaceKnown();
+    }
+
+    @Override
     public @Nullable Map<String, String> labels() {
         return delegate.labels();
     }

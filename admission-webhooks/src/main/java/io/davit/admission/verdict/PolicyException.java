@@ -1,5 +1,6 @@
 package io.davit.admission.verdict;
 
+import io.davit.admission.builtin.AdmissionTarget;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.UnreadableManifestException;
 import io.davit.model.GroupVersionKind;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -157,17 +159,20 @@ public record PolicyException(
         return name.endsWith("*") ? name.substring(0, name.length() - 1) : name;
     }
 
-    boolean covers(PolicyRequest request, Instant now) {
-        return coversNamespace(request, now)
+    public boolean isExpired(Instant now) {
+        return !now.isBefore(expiresAt);
+    }
+
+    boolean covers(PolicyRequest request) {
+        return coversNamespace(request)
                 && (kinds.isEmpty()
                         || kinds.contains(request.requestVersion().kind().kind()))
                 && (names.isEmpty() || matchesName(objectName(request)))
                 && (objectSelector == null || objectSelector.matches(objectLabels(request)));
     }
 
-    boolean coversNamespace(PolicyRequest request, Instant now) {
-        return now.isBefore(expiresAt)
-                && (namespaces.isEmpty() || namespaces.contains(request.namespace()))
+    boolean coversNamespace(PolicyRequest request) {
+        return (namespaces.isEmpty() || namespaces.contains(request.namespace()))
                 && (namespaceSelector == null
                         || namespaceSelector.isEverything()
                         || (request.hasNamespace() && namespaceSelector.matches(request.namespaceLabels())));
@@ -220,7 +225,7 @@ public record PolicyException(
                     + namespaces.stream().map(Json::quote).toList());
         }
         if (!kinds.isEmpty()) {
-            all.add("request.kind.kind in " + kinds.stream().map(Json::quote).toList());
+            all.add(kindsExpression());
         }
         if (!names.isEmpty()) {
             all.add(names.stream()
@@ -233,5 +238,21 @@ public record PolicyException(
         all.add("([%1$s.?creationTimestamp] + %1$s.?managedFields.orValue([]).map(m, m.?time))".formatted(meta)
                 + ".all(t, t.orValue(null) == null || timestamp(t.value()) < timestamp('" + expiresAt + "'))");
         return "!(" + String.join(" && ", all) + ")";
+    }
+
+    /** The kind of a request to scale a workload is Scale. */
+    private String kindsExpression() {
+        String direct =
+                "request.kind.kind in " + kinds.stream().map(Json::quote).toList();
+        List<String> scaled = Stream.of(Workload.values())
+                .map(Workload::resource)
+                .filter(each -> AdmissionTarget.findBuiltInKind(each)
+                        .filter(kind -> kinds.contains(kind.kind()))
+                        .isPresent())
+                .map(each -> Json.quote(each.group() + "/" + each.resource()))
+                .toList();
+        return scaled.isEmpty()
+                ? direct
+                : "(" + direct + " || request.resource.group + '/' + request.resource.resource in " + scaled + ")";
     }
 }

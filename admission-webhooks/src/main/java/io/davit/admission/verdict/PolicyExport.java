@@ -45,6 +45,9 @@ public final class PolicyExport {
                         "an exception to a mutating policy cannot expire in an API server; use the webhook service");
             }
             if (PolicyObjects.isPolicy(object)) {
+                if (object.at("/metadata/annotations") instanceof ObjectNode annotations) {
+                    annotations.remove(PolicyObjects.OFFENDING_VALUES_ANNOTATION);
+                }
                 PolicyOptions.requireNoOptions(
                         each, "has no effect in an API server; remove it, or use the webhook service");
                 exceptions.stream()

@@ -31,6 +31,12 @@ public final class PolicyObjects {
     /** The annotation that maps variable names to the {@code apiVersion}, {@code kind} and {@code namespace} to read. */
     public static final String LOOKUPS_ANNOTATION = "davit.io/lookups";
 
+    /** The annotation that, if {@code false}, leaves a policy out of scans. */
+    public static final String SCAN_ANNOTATION = "davit.io/scan";
+
+    /** The internal annotation with which a built-in policy declares its {@link OffendingValues}, one expression per line. */
+    public static final String OFFENDING_VALUES_ANNOTATION = "davit.io/offending-values";
+
     /** The annotation that names the original of an imported policy. */
     public static final String IMPORTED_FROM_ANNOTATION = "davit.io/imported-from";
 
@@ -53,6 +59,10 @@ public final class PolicyObjects {
     /** Returns whether an object is a validating or mutating policy. */
     public static boolean isPolicy(ObjectNode object) {
         return isKind(object, VALIDATING_KIND) || isKind(object, MUTATING_KIND);
+    }
+
+    public static boolean isBuiltIn(ObjectNode policy) {
+        return Meta.of(policy).annotations().containsKey(OFFENDING_VALUES_ANNOTATION);
     }
 
     public static boolean isKind(ObjectNode object, String kind) {

@@ -19,15 +19,20 @@ import org.jspecify.annotations.Nullable;
  * @param workloads the resources to whose pod templates the policy applies
  * @param comparesMessages whether a violation exists already only if its message is the same
  * @param signatures null unless the policy verifies images
+ * @param offendingValues null unless the policy is built in
+ * @param usesLimitRanges whether the policy checks the resources of pod templates
  */
 record PolicyOptions(
         List<Workload> workloads,
         boolean allowsExistingViolations,
         boolean comparesMessages,
         Lookups lookups,
-        @Nullable ImageSignatures signatures) {
+        @Nullable ImageSignatures signatures,
+        @Nullable OffendingValues offendingValues,
+        boolean usesLimitRanges,
+        boolean isScanned) {
 
-    static final PolicyOptions NONE = new PolicyOptions(List.of(), false, true, Lookups.NONE, null);
+    static final PolicyOptions NONE = new PolicyOptions(List.of(), false, true, Lookups.NONE, null, null, false, true);
 
     /** @throws io.davit.admission.manifest.UnreadableManifestException if an annotation is invalid */
     static PolicyOptions of(Manifest policy, ImageVerifier verifier) {
@@ -45,12 +50,21 @@ record PolicyOptions(
         }
         List<Workload> workloads =
                 parseWorkloads(policy, annotations.getOrDefault(PolicyObjects.POD_TEMPLATES_ANNOTATION, "false"));
+        String scan = annotations.getOrDefault(PolicyObjects.SCAN_ANNOTATION, "true");
+        if (!List.of("true", "false").contains(scan)) {
+            throw invalidAnnotation(policy, PolicyObjects.SCAN_ANNOTATION, "must be true or false, not '" + scan + "'");
+        }
+        OffendingValues offendingValues = OffendingValues.of(policy.object());
+        ExpressionText text = ExpressionText.of(policy.object());
         return new PolicyOptions(
                 workloads,
                 !existing.equals("false"),
                 !existing.equals("any"),
                 Lookups.of(policy),
-                ImageSignatures.of(policy, verifier));
+                ImageSignatures.of(policy, verifier),
+                offendingValues,
+                (offendingValues != null || !workloads.isEmpty()) && text.selectsAny("limits", "requests"),
+                scan.equals("true"));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.davit.admission.verdict;
 
+import io.davit.admission.builtin.AdmissionTarget;
 import io.davit.admission.image.ImageVerifier;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.ParamResolver;
@@ -18,7 +19,6 @@ import io.davit.policy.PolicyBinding;
 import io.davit.policy.PolicyRequest;
 import io.davit.policy.ValidatingPolicy;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -100,11 +100,11 @@ public final class PolicySet {
                         .forEach(policy -> exceptionsByPolicy
                                 .computeIfAbsent(policy, any -> new ArrayList<>())
                                 .add(exception)));
-        objects.forEach(each -> ScaleSubresourceCheck.findWarning(each)
-                .ifPresent(warning -> warnings.put(Meta.of(each).name(), warning)));
         objects.stream()
                 .filter(PolicyObjects::isPolicy)
-                .forEach(each -> UnknownAnnotations.findWarnings(each)
+                .forEach(each -> Stream.concat(
+                                SubresourceBypass.findWarnings(each, AdmissionTarget.builtIn()).stream(),
+                                UnknownAnnotations.findWarnings(each).stream())
                         .forEach(warning -> warnings.merge(Meta.of(each).name(), warning, "%s; %s"::formatted)));
         this.suppliedObjects = KnownObjects.of(objects);
         this.clock = clock;
@@ -204,13 +204,12 @@ public final class PolicySet {
                 if (!violations.isEmpty()) {
                     ExistingViolations existing = new ExistingViolations(validator, request, params);
                     violations = existing.downgradeToWarnings(violations);
-                    exception = findException(
-                            validator.name(),
-                            request,
-                            subject,
-                            owner -> owner.hasCurrentPodSpec()
-                                    || existing.ownerAndTemplateViolations(owner)
-                                            .containsAll(rawResult.violations()));
+                    Predicate<PolicyException> applies = each -> applies(
+                            each, request, subject, owner -> existing.inheritsException(owner, rawResult.violations()));
+                    exception = findActiveException(validator.name(), applies);
+                    if (exception.isEmpty()) {
+                        violations = noteExpiredException(validator.name(), applies, violations);
+                    }
                 }
                 results.add(new Result(
                         validator.name(),
@@ -228,33 +227,53 @@ public final class PolicySet {
      * exempt if its workload or its pods are, and an object is exempt if one of its {@link WorkloadOwnerResolver} is.
      */
     public String findException(String policy, PolicyRequest request, PolicyRequest subject) {
-        return findException(policy, request, subject, WorkloadOwnerResolver.Owner::hasCurrentPodSpec);
+        return findActiveException(
+                policy,
+                each -> applies(each, request, subject, owner -> owner.isVerified() && owner.hasCurrentPodSpec()));
     }
 
-    private String findException(
-            String policy,
-            PolicyRequest request,
-            PolicyRequest subject,
-            Predicate<WorkloadOwnerResolver.Owner> isInheritable) {
+    private String findActiveException(String policy, Predicate<PolicyException> applies) {
         for (PolicyException each : exceptionsFor(policy)) {
-            Instant now = clock.instant();
-            if (each.coversNamespace(request, now)
-                    && (each.covers(request, now)
-                            || each.covers(subject, now)
-                            || ReviewedRequest.resolveOwners(request).stream()
-                                    .anyMatch(
-                                            owner -> coversOwner(each, owner, request) && isInheritable.test(owner)))) {
+            if (!each.isExpired(clock.instant()) && applies.test(each)) {
                 return each.name();
             }
         }
         return "";
     }
 
-    private boolean coversOwner(PolicyException exception, WorkloadOwnerResolver.Owner owner, PolicyRequest request) {
+    private List<Result.Violation> noteExpiredException(
+            String policy, Predicate<PolicyException> applies, List<Result.Violation> violations) {
+        for (PolicyException exception : exceptionsFor(policy)) {
+            if (exception.isExpired(clock.instant()) && applies.test(exception)) {
+                String note = "the exception " + exception.name() + " expired at " + exception.expiresAt();
+                return violations.stream()
+                        .map(each -> each.action() == Action.Deny ? each.withNote(note) : each)
+                        .toList();
+            }
+        }
+        return violations;
+    }
+
+    private static boolean applies(
+            PolicyException exception,
+            PolicyRequest request,
+            PolicyRequest subject,
+            Predicate<WorkloadOwnerResolver.Owner> isInheritable) {
+        return exception.coversNamespace(request)
+                && (exception.covers(request)
+                        || exception.covers(subject)
+                        || exception.covers(ReviewedRequest.resolveParent(request))
+                        || ReviewedRequest.resolveOwners(request).stream()
+                                .anyMatch(
+                                        owner -> coversOwner(exception, owner, request) && isInheritable.test(owner)));
+    }
+
+    private static boolean coversOwner(
+            PolicyException exception, WorkloadOwnerResolver.Owner owner, PolicyRequest request) {
         PolicyRequest workload = owner.createRequest(request);
-        return exception.covers(workload, clock.instant())
+        return exception.covers(workload)
                 || Stream.ofNullable(owner.workload().podCreateRequest(workload))
-                        .anyMatch(pod -> exception.covers(pod, clock.instant()));
+                        .anyMatch(exception::covers);
     }
 
     private List<PolicyException> exceptionsFor(String policy) {
@@ -288,6 +307,14 @@ public final class PolicySet {
         SortedMap<String, MatchConstraints> all = new TreeMap<>();
         validators.forEach(each -> all.put(each.name(), each.constraints()));
         return all;
+    }
+
+    /** Returns the names of the validating policies that scans leave out. */
+    public List<String> unscannedPolicyNames() {
+        return validators.stream()
+                .filter(each -> !each.options().isScanned())
+                .map(Validator::name)
+                .toList();
     }
 
     /** Returns the mutating policies, in invocation order. */
@@ -338,6 +365,13 @@ public final class PolicySet {
         Set<RequiredObjects> all = Set.copyOf(required);
         required.removeIf(each -> !each.namespace().isEmpty() && all.contains(new RequiredObjects(each.kind(), "")));
         return required;
+    }
+
+    /** Returns the cluster objects that the policies take into account if they can be read. */
+    public Set<RequiredObjects> optionalObjects() {
+        return validators.stream().anyMatch(each -> each.options().usesLimitRanges())
+                ? Set.of(new RequiredObjects(LimitRanges.KIND, ""))
+                : Set.of();
     }
 
     /** Returns the parameters and lookups of the policies, which may overlap. */

@@ -41,6 +41,10 @@ final class RequestView extends ForwardingRequest {
         return view;
     }
 
+    static boolean isTemplate(PolicyRequest request) {
+        return request instanceof RequestView view && view.workload != null;
+    }
+
     /** Returns the workload whose template a request stands for, or else the request's own object. */
     static ObjectNode workloadOf(PolicyRequest request) {
         if (request instanceof RequestView view && view.workload != null) {

@@ -3,6 +3,7 @@ package io.davit.admission.verdict;
 import io.davit.model.error.Reason;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * The result of evaluating one policy against a matching request.
@@ -19,11 +20,27 @@ public record Result(
         Map<String, String> auditAnnotations,
         long durationNanos) {
 
-    /** A failed validation. */
-    public record Violation(Action action, String message, Reason reason, Cause cause) {
+    /**
+     * A failed validation.
+     *
+     * @param validation the index of the CEL validation that is false; empty for an error or a Java policy
+     */
+    public record Violation(Action action, String message, Reason reason, Cause cause, OptionalInt validation) {
+
+        public Violation(Action action, String message, Reason reason, Cause cause) {
+            this(action, message, reason, cause, OptionalInt.empty());
+        }
 
         public Violation(Action action, String message, Reason reason) {
             this(action, message, reason, Cause.POLICY);
+        }
+
+        Violation asWarning() {
+            return new Violation(Action.Warn, message, reason, cause, validation);
+        }
+
+        Violation withNote(String note) {
+            return new Violation(action, message + "; " + note, reason, cause, validation);
         }
     }
 

@@ -51,6 +51,8 @@ public final class ReviewedRequest implements PolicyRequest {
     private @Nullable Authorizer authorizer;
     private WorkloadOwnerResolver ownerResolver = WorkloadOwnerResolver.NONE;
     private @Nullable List<WorkloadOwnerResolver.Owner> owners;
+    private @Nullable PolicyRequest parentRequest;
+    private boolean namespaceKnown = true;
 
     /**
      * @param namespaceLookup looks up a namespace by name
@@ -90,7 +92,7 @@ public final class ReviewedRequest implements PolicyRequest {
                         "username",
                         SystemObjects.isUnmodifiedByUsers(object) ? SystemObjects.API_SERVER_USER : DEFAULT_USER)
                 .putArray("groups")
-                .add("system:serviceaccounts")
+                .add(SystemObjects.isMirrorPod(object) ? SystemObjects.NODES_GROUP : "system:serviceaccounts")
                 .add("system:authenticated");
         return new ReviewedRequest(request, namespaces, any -> new DenyAllAuthorizer());
     }
@@ -145,7 +147,7 @@ public final class ReviewedRequest implements PolicyRequest {
         ownerResolver = source;
     }
 
-    /** Returns the verified owners of a request's object. */
+    /** Returns the owners of a request's object. */
     static List<WorkloadOwnerResolver.Owner> resolveOwners(PolicyRequest request) {
         if (!(request instanceof ReviewedRequest reviewed)) {
             return List.of();
@@ -154,6 +156,27 @@ public final class ReviewedRequest implements PolicyRequest {
             reviewed.owners = reviewed.ownerResolver.resolveOwnerChain(reviewed);
         }
         return reviewed.owners;
+    }
+
+    /** Returns the request as one for the object to which its subresource belongs, such as the Deployment of a Scale. */
+    static PolicyRequest resolveParent(PolicyRequest request) {
+        if (!(request instanceof ReviewedRequest reviewed)
+                || request.subresource().isEmpty()) {
+            return request;
+        }
+        if (reviewed.parentRequest == null) {
+            reviewed.parentRequest = reviewed.ownerResolver.resolveParent(reviewed);
+        }
+        return reviewed.parentRequest;
+    }
+
+    public void markNamespaceUnknown() {
+        namespaceKnown = false;
+    }
+
+    @Override
+    public boolean isNamespaceKnown() {
+        return namespaceKnown;
     }
 
     /** Returns whether an API server is waiting for the result. */

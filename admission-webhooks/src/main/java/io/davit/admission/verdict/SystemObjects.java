@@ -14,6 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class SystemObjects {
 
     static final String API_SERVER_USER = "system:apiserver";
+    static final String NODES_GROUP = "system:nodes";
 
     private static final Set<String> SYSTEM_FIELD_MANAGERS =
             Set.of("kube-apiserver", "clusterrole-aggregation-controller");
@@ -25,6 +26,12 @@ final class SystemObjects {
      * must not decide an admission request.
      */
     static boolean isUnmodifiedByUsers(ObjectNode object) {
+        Meta meta = Meta.of(object);
+        if (!meta.namespace().isEmpty()
+                && !meta.namespace().startsWith("kube-")
+                && !(meta.namespace().equals("default") && meta.name().equals("kubernetes"))) {
+            return false;
+        }
         JsonNode entries = object.at("/metadata/managedFields");
         if (!entries.valueStream()
                 .allMatch(each ->
@@ -36,6 +43,12 @@ final class SystemObjects {
                 || Manifest.titleOf(object).equals("Namespace default")
                 || (Meta.of(object).labels().containsKey("kubernetes.io/bootstrapping")
                         && BootstrapDefaults.contains(object));
+    }
+
+    /** Returns whether a pod stands for a static pod. A kubelet never runs a pod that claims this falsely. */
+    static boolean isMirrorPod(ObjectNode object) {
+        return object.at("/metadata/annotations").has("kubernetes.io/config.mirror")
+                && Manifest.kindOf(object).equals(Workload.POD_VERSION.kind());
     }
 
     /** Loaded on first use. */

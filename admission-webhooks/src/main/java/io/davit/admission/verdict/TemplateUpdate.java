@@ -49,7 +49,8 @@ public final class TemplateUpdate {
         return Optional.empty();
     }
 
-    private static JsonNode restore(JsonNode submitted, JsonNode mutated, JsonNode stored) {
+    /** Returns what was submitted, with only those mutations that restore a stored value. */
+    static JsonNode restore(JsonNode submitted, JsonNode mutated, JsonNode stored) {
         if (Json.same(submitted, stored) || Json.same(mutated, stored)) {
             return stored;
         }
@@ -72,7 +73,7 @@ public final class TemplateUpdate {
     }
 
     /** A mutation may have inserted elements, such as a sidecar. */
-    private static JsonNode counterpart(JsonNode element, int index, JsonNode list) {
+    static JsonNode counterpart(JsonNode element, int index, JsonNode list) {
         return list.valueStream()
                 .filter(each -> each.has("name") && each.path("name").equals(element.path("name")))
                 .findFirst()

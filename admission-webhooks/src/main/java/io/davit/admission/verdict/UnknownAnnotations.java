@@ -16,9 +16,13 @@ public final class UnknownAnnotations {
     private static final List<String> OPTIONS = List.of(
             PolicyObjects.POD_TEMPLATES_ANNOTATION,
             PolicyObjects.ALLOW_EXISTING_VIOLATIONS_ANNOTATION,
-            PolicyObjects.LOOKUPS_ANNOTATION);
+            PolicyObjects.LOOKUPS_ANNOTATION,
+            PolicyObjects.SCAN_ANNOTATION);
     private static final Set<String> WRITTEN_BY_DAVIT = Set.of(
-            PolicyObjects.VERIFY_IMAGES_ANNOTATION, PolicyObjects.IMPORTED_FROM_ANNOTATION, "davit.io/restored-by");
+            PolicyObjects.VERIFY_IMAGES_ANNOTATION,
+            PolicyObjects.OFFENDING_VALUES_ANNOTATION,
+            PolicyObjects.IMPORTED_FROM_ANNOTATION,
+            "davit.io/restored-by");
     private static final double MIN_SIMILARITY = 0.75;
 
     private UnknownAnnotations() {}

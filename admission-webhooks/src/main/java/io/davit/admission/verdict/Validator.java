@@ -12,6 +12,7 @@ import io.davit.policy.BoundPolicy;
 import io.davit.policy.MatchConstraints;
 import io.davit.policy.MatchedVersion;
 import io.davit.policy.PolicyBinding;
+import io.davit.policy.PolicyInvocation;
 import io.davit.policy.PolicyRequest;
 import io.davit.policy.ResourceRule;
 import io.davit.policy.ValidatingPolicy;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A CEL or Java validating policy with its bindings. */
@@ -43,6 +45,12 @@ sealed interface Validator {
      */
     default PolicyRequest effectiveRequest(PolicyRequest request) {
         return request;
+    }
+
+    /** Returns the {@link OffendingValues} of a violation, or empty if they are unknown. */
+    default Optional<List<List<JsonNode>>> findOffendingValues(
+            Violation violation, PolicyRequest request, ParamResolver resolver) {
+        return Optional.empty();
     }
 
     /** A {@link Result} before exceptions are applied. */
@@ -83,8 +91,8 @@ sealed interface Validator {
         @Override
         public @Nullable ResultBeforeExceptions evaluate(PolicyRequest request, ParamResolver resolver) {
             ParamResolver reads = resolver.forNewEvaluation();
-            ValidationResults results = ValidationResults.evaluateWithLazyMessages(
-                    List.of(boundPolicy), options.withVariables(request, reads), reads);
+            ValidationResults results =
+                    ValidationResults.evaluateWithLazyMessages(List.of(boundPolicy), prepare(request, reads), reads);
             if (results.rejections().isEmpty()
                     && results.warnings().isEmpty()
                     && results.annotations().isEmpty()) {
@@ -101,6 +109,25 @@ sealed interface Validator {
             return new ResultBeforeExceptions(violations, annotations);
         }
 
+        private PolicyRequest prepare(PolicyRequest request, ParamResolver resolver) {
+            return options.withVariables(
+                    options.usesLimitRanges() ? LimitRanges.applyToTemplate(request, resolver) : request, resolver);
+        }
+
+        @Override
+        public Optional<List<List<JsonNode>>> findOffendingValues(
+                Violation violation, PolicyRequest request, ParamResolver resolver) {
+            OffendingValues values = options.offendingValues();
+            if (values == null || violation.validation().isEmpty()) {
+                return Optional.empty();
+            }
+            PolicyRequest prepared = prepare(request, resolver);
+            return values.find(
+                    violation.validation().getAsInt(),
+                    PolicyInvocation.forRequest(List.of(boundPolicy), prepared, resolver),
+                    prepared);
+        }
+
         /** A misconfigured binding denies regardless of its actions, but evicted parameters must not make an Audit policy deny. */
         private List<Violation> toViolations(ValidationResults.Rejection rejection, EvictedReads reads) {
             return findUnevaluatedBinding(rejection.binding(), reads)
@@ -111,13 +138,18 @@ sealed interface Validator {
                                     rejection.reason(),
                                     Cause.EVICTED_OBJECTS))
                             .toList())
-                    .orElseGet(() -> List.of(new Violation(Action.Deny, rejection.explanation(), rejection.reason())));
+                    .orElseGet(() -> List.of(new Violation(
+                            Action.Deny,
+                            rejection.explanation(),
+                            rejection.reason(),
+                            Cause.POLICY,
+                            rejection.validation())));
         }
 
         private Violation toViolation(Action action, ValidationResults.Warning failure, EvictedReads reads) {
             Cause cause =
                     findUnevaluatedBinding(failure.binding(), reads).isPresent() ? Cause.EVICTED_OBJECTS : Cause.POLICY;
-            return new Violation(action, failure.reason(), Reason.INVALID, cause);
+            return new Violation(action, failure.reason(), Reason.INVALID, cause, failure.validation());
         }
 
         /** A policy that ignores failures reports only the validations that it could evaluate. */

@@ -1,6 +1,8 @@
 package io.davit.admission.verdict;
 
+import io.davit.admission.builtin.AdmissionTarget;
 import io.davit.admission.manifest.Manifest;
+import io.davit.model.GroupVersionKind;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -15,8 +17,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Finds the workloads that control an object. Anyone can write an owner reference, so it counts only in a request by the
- * owner's controller, and only if the stored owner has its UID.
+ * Finds the workloads that control an object. Anyone can write an owner reference, so it counts only if the stored owner
+ * has its UID. It is verified only in a request by the owner's controller, or for a Job that the CronJob would create too.
  */
 public final class WorkloadOwnerResolver {
 
@@ -32,13 +34,16 @@ public final class WorkloadOwnerResolver {
             "ReplicationController", new Controller(Workload.REPLICATIONCONTROLLERS, "Pod", "replication-controller"),
             "StatefulSet", new Controller(Workload.STATEFULSETS, "Pod", "statefulset-controller"));
 
+    private static final GroupVersionResource CRDS =
+            new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
+
     /** Finds no owners. */
     public static final WorkloadOwnerResolver NONE = new WorkloadOwnerResolver((_, _, _) -> Optional.empty(), true);
 
     private final WorkloadReader source;
     private final boolean verifiesControllerUser;
 
-    /** Reads stored workloads. */
+    /** Reads stored workloads and CRDs. */
     public interface WorkloadReader {
         Optional<ObjectNode> get(GroupVersionResource resource, String namespace, String name);
     }
@@ -56,8 +61,9 @@ public final class WorkloadOwnerResolver {
      *
      * @param hasCurrentPodSpec false for a pod's Deployment or CronJob whose pod spec is not that of the pod's ReplicaSet or Job. That
      *     is either an earlier revision, or has a forged owner reference.
+     * @param isVerified false if a user updates a pod that only looks as if the controller had created it
      */
-    record Owner(Workload workload, ObjectNode object, boolean hasCurrentPodSpec) {
+    record Owner(Workload workload, ObjectNode object, boolean hasCurrentPodSpec, boolean isVerified) {
 
         MatchedVersion version() {
             return new MatchedVersion(workload.resource(), Manifest.kindOf(object));
@@ -87,17 +93,14 @@ public final class WorkloadOwnerResolver {
         return new WorkloadOwnerResolver(source, true);
     }
 
-    /** Does not check who wrote an object, which a scan cannot know. */
+    /** A scan cannot know who wrote an object, so it relies on the name, which no later update can change. */
     public static WorkloadOwnerResolver forScan(WorkloadReader source) {
         return new WorkloadOwnerResolver(source, false);
     }
 
     /** Returns the controller of the request's object, followed by its own. */
     List<Owner> resolveOwnerChain(PolicyRequest request) {
-        ObjectNode object = Objects.requireNonNullElseGet(request.object(request.requestVersion()), Json::object);
-        String user = request.userInfo().path("username").asString("");
-        Optional<Owner> parent =
-                findController(object, request.namespace(), each -> !verifiesControllerUser || each.matchesUser(user));
+        Optional<Owner> parent = findDirectOwner(request);
         if (parent.isEmpty()) {
             return List.of();
         }
@@ -105,8 +108,56 @@ public final class WorkloadOwnerResolver {
         return findController(direct.object(), request.namespace(), any -> true)
                 .map(top -> List.of(
                         direct,
-                        new Owner(top.workload(), top.object(), top.podSpec().equals(direct.podSpec()))))
+                        new Owner(
+                                top.workload(),
+                                top.object(),
+                                top.podSpec().equals(direct.podSpec()),
+                                direct.isVerified())))
                 .orElse(List.of(direct));
+    }
+
+    private Optional<Owner> findDirectOwner(PolicyRequest request) {
+        ObjectNode object = Objects.requireNonNullElseGet(request.object(request.requestVersion()), Json::object);
+        String user = request.userInfo().path("username").asString("");
+        String namespace = request.namespace();
+        return findController(object, namespace, each -> !verifiesControllerUser || each.matchesUser(user))
+                .filter(owner -> verifiesControllerUser || ControlledObjects.isNamedAfter(object, owner.object()))
+                .or(() -> findController(object, namespace, each -> each.workload() == Workload.CRONJOBS)
+                        .filter(cronJob -> ControlledObjects.isRunOf(object, cronJob.object())))
+                .or(() -> findOwnerOfUpdatedPod(request));
+    }
+
+    private Optional<Owner> findOwnerOfUpdatedPod(PolicyRequest request) {
+        ObjectNode old = request.oldObject(request.requestVersion());
+        if (old == null
+                || !request.operation().equals("UPDATE")
+                || !request.requestVersion().equals(Workload.POD_VERSION)) {
+            return Optional.empty();
+        }
+        return findController(old, request.namespace(), any -> true)
+                .filter(owner -> ControlledObjects.isPodOf(old, owner.object()))
+                .map(owner -> new Owner(owner.workload(), owner.object(), true, false));
+    }
+
+    /** Returns a request with the kind of a subresource's parent, and for a workload also with its labels. */
+    PolicyRequest resolveParent(PolicyRequest request) {
+        GroupVersionResource resource = request.requestVersion().resource();
+        GroupVersionKind kind =
+                findKind(resource).orElse(request.requestVersion().kind());
+        if (kind.equals(request.requestVersion().kind())) {
+            return request;
+        }
+        ObjectNode parent = Workload.of(request)
+                .flatMap(_ -> source.get(resource, request.namespace(), request.name()))
+                .orElseGet(Json::object);
+        return new RequestView(request, new MatchedVersion(resource, kind), parent, null);
+    }
+
+    private Optional<GroupVersionKind> findKind(GroupVersionResource resource) {
+        return AdmissionTarget.findBuiltInKind(resource)
+                .or(() -> source.get(CRDS, "", resource.resource() + "." + resource.group())
+                        .map(crd -> resource.groupVersion()
+                                .kind(crd.at("/spec/names/kind").asString(""))));
     }
 
     private Optional<Owner> findController(ObjectNode object, String namespace, Predicate<Controller> trusted) {
@@ -124,7 +175,7 @@ public final class WorkloadOwnerResolver {
                         .filter(owner -> Meta.of(owner)
                                 .uid()
                                 .equals(reference.path("uid").asString("")))
-                        .map(owner -> new Owner(controller.workload(), owner, true));
+                        .map(owner -> new Owner(controller.workload(), owner, true, true));
             }
         }
         return Optional.empty();

@@ -66,7 +66,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
 
     /**
      * @param maxWait how long policies may wait for other services
-     * @param violationListener called for each policy that denies or audits a request
+     * @param violationListener called for each policy that a request violates
      */
     public PolicyWebhook(
             Phase phase,
@@ -159,7 +159,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
             for (Result result : evaluate(request)) {
                 Result.Outcome outcome = result.outcome();
                 meters.recordEvaluation(result, outcome);
-                if (outcome == Result.Outcome.DENY || result.isAudited()) {
+                if (!result.nonExemptViolations().isEmpty()) {
                     violationListener.accept(request, result);
                 }
                 response.addResult(result);

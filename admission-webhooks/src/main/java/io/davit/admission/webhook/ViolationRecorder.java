@@ -18,8 +18,9 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Logs each denial, and records an Event for each denied or audited violation unless it is a dry run. Events are sent in
- * the background and are rate-limited per namespace, policy and action, because each creation has a new UID.
+ * Logs each denial and each warning about a stored write, and records an Event for each violation unless it is a dry run.
+ * Events are sent in the background. They are rate-limited per namespace, kind, policy and action, because each creation
+ * has a new UID.
  */
 @RbacRule(
         resources = "events",
@@ -38,7 +39,7 @@ public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Resu
     @Override
     public void accept(ReviewedRequest request, Result result) {
         boolean denied = result.outcome() == Result.Outcome.DENY;
-        Action action = denied ? Action.Deny : Action.Audit;
+        Action action = denied ? Action.Deny : result.isAudited() ? Action.Audit : Action.Warn;
         String message = result.nonExemptViolations().stream()
                 .filter(each -> each.action() == action)
                 .map(Result.Violation::message)
@@ -47,10 +48,11 @@ public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Resu
         GenericKubernetesResource object = involvedObject(request);
         String name = object.getMetadata().getName();
         String user = request.userInfo().path("username").asString("");
-        if (denied) {
+        if (denied || (result.outcome() == Result.Outcome.WARN && !request.dryRun())) {
             // Quoting keeps what a client wrote on one line.
             LOG.info(
-                    "Denied policy={} operation={} kind={} namespace={} name={} user={} dryRun={} message={}",
+                    "{} policy={} operation={} kind={} namespace={} name={} user={} dryRun={} message={}",
+                    denied ? "Denied" : "Warned",
                     result.policy(),
                     request.operation(),
                     object.getKind(),
@@ -62,14 +64,19 @@ public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Resu
         }
         // An Event about a denied Event would be denied in turn.
         if (!request.dryRun() && !object.getKind().equals("Event")) {
-            events.rateLimitedBy(request.namespace() + "/" + result.policy() + "/" + action)
+            events.rateLimitedBy(
+                            String.join("/", request.namespace(), object.getKind(), result.policy(), action.name()))
                     .warning(
                             object,
                             "PolicyViolation",
                             "Policy %s %s %s of %s %s by %s: %s"
                                     .formatted(
                                             result.policy(),
-                                            denied ? "denied" : "audited",
+                                            switch (action) {
+                                                case Deny -> "denied";
+                                                case Warn -> "warned about";
+                                                case Audit -> "audited";
+                                            },
                                             request.operation(),
                                             object.getKind(),
                                             name,

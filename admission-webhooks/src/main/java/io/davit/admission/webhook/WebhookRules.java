@@ -1,14 +1,13 @@
 package io.davit.admission.webhook;
 
+import io.davit.admission.verdict.AdmissionScope;
 import io.davit.admission.verdict.PolicyScope;
 import io.davit.admission.verdict.Selectors;
 import io.davit.admission.webhook.RequestPartition.Part;
 import io.davit.admission.webhook.ScopeExpression.DetailLevel;
-import io.davit.model.GroupResource;
 import io.davit.model.name.Names;
 import io.davit.model.selector.Requirement;
 import io.davit.operator.Webhook.FailurePolicy;
-import io.davit.policy.ExemptResources;
 import io.davit.policy.ResourceRule;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
@@ -18,7 +17,6 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhoo
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,16 +28,7 @@ import java.util.stream.Stream;
  * that a policy names, an additional webhook receives the other versions converted to it. With the failure policy
  * {@code Fail}, each of them is divided by a {@link RequestPartition}.
  */
-public final class WebhookRules {
-
-    /** Access reviews, leader election Leases and the policies themselves, which wildcards would otherwise match. */
-    public static final Set<GroupResource> EXEMPT_RESOURCES = Stream.concat(
-                    ExemptResources.all().stream(),
-                    Stream.of(
-                            new GroupResource("coordination.k8s.io", "leases"),
-                            new GroupResource("davit.io", "mutatingpolicies"),
-                            new GroupResource("davit.io", "validatingpolicies")))
-            .collect(Collectors.toUnmodifiableSet());
+final class WebhookRules {
 
     /** CEL accepts 100,000 characters. */
     private static final int MAX_CONDITION_LENGTH = 90_000;
@@ -52,12 +41,13 @@ public final class WebhookRules {
     /** Stands for the version in which a request was made. */
     private static final String REQUEST_VERSION = "";
 
-    /**
-     * Exempts nodes and the control plane, which must start regardless of policies. Controllers use service accounts,
-     * so their pods are checked.
-     */
-    private static final String NOT_SYSTEM_USER_EXPR = "!('system:nodes' in request.userInfo.?groups.orValue([]))"
-            + " && !(request.userInfo.?username.orValue('') in ['system:apiserver', 'system:kube-scheduler'])";
+    private static final String NOT_SYSTEM_USER_EXPR = Stream.concat(
+                    AdmissionScope.DEFAULT.exemptGroups().stream()
+                            .map(group -> "'" + group + "' in request.userInfo.?groups.orValue([])"),
+                    Stream.of(CelExpressions.in(
+                            "request.userInfo.?username.orValue('')", AdmissionScope.DEFAULT.exemptUsers())))
+            .map(CelExpressions::not)
+            .collect(Collectors.joining(" && "));
 
     private static final String IS_VERSION_CONVERTED_EXPR =
             "request.kind.version != request.requestKind.version || request.kind.group != request.requestKind.group";
@@ -160,7 +150,7 @@ public final class WebhookRules {
     }
 
     private static String notExemptCondition() {
-        return EXEMPT_RESOURCES.stream()
+        return AdmissionScope.DEFAULT.exemptResources().stream()
                 .map(each -> "'" + each.group() + "/" + each.resource() + "'")
                 .sorted()
                 .collect(Collectors.joining(

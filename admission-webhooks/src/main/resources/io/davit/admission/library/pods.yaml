@@ -14,13 +14,14 @@ matchConstraints:
     apiVersions: ["v1"]
     operations: ["CREATE", "UPDATE"]
     resources: ["jobs", "cronjobs"]
-# Objects that predate the policy can still be scaled, relabelled and deleted.
+# Objects that predate the policy can still be scaled, scheduled, relabelled and deleted.
 matchConditions:
 - name: describes-pods-anew
   expression: >-
     oldObject == null ||
-    (object.kind == 'Pod' ? dyn(object).spec != dyn(oldObject).spec :
-    object.kind == 'CronJob' ? dyn(object).spec.jobTemplate != dyn(oldObject).spec.jobTemplate :
+    (object.kind == 'Pod' ? ['containers', 'initContainers', 'ephemeralContainers'].exists(f,
+    dyn(object).spec[?f] != dyn(oldObject).spec[?f]) :
+    object.kind == 'CronJob' ? dyn(object).spec.jobTemplate.spec.template != dyn(oldObject).spec.jobTemplate.spec.template :
     dyn(object).spec.?template != dyn(oldObject).spec.?template)
 variables:
 - name: pod

@@ -90,6 +90,15 @@ class ConfiguredPoliciesTest {
     }
 
     @Test
+    void failsStartupOnAMisspelledField() throws IOException {
+        Files.writeString(
+                directory.resolve("own"), Examples.REPLICA_LIMIT_POLICY.replace("spec.replicas", "spec.replica"));
+
+        assertThatThrownBy(() -> loadPolicies(Map.of(), Clock.systemUTC()))
+                .hasMessageContaining("undefined field 'replica'");
+    }
+
+    @Test
     void failsStartupOnInvalidProperty() {
         assertThatThrownBy(() -> loadPolicies(Map.of("ready.image-tags", "Enforce"), Clock.systemUTC()))
                 .hasMessageContaining("must be true, false, Deny, Warn or Audit");

@@ -54,7 +54,7 @@ class EnforcementTest extends KubernetesTestBase {
 
     @Test
     @Order(1)
-    void recordsAnEventForAnAuditedViolation() {
+    void recordsEventsForAdmittedViolations() {
         ObjectNode pod = pod("default", "late");
         pod.withObject("/spec/containers/0").put("image", "app");
         AdmissionTestCluster.await(
@@ -62,6 +62,7 @@ class EnforcementTest extends KubernetesTestBase {
         cluster.createOrFail(pod);
 
         awaitEvent("default", "Policy image-tags audited CREATE of Pod late by admin");
+        awaitEvent("default", "Policy memory-limits warned about CREATE of Pod late by admin");
     }
 
     @Test
@@ -114,6 +115,12 @@ class EnforcementTest extends KubernetesTestBase {
     @Order(4)
     void reportsIneffectivePolicies() {
         assertNotReady(validatingPolicy("singular", "pod", "true"), "NeverMatches", "plural name");
+        assertNotReady(validatingPolicy("shell", "pods, pods/exec", "true"), "NeverMatches", "only on CONNECT");
+        assertNotReady(
+                AdmissionTestCluster.parseObject(
+                        Examples.policyExceptionYaml("over", "image-tags", "shop", "", "2020-01-01")),
+                "Expired",
+                "2020-01-02");
         assertNotReady(validatingPolicy("typo", "pods", "!object.spec.hostNetwrok"), "UndefinedField", "'hostNetwrok'");
         ObjectNode system = validatingPolicy("system", "pods", "true");
         selectNamespaces(system, Selectors.NAMESPACE_NAME_LABEL, "kube-system");

@@ -10,6 +10,7 @@ import io.davit.admission.manifest.Manifest;
 import io.davit.admission.scan.ClusterScan;
 import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.AdmissionScope;
 import io.davit.admission.verdict.PolicyExport;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.ReviewedRequest;
@@ -151,7 +152,7 @@ class PolicyResultConsistencyTest {
     private static void assertScanResults(
             AdmissionTestCluster cluster, PolicySet policies, Map<String, Set<String>> expected) {
         ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH);
-        ClusterScan.run(policies, cluster.reader(), reports);
+        ClusterScan.run(policies, AdmissionScope.API_SERVER, cluster.reader(), reports);
         Map<String, Set<String>> scanned = new TreeMap<>();
         reports.listedResults().stream()
                 .filter(each -> each.status() != ScanReports.Status.skip)

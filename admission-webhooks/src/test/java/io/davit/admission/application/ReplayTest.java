@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.admission.replay.AuditLogReplay;
 import io.davit.admission.replay.DenialSummary;
 import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.AdmissionScope;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +56,9 @@ class ReplayTest {
 
     private static DenialSummary replay(List<ObjectNode> events, Instant since) {
         AuditLogReplay replay = new AuditLogReplay(
-                Examples.compile(Examples.policyManifests(List.of("image-tags"), Action.Warn, Map.of(), "")), since);
+                Examples.compile(Examples.policyManifests(List.of("image-tags"), Action.Warn, Map.of(), "")),
+                AdmissionScope.DEFAULT,
+                since);
         events.forEach(replay::replayEvent);
         return replay.summary();
     }

@@ -9,6 +9,7 @@ import io.davit.admission.manifest.Manifests;
 import io.davit.admission.scan.ClusterScan;
 import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.AdmissionScope;
 import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.model.json.Json;
@@ -172,7 +173,7 @@ class BuiltInPoliciesTest {
                 Clock.systemUTC());
         ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH);
         try (DryRunApiServer api = new DryRunApiServer()) {
-            ClusterScan.run(policies, api.reader(), reports);
+            ClusterScan.run(policies, AdmissionScope.API_SERVER, api.reader(), reports);
             assertThat(reports.listedResults()).isEmpty();
 
             ObjectNode binding = api.get("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/cluster-admin")
@@ -183,7 +184,7 @@ class BuiltInPoliciesTest {
                     .put("kind", "User")
                     .put("name", "jane");
             create(api, binding);
-            ClusterScan.run(policies, api.reader(), reports);
+            ClusterScan.run(policies, AdmissionScope.API_SERVER, api.reader(), reports);
             assertThat(reports.listedResults())
                     .extracting(ScanReports.ListedResult::policy)
                     .containsExactly("cluster-admin-bindings");

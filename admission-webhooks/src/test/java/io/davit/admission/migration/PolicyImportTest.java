@@ -7,11 +7,16 @@ import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.ManifestCheck;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.migration.PolicyImport.Outcome;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.model.meta.Meta;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 @TestInstance(Lifecycle.PER_CLASS)
 class PolicyImportTest {
@@ -136,6 +141,37 @@ class PolicyImportTest {
                 {apiVersion: constraints.gatekeeper.sh/v1beta1, kind: Images, metadata: {name: without-parameters}}
                 """))
                 .containsExactly("Pod team-a/one denied", "Pod team-b/two");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " | ", quoteCharacter = '"', textBlock = """
+            Pod | pods/resize
+            Service | services/status
+            Scale | statefulsets/scale
+            Eviction | pods/eviction
+            '*' | pods/ephemeralcontainers
+            """)
+    void keepsTheSubresourcesThatGatekeeperReviews(String kind, String subresource) {
+        assertThat(convert(CONSTRAINT_TEMPLATE_YAML + """
+                {apiVersion: constraints.gatekeeper.sh/v1beta1, kind: Images, metadata: {name: a},
+                 spec: {match: {kinds: [{kinds: [%s]}]}}}""".formatted(kind))
+                        .at("/spec/matchConstraints")
+                        .toString())
+                .contains(subresource);
+    }
+
+    @Test
+    void leavesARuleWithoutBackgroundOutOfScans() {
+        assertThat(Meta.of(convert(clusterPolicy("background: false,", "match: {resources: {kinds: [Pod]}}")))
+                        .annotations())
+                .containsEntry(PolicyObjects.SCAN_ANNOTATION, "false");
+    }
+
+    private static ObjectNode convert(String yaml) {
+        return PolicyImport.convertAll(parseManifests(yaml), PolicyImport.Format.RESOURCES)
+                .getFirst()
+                .objects()
+                .getFirst();
     }
 
     @Test

@@ -188,6 +188,24 @@ class MutatingPolicyChainTest {
         }
     }
 
+    @Test
+    void mutatesOnlyWhatAnUpdateOfAPodMayChange() {
+        String policy = policy(
+                        "",
+                        "JSONPatch{op: 'add', path: '/spec/containers/0/image', value: 'mirror/a'},"
+                                + " JSONPatch{op: 'add', path: '/spec/containers/0', value: {'name': 'proxy', 'image': 'proxy'}},"
+                                + " JSONPatch{op: 'add', path: '/spec/hostname', value: 'fixed'}")
+                .replace("[CREATE]", "[UPDATE]");
+        ObjectNode pod = parseObject(
+                "{apiVersion: v1, kind: Pod, metadata: {name: web, labels: {app: web}}, spec: {containers: [{name: a, image: a}]}}");
+        ObjectNode mutatedEarlier = pod.deepCopy();
+        mutatedEarlier.withObjectProperty("spec").put("hostname", "fixed");
+
+        assertThat(mutateAndDiff(policy, pod, pod)).containsExactly("/spec/containers/0/image=mirror/a");
+        assertThat(mutateAndDiff(policy, pod, mutatedEarlier))
+                .containsExactlyInAnyOrder("/spec/containers/0/image=mirror/a", "/spec/hostname=fixed");
+    }
+
     private static List<String> findings(ManifestCheck check, String policies, String extraYaml) {
         return check.check(parseManifests(policies), parseManifests("---\n" + deployment() + extraYaml)).stream()
                 .flatMap(each -> each.findings().stream())

@@ -21,13 +21,13 @@ class WorkloadResultsTest {
 
     @Test
     void keepsTheMostSevereResultOfEachWorkload() {
-        addResult("v1", "Pod", "web-1f-a", "apps/v1", "ReplicaSet", "web-1f", 1, Action.Warn);
-        addResult("v1", "Pod", "web-1f-b", "apps/v1", "ReplicaSet", "web-1f", 1, Action.Deny);
-        addResult("apps/v1", "ReplicaSet", "web-1f", "apps/v1", "Deployment", "web", 1, Action.Warn);
-        addResult("apps/v1", "ReplicaSet", "fixed-0a", "apps/v1", "Deployment", "fixed", 0, Action.Deny);
-        addResult("v1", "Pod", "nightly-1-a", "batch/v1", "Job", "nightly-1", 1, Action.Warn);
-        addResult("batch/v1", "Job", "nightly-1", "batch/v1", "CronJob", "nightly", 1, Action.Warn);
-        addResult("batch/v1", "Job", "nightly-2", "batch/v1", "CronJob", "nightly", 1, Action.Warn);
+        addResult("v1", "Pod", "web-1f-a", "apps/v1", "ReplicaSet", "web-1f", Action.Warn);
+        addResult("v1", "Pod", "web-1f-b", "apps/v1", "ReplicaSet", "web-1f", Action.Deny);
+        addResult("apps/v1", "ReplicaSet", "web-1f", "apps/v1", "Deployment", "web", Action.Warn);
+
+        addResult("v1", "Pod", "nightly-1-a", "batch/v1", "Job", "nightly-1", Action.Warn);
+        addResult("batch/v1", "Job", "nightly-1", "batch/v1", "CronJob", "nightly", Action.Warn);
+        addResult("batch/v1", "Job", "nightly-2", "batch/v1", "CronJob", "nightly", Action.Warn);
 
         assertThat(results.toReports(new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH))
                         .listedResults())
@@ -42,12 +42,11 @@ class WorkloadResultsTest {
             String ownerVersion,
             String ownerKind,
             String owner,
-            int replicas,
             Action action) {
         String yaml = """
                 {apiVersion: %s, kind: %s, metadata: {name: %s, namespace: shop, labels: {pod-template-hash: 1f},
-                 ownerReferences: [{apiVersion: %s, kind: %s, name: %s, controller: true}]}, spec: {replicas: %d}}
-                """.formatted(apiVersion, kind, name, ownerVersion, ownerKind, owner, replicas);
+                 ownerReferences: [{apiVersion: %s, kind: %s, name: %s, controller: true}]}}
+                """.formatted(apiVersion, kind, name, ownerVersion, ownerKind, owner);
         results.addResults(
                 Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8))
                         .getFirst()

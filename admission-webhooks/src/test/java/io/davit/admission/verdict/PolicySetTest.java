@@ -221,7 +221,7 @@ class PolicySetTest {
 
     @Test
     void warnsOfAReplicaLimitThatIgnoresTheScaleSubresource() {
-        String limit = policy("", "  - expression: object.spec.replicas <= 5");
+        String limit = policy("", "  - expression: object.spec.replicas <= 5").replace("[\"\"]", "[apps]");
         assertThat(compile(limit.replace("[pods]", "[deployments]")).warnings().get("images"))
                 .contains("deployments/scale");
         assertThat(compile(limit.replace("[pods]", "[deployments, deployments/scale]"))

@@ -24,7 +24,14 @@ spec:
       (object.metadata.?name.orValue('') == 'kubeadm:cluster-admins' &&
       object.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name == 'kubeadm:cluster-admins'))
     message: the role cluster-admin must not be bound cluster-wide
+    values:
+    - >-
+      ['the binding'] + object.?subjects.orValue([]).map(s,
+      s.kind + ' ' + strings.quote(s.name) + (has(s.namespace) ? ' in ' + s.namespace : ''))
   - forEach: object.?subjects.orValue([])
     require: "!(it.name in ['system:anonymous', 'system:unauthenticated', 'system:authenticated', 'system:serviceaccounts'])"
     message: roles must not be bound to all users
     offender: "'subject ' + it.name"
+    values:
+    - it.kind
+    - it.name

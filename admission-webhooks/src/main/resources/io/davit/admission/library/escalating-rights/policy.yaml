@@ -29,7 +29,24 @@ spec:
     require: "!it.verbs.exists(v, v in ['escalate', 'bind', 'impersonate'])"
     message: the verbs escalate, bind and impersonate allow privilege escalation
     offender: &rule "'the rule for ' + (it.?resources.orValue([]) + it.?nonResourceURLs.orValue([])).join(' and ')"
+    values:
+    - >-
+      '*' in it.verbs ? dyn(null) : it.verbs.filter(v, v in ['escalate', 'bind', 'impersonate'])
+    - >-
+      has(it.resources) ? 'resources' : 'URLs'
+    - >-
+      '*' in it.?resources.orValue(it.nonResourceURLs) ? dyn(null) : it.?resources.orValue(it.nonResourceURLs)
+    - >-
+      '*' in it.?apiGroups.orValue([]) ? dyn(null) : it.?apiGroups.orValue([''])
+    - it.?resourceNames.orValue(null)
   - forEach: object.rules
     require: "!it.?resources.orValue([]).exists(e, e in ['serviceaccounts/token', 'nodes/proxy'])"
     message: the resources serviceaccounts/token and nodes/proxy allow acting with other identities' permissions
     offender: *rule
+    values:
+    - >-
+      '*' in it.verbs ? dyn(null) : it.verbs
+    - it.resources.filter(e, e in ['serviceaccounts/token', 'nodes/proxy'])
+    - >-
+      '*' in it.?apiGroups.orValue([]) ? dyn(null) : it.?apiGroups.orValue([''])
+    - it.?resourceNames.orValue(null)

@@ -13,6 +13,7 @@ spec:
       resources: ["services"]
   validations:
   - expression: >-
-      object.spec.?externalIPs.orValue([]).size() == 0 ||
-      (oldObject != null && object.spec.?externalIPs == oldObject.spec.?externalIPs)
+      object.spec.?externalIPs.orValue([]).all(ip, oldObject != null && ip in oldObject.spec.?externalIPs.orValue([]))
     message: spec.externalIPs must be empty
+    values:
+    - object.spec.externalIPs

@@ -9,3 +9,6 @@ spec:
   - require: it.image.matches('@sha256:[0-9a-f]{64}$')
     message: each image must be pinned by digest, such as nginx@sha256:…
     offender: "'container ' + it.name + ' with image ' + it.image"
+    values:
+    - it.name
+    - $repository

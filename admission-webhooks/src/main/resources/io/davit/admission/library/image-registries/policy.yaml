@@ -22,3 +22,6 @@ spec:
     message: each image must come from an allowed registry
     messageExpression: "'each image must come from ' + variables.allowed.join(' or ')"
     offender: "'container ' + it.name + ' with image ' + it.image"
+    values:
+    - it.name
+    - $repository

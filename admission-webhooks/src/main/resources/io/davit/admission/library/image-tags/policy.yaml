@@ -9,3 +9,6 @@ spec:
   - require: it.image.contains('@') || (it.image.matches('(^|/)[^/:]+:[^/:]+$') && !it.image.endsWith(':latest'))
     message: each image must have a tag other than latest
     offender: "'container ' + it.name + ' with image ' + it.image"
+    values:
+    - it.name
+    - $repository

@@ -28,3 +28,13 @@ spec:
   - {hosts: ["*.example.com"], secretName: all}
   rules:
   - host: shop.example.com
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: challenge}
+spec:
+  rules:
+  - host: shop.example.com
+    http:
+      paths:
+      - {path: /.well-known/acme-challenge/x7_k-2p, pathType: ImplementationSpecific, backend: {service: {name: solver, port: {number: 8089}}}}

@@ -18,3 +18,10 @@ spec:
       e.?value.orValue('') == '' || !e.name.matches('(?i)(^|_)(password|passwd|secret|token|api_?key|private_?key)$') ||
       e.value.matches('^((?i:true|false)|/(etc|mnt|run|var)/[\\w./-]+)$') || (e.value.matches('^\\$\\([^()]+\\)$') &&
       !it.env.exists(o, '$(' + o.name + ')' == e.value && has(o.value))))).map(e, string(e.name)).join(' and ') + ' of container ' + it.name
+    values:
+    - it.name
+    - >-
+      it.env.filter(e, !(
+      e.?value.orValue('') == '' || !e.name.matches('(?i)(^|_)(password|passwd|secret|token|api_?key|private_?key)$') ||
+      e.value.matches('^((?i:true|false)|/(etc|mnt|run|var)/[\\w./-]+)$') || (e.value.matches('^\\$\\([^()]+\\)$') &&
+      !it.env.exists(o, '$(' + o.name + ')' == e.value && has(o.value))))).map(e, string(e.name))

@@ -11,6 +11,10 @@ spec:
     expression: "36"
   - name: hasOwnUsers
     expression: variables.minorVersion >= 35 && !variables.pod.?hostUsers.orValue(true)
+  - name: defaultCapabilities
+    expression: >-
+      ['AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE', 'FOWNER', 'FSETID', 'KILL', 'MKNOD', 'NET_BIND_SERVICE', 'SETFCAP', 'SETGID',
+      'SETPCAP', 'SETUID', 'SYS_CHROOT']
   - name: annotations
     expression: >-
       (object.kind == 'Pod' ? dyn(object) : object.kind == 'CronJob' ? dyn(object).spec.jobTemplate.spec.template :
@@ -20,18 +24,30 @@ spec:
       !variables.pod.?hostNetwork.orValue(false) && !variables.pod.?hostPID.orValue(false) &&
       !variables.pod.?hostIPC.orValue(false)
     message: hostNetwork, hostPID and hostIPC must not be true
+    values:
+    - >-
+      ['hostNetwork', 'hostPID', 'hostIPC'].filter(f, variables.pod[?f].orValue(false))
   - forEach: variables.pod.?volumes.orValue([])
     require: "!has(it.hostPath)"
     message: volumes must not be of type hostPath
     offender: "'volume ' + it.name"
+    values:
+    - it.name
+    - it.hostPath.path
   - require: it.?ports.orValue([]).all(p, p.?hostPort.orValue(0) == 0)
     message: ports must not have a hostPort
+    values:
+    - it.name
+    - >-
+      it.ports.filter(p, p.?hostPort.orValue(0) != 0).map(p,
+      p.?hostIP.orValue('') + ':' + string(p.hostPort) + '/' + p.?protocol.orValue('TCP'))
   - require: "!it.?securityContext.?privileged.orValue(false)"
     message: securityContext.privileged must not be true
-  - require: >-
-      it.?securityContext.?capabilities.?add.orValue([]).all(a, a in ['AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE', 'FOWNER',
-      'FSETID', 'KILL', 'MKNOD', 'NET_BIND_SERVICE', 'SETFCAP', 'SETGID', 'SETPCAP', 'SETUID', 'SYS_CHROOT'])
+  - require: it.?securityContext.?capabilities.?add.orValue([]).all(a, a in variables.defaultCapabilities)
     message: securityContext.capabilities.add must not add capabilities beyond the default set
+    values:
+    - it.name
+    - it.securityContext.capabilities.add.filter(a, !(a in variables.defaultCapabilities))
   - forEach: variables.podAndContainers
     require: it.?securityContext.?appArmorProfile.?type.orValue('RuntimeDefault') in ['RuntimeDefault', 'Localhost']
     message: securityContext.appArmorProfile.type must be RuntimeDefault or Localhost
@@ -41,6 +57,9 @@ spec:
       variables.annotations[it] in ['', 'runtime/default'] || variables.annotations[it].startsWith('localhost/')
     message: AppArmor annotations must be runtime/default or start with localhost/
     offender: it
+    values:
+    - it
+    - variables.annotations[it]
   - forEach: variables.podAndContainers
     require: >-
       !it.?securityContext.?seLinuxOptions.hasValue() || [it.securityContext.seLinuxOptions].all(s,
@@ -48,6 +67,11 @@ spec:
       (s.?type.orValue('') in ['', 'container_t', 'container_init_t', 'container_kvm_t'] ||
       (variables.minorVersion >= 31 && s.type == 'container_engine_t')))
     message: securityContext.seLinuxOptions must not set user or role, and type must be a container type
+    values:
+    - it.?name.orValue('the pod')
+    - >-
+      ['user', 'role', 'type'].filter(f, it.securityContext.seLinuxOptions[?f].orValue('') != '').map(f,
+      f + ' ' + it.securityContext.seLinuxOptions[f])
   - require: it.?securityContext.?procMount.orValue('Default') == 'Default' || variables.hasOwnUsers
     message: securityContext.procMount must be Default
   - forEach: variables.podAndContainers
@@ -66,8 +90,16 @@ spec:
       (variables.minorVersion >= 32 && it.name in ['net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem'])
     message: securityContext.sysctls must only contain safe sysctls
     offender: it.name
+    values:
+    - it.name
+    - it.value
   - require: >-
       variables.minorVersion < 34 ||
       [it.?livenessProbe, it.?readinessProbe, it.?startupProbe, it.?lifecycle.?postStart, it.?lifecycle.?preStop].all(h,
       h.?httpGet.?host.orValue('') == '' && h.?tcpSocket.?host.orValue('') == '')
     message: probes and lifecycle hooks must not set a host
+    values:
+    - it.name
+    - >-
+      [?it.?livenessProbe, ?it.?readinessProbe, ?it.?startupProbe, ?it.?lifecycle.?postStart, ?it.?lifecycle.?preStop].map(h,
+      h.?httpGet.?host.orValue(h.?tcpSocket.?host.orValue(''))).filter(host, host != '')

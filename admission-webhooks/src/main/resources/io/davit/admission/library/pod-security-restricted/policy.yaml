@@ -19,6 +19,8 @@ spec:
       volumes must be of type configMap, csi, downwardAPI, emptyDir, ephemeral, image, persistentVolumeClaim, projected or
       secret
     offender: "'volume ' + it.name"
+    values:
+    - it
   - require: "!it.?securityContext.?allowPrivilegeEscalation.orValue(true) || !variables.isLinux"
     message: each container must have securityContext.allowPrivilegeEscalation=false
   - forEach: variables.podAndContainers
@@ -39,3 +41,10 @@ spec:
       !variables.isLinux || ('ALL' in it.?securityContext.?capabilities.?drop.orValue([]) &&
       it.?securityContext.?capabilities.?add.orValue([]).all(a, a == 'NET_BIND_SERVICE'))
     message: each container must drop the capabilities ALL, and may add only NET_BIND_SERVICE
+    values:
+    - it.name
+    - >-
+      it.?securityContext.?capabilities.?add.orValue([]).filter(a, a != 'NET_BIND_SERVICE').map(a, 'adds ' + a) +
+      ('ALL' in it.?securityContext.?capabilities.?drop.orValue([]) ? [] :
+      ['keeps ALL'] + (variables.defaultCapabilities + ['NET_RAW']).filter(c,
+      !(c in it.?securityContext.?capabilities.?drop.orValue([]))).map(c, 'keeps ' + c))

@@ -5,6 +5,10 @@ metadata:
   annotations:
     kubernetes.io/description: Containers with ports must have a readiness probe, so that they receive no traffic before they are ready.
 spec:
+  matchConditions:
+  # No update of a pod can cause a violation.
+  - name: not-a-pod-update
+    expression: oldObject == null || object.kind != 'Pod'
   validations:
   - forEach: variables.pod.containers
     require: >-

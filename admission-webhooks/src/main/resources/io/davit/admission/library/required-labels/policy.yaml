@@ -37,5 +37,7 @@ spec:
       params.data.labels.split(',').map(l, l.trim()).filter(l, l != '' &&
       object.metadata.?labels[?l].orValue('') == '')
   validations:
-  - expression: variables.missing.size() == 0
+  - expression: variables.missing.all(l, oldObject != null && oldObject.metadata.?labels[?l].orValue('') == '')
     messageExpression: "'labels are missing: ' + variables.missing.join(', ')"
+    values:
+    - variables.missing

@@ -31,3 +31,13 @@ spec:
       !('*' in it.?nonResourceURLs.orValue([]))
     message: rules must list verbs, apiGroups, resources and nonResourceURLs instead of *
     offender: "'the rule for ' + (it.?resources.orValue([]) + it.?nonResourceURLs.orValue([])).join(' and ')"
+    values:
+    - >-
+      '*' in it.verbs ? dyn(null) : it.verbs
+    - >-
+      has(it.resources) ? 'resources' : 'URLs'
+    - >-
+      '*' in it.?resources.orValue(it.nonResourceURLs) ? dyn(null) : it.?resources.orValue(it.nonResourceURLs)
+    - >-
+      '*' in it.?apiGroups.orValue([]) ? dyn(null) : it.?apiGroups.orValue([''])
+    - it.?resourceNames.orValue(null)

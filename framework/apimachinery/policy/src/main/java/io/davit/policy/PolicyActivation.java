@@ -1,6 +1,7 @@
 package io.davit.policy;
 
 import io.davit.cel.Fields;
+import io.davit.cel.Outcome;
 import io.davit.cel.ResourceCheck;
 import io.davit.cel.value.Null;
 import io.davit.model.GroupVersionKind;
@@ -56,7 +57,10 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
             case "oldObject" -> orCelNull(request.oldObject(matchedVersion));
             case "params" -> orCelNull(param);
             case "request" -> requestValue();
-            case "namespaceObject" -> orCelNull(namespaceValue());
+            case "namespaceObject" ->
+                namespaceObject == null || request.isNamespaceKnown()
+                        ? orCelNull(namespaceValue())
+                        : unknownNamespace();
             case "authorizer" -> request.authorizer();
             case "authorizer.requestResource" -> requestResourceCheck(request);
             default -> request.variable(name);
@@ -79,6 +83,12 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
             namespaceValue = toNamespaceObject(namespaceObject);
         }
         return namespaceValue;
+    }
+
+    private Fields unknownNamespace() {
+        Outcome unknown = new Outcome.Failed("the Namespace " + request.namespace() + " is unknown");
+        Fields metadata = field -> field.equals("name") ? request.namespace() : unknown;
+        return field -> field.equals("metadata") ? metadata : unknown;
     }
 
     /** Exposes absent request options as null. */

@@ -44,6 +44,11 @@ public interface PolicyRequest {
     @Nullable
     ObjectNode namespaceObject();
 
+    /** Returns false if only the namespace's name is known. Reading any other field of {@code namespaceObject} then fails. */
+    default boolean isNamespaceKnown() {
+        return true;
+    }
+
     /** Returns the labels of the new object, or null if there is none. */
     @Nullable
     Map<String, String> labels();

@@ -95,6 +95,9 @@ public final class PolicyTypeChecker {
         if (spec.path("paramKind").isObject()) {
             names = names.with("params", params);
         }
+        if (spec.has("mutations")) {
+            names = names.forMutation();
+        }
         Map<String, Type> variables = new LinkedHashMap<>();
         for (JsonNode variable : spec.path("variables")) {
             Type type = switch (Compiler.infer(

@@ -32,7 +32,7 @@ public record ResourceRule(
     }
 
     /** Returns whether the rule matches this operation and resource, regardless of the object's name. */
-    boolean matches(String operation, GroupVersionResource resource, String subresource, String namespace) {
+    public boolean matches(String operation, GroupVersionResource resource, String subresource, String namespace) {
         return containsOrWildcard(operations, operation)
                 && containsOrWildcard(groups, resource.group())
                 && containsOrWildcard(versions, resource.version())
@@ -52,15 +52,6 @@ public record ResourceRule(
     /** Returns whether the rule can match the creation of a resource's objects. */
     public boolean matchesCreate(GroupVersionResource resource, boolean namespaced) {
         return matches("CREATE", resource, "", namespaced ? "any" : "");
-    }
-
-    /** Returns whether the rule can match any request for a resource or its subresources. */
-    public boolean matchesAnyOperation(GroupVersionResource resource, boolean namespaced) {
-        return containsOrWildcard(groups, resource.group())
-                && containsOrWildcard(versions, resource.version())
-                && matchesScope(resource, namespaced ? "any" : "")
-                && containsOrWildcard(
-                        resources.stream().map(each -> each.split("/", -1)[0]).toList(), resource.resource());
     }
 
     boolean matchesName(String name) {

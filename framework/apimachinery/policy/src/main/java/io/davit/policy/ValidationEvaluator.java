@@ -81,7 +81,8 @@ final class ValidationEvaluator {
                     if (!messagesFailed.isEmpty()) {
                         denyUnlessFailuresIgnored(denials, i, "failed messageExpression: " + messagesFailed);
                     } else if (!success.value().isTrue()) {
-                        denials.add(new Denial(i, resolveMessage(validation, messages.get(i)), validation.reason()));
+                        denials.add(
+                                new Denial(i, resolveMessage(validation, messages.get(i)), validation.reason(), false));
                     }
                 }
             }
@@ -91,7 +92,7 @@ final class ValidationEvaluator {
 
     private void denyUnlessFailuresIgnored(List<Denial> denials, int index, String reason) {
         if (!policy.ignoresFailures()) {
-            denials.add(new Denial(index, reason, Reason.INVALID));
+            denials.add(new Denial(index, reason, Reason.INVALID, true));
         }
     }
 

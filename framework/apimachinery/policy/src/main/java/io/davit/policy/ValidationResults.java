@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
@@ -33,8 +34,9 @@ public record ValidationResults(
      * A reason to deny the request.
      *
      * @param binding empty if the policy itself is misconfigured
+     * @param validation the index of the validation that is false; empty for an error
      */
-    public record Rejection(String policy, String binding, String explanation, Reason reason) {
+    public record Rejection(String policy, String binding, String explanation, Reason reason, OptionalInt validation) {
 
         public String message() {
             String with = binding.isEmpty() ? "" : " with binding '" + binding + "'";
@@ -43,7 +45,7 @@ public record ValidationResults(
     }
 
     /** A failed validation that does not deny the request. */
-    public record Warning(String policy, String binding, String reason) {
+    public record Warning(String policy, String binding, String reason, OptionalInt validation) {
 
         public String message() {
             return "Validation failed for ValidatingAdmissionPolicy '" + policy + "' with binding '" + binding + "': "
@@ -97,7 +99,7 @@ public record ValidationResults(
                         PolicyBinding binding,
                         String reason) -> {
                     if (!policy.ignoresFailures()) {
-                        reject(policy, binding, reason, Reason.INVALID);
+                        rejectWithError(policy, binding, reason);
                     }
                 }
                 case PolicyInvocation.Ready<ValidatingPolicy> ready -> {
@@ -131,10 +133,19 @@ public record ValidationResults(
         for (Denial denial : verdict.denials()) {
             for (String action : binding.validationActions()) {
                 switch (action) {
-                    case "Deny" -> reject(policy, binding, denial.message(), denial.reason());
-                    case "Warn" -> warnings.add(new Warning(policy.name(), binding.name(), denial.message()));
+                    case "Deny" ->
+                        rejections.add(new Rejection(
+                                policy.name(),
+                                binding.name(),
+                                denial.message(),
+                                denial.reason(),
+                                denial.falseValidation()));
+                    case "Warn" ->
+                        warnings.add(
+                                new Warning(policy.name(), binding.name(), denial.message(), denial.falseValidation()));
                     case "Audit" -> {
-                        auditFailures.add(new Warning(policy.name(), binding.name(), denial.message()));
+                        auditFailures.add(
+                                new Warning(policy.name(), binding.name(), denial.message(), denial.falseValidation()));
                         annotations.add(
                                 new Annotation(VALIDATION_FAILURE_ANNOTATION, formatAuditFailure(binding, denial)));
                     }
@@ -142,11 +153,16 @@ public record ValidationResults(
                 }
             }
         }
-        verdict.failures().forEach(reason -> reject(policy, binding, reason, Reason.INVALID));
+        verdict.failures().forEach(reason -> rejectWithError(policy, binding, reason));
     }
 
-    private void reject(ValidatingPolicy policy, @Nullable PolicyBinding binding, String explanation, Reason reason) {
-        rejections.add(new Rejection(policy.name(), binding == null ? "" : binding.name(), explanation, reason));
+    private void rejectWithError(ValidatingPolicy policy, @Nullable PolicyBinding binding, String explanation) {
+        rejections.add(new Rejection(
+                policy.name(),
+                binding == null ? "" : binding.name(),
+                explanation,
+                Reason.INVALID,
+                OptionalInt.empty()));
     }
 
     private static String formatAuditFailure(PolicyBinding binding, Denial denial) {

@@ -7,6 +7,7 @@ import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.scan.ClusterScan;
 import io.davit.admission.scan.ScanReports;
+import io.davit.admission.verdict.AdmissionScope;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.apiserver.request.Query;
@@ -165,7 +166,7 @@ public record ConsoleExplanations(
                 ? new PolicySelection().compile(BuiltInPolicies.DEFAULT_POLICIES)
                 : new PolicySet(installedPolicies(cluster), List.of(), Clock.systemUTC());
         ScanReports reports = new ScanReports(SCAN_LIMITS, Instant.now());
-        ClusterScan.run(policies, cluster, reports);
+        ClusterScan.run(policies, builtIn ? AdmissionScope.DEFAULT : AdmissionScope.API_SERVER, cluster, reports);
         long found = reports.resultCounts().entrySet().stream()
                 .filter(each -> each.getKey().status() != ScanReports.Status.pass)
                 .mapToLong(Map.Entry::getValue)

@@ -69,7 +69,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
         List<CheckedManifest> checked = new ArrayList<>();
         documents.skipped().forEach(each -> checked.add(CheckedManifest.of(each)));
         List<Manifest> activePolicies = policiesToEvaluate(manifests);
-        try (ManifestCheck check = new ManifestCheck()) {
+        try (ManifestCheck check = ManifestCheck.forCluster(policyOption.scope())) {
             checked.addAll(check.check(activePolicies, manifests));
             if (strict) {
                 checked.replaceAll(CheckedManifest::withUncheckedAsFailures);

@@ -70,7 +70,8 @@ final class PolicyReplayCommand implements Callable<Integer> {
         Instant first = since == null
                 ? Instant.MIN
                 : Instant.now().minus(DurationFlag.parseWithDays(spec, "--since", since, Duration.ZERO));
-        AuditLogReplay replay = new AuditLogReplay(selection.compile(policyOption.policies), first);
+        AuditLogReplay replay =
+                new AuditLogReplay(selection.compile(policyOption.policies), policyOption.scope(), first);
         AuditLogReader log = new AuditLogReader(AuditLogReplay.AUDIT_EVENT_FIELDS, replay::replayEvent);
         auditLogs.forEach(log::read);
         DenialSummary denialSummary = replay.summary();

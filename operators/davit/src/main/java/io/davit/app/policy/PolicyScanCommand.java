@@ -5,6 +5,7 @@ import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.scan.ClusterScan;
 import io.davit.admission.scan.ScanReports;
+import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
@@ -62,7 +63,8 @@ public final class PolicyScanCommand implements Callable<Integer> {
         PolicySet policies = selection.compile(policyOption.policies);
         ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.now());
         try (RawApiClient api = new RawApiClient(kubeconfig.clientConfig())) {
-            ClusterScan.run(policies, (path, accept) -> requireOkBody(api.get(path, accept)), reports);
+            ClusterScan.run(
+                    policies, policyOption.scope(), (path, accept) -> requireOkBody(api.get(path, accept)), reports);
         } catch (ClusterReader.RequestFailedException e) {
             throw new CommandException("cannot scan: " + e.getMessage(), e);
         }
@@ -82,6 +84,9 @@ public final class PolicyScanCommand implements Callable<Integer> {
         PrintWriter err = spec.commandLine().getErr();
         reports.skippedResources()
                 .forEach((resource, reason) -> err.println("not scanned: " + resource + ": " + reason));
+        policies.unscannedPolicyNames()
+                .forEach(name -> err.println("not scanned: the policy " + name + " has the annotation "
+                        + PolicyObjects.SCAN_ANNOTATION + "=false"));
         err.flush();
         return !reports.skippedResources().isEmpty() ? ExitCode.USAGE : rejected > 0 ? ExitCode.SOFTWARE : ExitCode.OK;
     }

@@ -4,6 +4,7 @@ import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.library.PolicyTestSuite;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.AdmissionScope;
 import io.davit.admission.verdict.PolicyException;
 import io.davit.admission.verdict.PolicyManifestValidator;
 import io.davit.admission.verdict.PolicyObjects;
@@ -33,7 +34,7 @@ public final class PolicySelection {
                     "A parameter for built-in policies: registries=registry.example.com,ghcr.io/acme, labels=owner,team or podSecurityVersion=v1.30.")
     private Map<String, String> parameters = Map.of();
 
-    /** The {@code --policy} option, for commands whose positional arguments are not policies. */
+    /** The options of commands whose positional arguments are not policies. */
     static final class PolicyOption {
 
         @Option(
@@ -43,6 +44,18 @@ public final class PolicySelection {
                 description =
                         "A built-in policy, a file or directory of policies and exceptions, or none (default: those marked in davit policy list).")
         List<String> policies = BuiltInPolicies.DEFAULT_POLICIES;
+
+        @Option(
+                names = "--excluded-namespaces",
+                paramLabel = "NAMESPACE",
+                split = ",",
+                description =
+                        "The namespaces in which no policy applies, or '' for none (default: kube-system,kube-node-lease).")
+        private List<String> excludedNamespaces = AdmissionScope.SYSTEM_NAMESPACES;
+
+        AdmissionScope scope() {
+            return AdmissionScope.excluding(excludedNamespaces);
+        }
     }
 
     /**

@@ -77,6 +77,10 @@ public final class Checker {
 
     private Checker() {}
 
+    static CelValidationResult parse(String expression) {
+        return ParserHolder.INSTANCE.parse(expression);
+    }
+
     /**
      * Checks an expression against the given variables and functions.
      *
@@ -90,7 +94,7 @@ public final class Checker {
             boolean supportsPatches,
             boolean bindMacroEnabled) {
         CelValidationResult parsed =
-                (bindMacroEnabled ? BindMacroParserHolder.INSTANCE : ParserHolder.INSTANCE).parse(expression);
+                bindMacroEnabled ? BindMacroParserHolder.INSTANCE.parse(expression) : parse(expression);
         CompileErrors compileErrors = new CompileErrors(expression);
         CelAbstractSyntaxTree tree;
         if (parsed.hasError()) {

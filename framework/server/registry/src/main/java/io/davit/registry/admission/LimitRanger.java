@@ -93,7 +93,8 @@ public final class LimitRanger implements AdmissionPlugin {
 
     // ------------------------------------------------------------------ defaults
 
-    private static List<String> applyDefaults(ObjectNode pod, ObjectNode range) {
+    /** Sets the missing requests and limits of a pod or pod template, and returns a description of each change. */
+    public static List<String> applyDefaults(ObjectNode pod, ObjectNode range) {
         ObjectNode limits = Json.object();
         ObjectNode requests = Json.object();
         for (JsonNode limit : range.path("spec").path("limits")) {
