@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code davit backup recover} continues where that of release b3a1efd1 was interrupted. */
+/** {@code davit backup recover} continues where that of an earlier release was interrupted. */
 @Tag("slow")
 class ReleasedRecoveryTest {
 
@@ -48,7 +48,7 @@ class ReleasedRecoveryTest {
 
     @Test
     void finishesAnApprovedOverwriteAndRestartsItsWorkload() throws IOException {
-        try (Cluster cluster = new Cluster("overwriting")) {
+        try (Cluster cluster = new Cluster("b3a1efd1/overwriting")) {
             // That release requires the user to delete the data mover of a command that was killed.
             cluster.client.pods().inNamespace("files").withGracePeriod(0).delete();
 
@@ -60,13 +60,26 @@ class ReleasedRecoveryTest {
 
     @Test
     void restoresOnlyTheRemainingDump() throws IOException {
-        try (Cluster cluster = new Cluster("dumps")) {
+        try (Cluster cluster = new Cluster("b3a1efd1/dumps")) {
             cluster.exec("shop", "orders", "echo written after the recovery > /data/rows");
 
             cluster.recover("--namespace=shop", "--overwrite");
 
             assertThat(cluster.exec("shop", "orders", "cat /data/rows")).isEqualTo("written after the recovery");
             assertThat(cluster.exec("shop", "users", "cat /data/rows")).isEqualTo("backed up users");
+        }
+    }
+
+    @Test
+    void continuesAStoredPlanWithItsApprovalAndItsMapping() throws IOException {
+        try (Cluster cluster = new Cluster("c958256b/plan")) {
+            cluster.recover();
+
+            assertThat(cluster.exec("files", "web", "cat /data/note")).isEqualTo("backed up");
+            assertThat(cluster.exec("shop", "users", "cat /data/rows")).isEqualTo("backed up users");
+            assertThat(cluster.client.pods().inNamespace("shop").list().getItems())
+                    .allMatch(pod ->
+                            pod.getSpec().getContainers().getFirst().getImage().startsWith("mirror.example.com/"));
         }
     }
 
@@ -78,7 +91,7 @@ class ReleasedRecoveryTest {
             ObjectMapper json = new ObjectMapper();
             try (Store store = EmbeddedStore.open(temp.resolve("store"));
                     InputStream objects =
-                            new GZIPInputStream(Files.newInputStream(FIXTURE.resolve(state + ".json.gz")))) {
+                            new GZIPInputStream(Files.newInputStream(FIXTURE.resolveSibling(state + ".json.gz")))) {
                 for (var object : json.readTree(objects).properties()) {
                     store.compareAndSet(object.getKey(), 0, json.writeValueAsBytes(object.getValue()));
                 }
