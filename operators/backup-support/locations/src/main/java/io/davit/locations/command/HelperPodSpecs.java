@@ -113,8 +113,8 @@ public final class HelperPodSpecs {
     }
 
     /**
-     * Uses the workload's node and SELinux label. Many volumes attach to only one node, and a different label would
-     * lock the workload out of its files.
+     * Uses the workload's node and SELinux settings. Many volumes attach to only one node, and a different label would
+     * lock the workload out of its files. The kubelet does not mount a volume for pods with different change policies.
      */
     private static void colocateWith(Pod pod, Pod workload) {
         pod.getSpec().setNodeName(workload.getSpec().getNodeName());
@@ -129,6 +129,17 @@ public final class HelperPodSpecs {
                 .or(() -> Optional.ofNullable(workload.getSpec().getSecurityContext())
                         .map(PodSecurityContext::getSeLinuxOptions))
                 .ifPresent(pod.getSpec().getContainers().getFirst().getSecurityContext()::setSeLinuxOptions);
+        seLinuxChangePolicy(workload)
+                .ifPresent(policy -> pod.setSpec(pod.getSpec()
+                        .edit()
+                        .editOrNewSecurityContext()
+                        .withSeLinuxChangePolicy(policy)
+                        .endSecurityContext()
+                        .build()));
+    }
+
+    private static Optional<String> seLinuxChangePolicy(Pod pod) {
+        return Optional.ofNullable(pod.getSpec().getSecurityContext()).map(PodSecurityContext::getSeLinuxChangePolicy);
     }
 
     static void addScratchVolume(Pod pod) {
@@ -161,6 +172,7 @@ public final class HelperPodSpecs {
                 .withSeLinuxOptions(before.getSeLinuxOptions())
                 .build());
         PodSecurityContext podSecurityContext = new PodSecurityContext();
+        seLinuxChangePolicy(original).ifPresent(podSecurityContext::setSeLinuxChangePolicy);
         List<Long> groups = new ArrayList<>(Objects.requireNonNullElse(user.supplementalGroups(), List.of()));
         if (user.fsGroup() != null) {
             groups.add(user.fsGroup());
