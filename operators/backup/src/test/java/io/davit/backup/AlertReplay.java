@@ -75,12 +75,13 @@ final class AlertReplay {
                     .put("labels", "davit_backup_operator")
                     .put("value", 1);
         }
-        Process promtool = new ProcessBuilder(
+        runPromtool(Files.write(directory.resolve("test.yaml"), Json.bytes(file))); }
+
+static void runPromtool(Path testFile) throws IOException, InterruptedException { Process promtool = new ProcessBuilder(
                         "promtool",
                         "test",
                         "rules",
-                        Files.write(directory.resolve("test.yaml"), Json.bytes(file))
-                                .toString())
+                        testFile.toString())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(promtool.getInputStream().readAllBytes(), UTF_8);
