@@ -27,8 +27,9 @@ final class SnapshotStatus {
     static Status of(Run run) {
         SnapshotMetadata metadata = SnapshotMetadata.of(run);
         Optional<Verification> test = run.verification();
+        String caveat = metadata.unsupportedVersion().map(", but "::concat).orElse("");
         return new Status(
-                test.map(result -> result.passed() ? "verified" : "verification failed: " + result.message())
+                test.map(result -> result.passed() ? "verified" + caveat : "verification failed: " + result.message())
                         .orElse("verifying the snapshot"),
                 run.started().truncatedTo(ChronoUnit.SECONDS),
                 test.map(result -> result.time().truncatedTo(ChronoUnit.SECONDS))
@@ -37,16 +38,16 @@ final class SnapshotStatus {
                 run.bytes(),
                 run.storedBytes(),
                 metadata.endpoint(),
-                test.map(SnapshotStatus::toVerificationStatus).orElse(null),
+                test.map(result -> toVerificationStatus(result, caveat)).orElse(null),
                 null);
     }
 
-    private static BackupRun.Verification toVerificationStatus(Verification verification) {
+    private static BackupRun.Verification toVerificationStatus(Verification verification, String caveat) {
         return new BackupRun.Verification(
                 verification.time().truncatedTo(ChronoUnit.SECONDS),
                 verification.passed(),
                 verification.comparedCount(),
-                verification.message());
+                verification.message() + (verification.passed() ? caveat : ""));
     }
 
     /** Returns the status of a completed snapshot whose stored data has been deleted. */

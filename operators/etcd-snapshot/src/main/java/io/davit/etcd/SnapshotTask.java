@@ -14,6 +14,7 @@ import io.davit.etcd.repository.SnapshotSeries;
 import io.davit.locations.FailureCause;
 import io.davit.locations.TaskRetries;
 import io.davit.locations.location.LocationResolver;
+import io.davit.operator.Resources;
 import io.davit.operator.Stalled;
 import io.davit.operator.TaskContext;
 import io.davit.operator.Waiting;
@@ -156,6 +157,9 @@ final class SnapshotTask {
             Run run = findOrTakeSnapshot(snapshot, repository, snapshotRepository, progress);
             if (!hasCurrentVerification(run)) {
                 progress.accept(SnapshotStatus.of(run));
+                SnapshotMetadata.of(run)
+                        .unsupportedVersion()
+                        .ifPresent(warning -> LOG.warn("{}: {}", Resources.describe(snapshot), warning));
                 if (SnapshotMetadata.of(run).isFromEmbeddedStore()) {
                     recordResult(repository, run, embeddedRepository(repository).verify(run));
                 } else {

@@ -130,6 +130,7 @@ final class EtcdRestoreCommand implements Runnable {
                     run.id().name(),
                     dataDirectory);
             out.printf("The cluster continues from revision %d%n", restored.bumpedRevision());
+            SnapshotMetadata.of(run).unsupportedVersion().ifPresent(warning -> out.println("Warning: " + warning));
             if (cluster.peers().size() > 1) {
                 out.printf(
                         "Restore the other members to the same point: %s %s --to-revision %d%n",

@@ -3,6 +3,7 @@ package io.davit.etcd.datadir;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.davit.etcd.datadir.DataDirProto.ConfChange;
+import io.davit.etcd.datadir.DataDirProto.ConfState;
 import io.davit.etcd.datadir.DataDirProto.Entry;
 import io.davit.etcd.datadir.DataDirProto.HardState;
 import io.davit.etcd.datadir.DataDirProto.RaftSnapshot;
@@ -89,13 +90,23 @@ final class RaftFiles {
                 STATE_RECORD,
                 HardState.newBuilder().setTerm(INITIAL_TERM).setVote(vote).setCommit(index));
         log.appendRecord(
-                SNAPSHOT_RECORD, WalSnapshot.newBuilder().setIndex(index).setTerm(INITIAL_TERM));
+                SNAPSHOT_RECORD,
+                WalSnapshot.newBuilder().setIndex(index).setTerm(INITIAL_TERM).setConfState(voters()));
         write(folder.resolve("%016x-%016x.wal".formatted(0, 0)), log.bytes.toByteArray());
     }
 
+    /** The log has them too, because etcd 3.7 no longer reads the snapshot file. */
+    private ConfState voters() {
+        return ConfState.newBuilder()
+                .addAllVoters(members.stream().map(Peer::id).toList())
+                .build();
+    }
+
     void writeSnapshot(Path folder) throws IOException {
-        var metadata = SnapshotMetadata.newBuilder().setIndex(lastIndex()).setTerm(INITIAL_TERM);
-        members.forEach(member -> metadata.getConfStateBuilder().addVoters(member.id()));
+        var metadata = SnapshotMetadata.newBuilder()
+                .setIndex(lastIndex())
+                .setTerm(INITIAL_TERM)
+                .setConfState(voters());
         ByteString snapshot = RaftSnapshot.newBuilder()
                 .setData(toJsonBytes(buildV2Store()))
                 .setMetadata(metadata)

@@ -3,6 +3,7 @@ package io.davit.etcd.repository;
 import io.davit.etcd.member.KeyValueHash;
 import io.davit.model.json.Json;
 import io.davit.repository.run.Run;
+import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,6 +43,13 @@ public record SnapshotMetadata(
     /** Returns whether the snapshot is of an {@linkplain EmbeddedStoreSource embedded store} rather than of etcd. */
     public boolean isFromEmbeddedStore() {
         return version.equals(EMBEDDED_STORE_VERSION);
+    }
+
+    /** Returns a warning if no test shows that this etcd starts from the data directory that a restore writes. */
+    public Optional<String> unsupportedVersion() {
+        return isFromEmbeddedStore() || version.matches("3\\.[4-6]\\..*")
+                ? Optional.empty()
+                : Optional.of("restoring etcd %s is unsupported: only 3.4 to 3.6 are supported".formatted(version));
     }
 
     public long revision() {
