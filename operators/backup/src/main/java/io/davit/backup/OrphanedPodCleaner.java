@@ -10,7 +10,6 @@ import io.davit.locations.command.ExecPods;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -74,7 +73,7 @@ public final class OrphanedPodCleaner implements AutoCloseable {
                 client.resource(pod).withGracePeriod(0).delete();
                 LOG.info("Deleted leftover {}", ExecPods.resolveContainer(pod, null));
             }
-        } catch (KubernetesClientException e) {
+        } catch (RuntimeException e) {
             LOG.warn(
                     "Could not delete leftover {}: {}", ExecPods.resolveContainer(pod, null), FailureCause.describe(e));
         }

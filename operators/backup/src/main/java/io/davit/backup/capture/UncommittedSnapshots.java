@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -53,7 +54,7 @@ public final class UncommittedSnapshots {
                 committedRun.map(BackupCapture::snapshotContentNames).orElse(Set.of());
         listAll(api).filter(each -> each.run().equals(id.toString())).forEach(each -> {
             if (!each.isContent()) {
-                CsiSnapshotter.deleteWithClone(api, each.path(), each.uid());
+                deleteTemporary(api, each, () -> true);
             } else if (required.contains(each.path().name())) {
                 api.send("PATCH", each.path().url(), MERGE_PATCH_MEDIA_TYPE, removeAnnotationPatch(), JsonNode.class);
             } else {
@@ -71,19 +72,24 @@ public final class UncommittedSnapshots {
     public static void deleteSnapshotsOfFinishedRuns(ClusterClient api, BiPredicate<String, String> isFinished) {
         list(api, VolumeSnapshots.snapshotsPath()).forEach(each -> {
             String[] run = each.run().split("/", -1);
-            try {
-                if (run.length == 3 && isFinished.test(run[0], run[2])) {
-                    CsiSnapshotter.deleteWithClone(api, each.path(), each.uid());
-                }
-            } catch (KubernetesClientException e) {
-                LOG.warn("Could not delete leftover {}: {}", each.path(), FailureCause.describe(e));
-            }
+            deleteTemporary(api, each, () -> run.length == 3 && isFinished.test(run[0], run[2]));
         });
     }
 
-    /** Returns the runs of a series that have unsettled snapshots older than the given time. */
+    /** Any tenant can annotate a VolumeSnapshot, so a failure must not affect the run that it names. The next cleanup retries. */
+    private static void deleteTemporary(ClusterClient api, UncommittedSnapshot snapshot, BooleanSupplier isUnused) {
+        try {
+            if (isUnused.getAsBoolean()) {
+                CsiSnapshotter.deleteWithClone(api, snapshot.path(), snapshot.uid());
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("Could not delete leftover {}: {}", snapshot.path(), FailureCause.describe(e));
+        }
+    }
+
+    /** Returns the runs of a series that have unsettled VolumeSnapshotContents older than the given time. No tenant can write those. */
     public static Set<RunId> findRunsWithStaleSnapshots(ClusterClient api, String series, Instant before) {
-        return listAll(api)
+        return list(api, VolumeSnapshots.contentsPath())
                 .filter(each -> each.createdAt().isBefore(before))
                 .map(UncommittedSnapshot::run)
                 .filter(run -> run.startsWith(series + "/"))

@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
@@ -304,11 +306,21 @@ public final class ExecPods {
 
     /** Deletes the pods that a killed operator started for the same owner, because they keep their volumes attached. */
     public void deleteLeftoverPods() {
-        delete(client.pods()
+        for (Pod pod : client.pods()
                 .inAnyNamespace()
                 .withLabel(OWNER_LABEL, ownerId)
                 .list()
-                .getItems());
+                .getItems()) {
+            try {
+                new HelperPod(client, pod).close();
+            } catch (KubernetesClientException e) {
+                // Any tenant can copy the label, also in a namespace where the operator may neither start nor delete
+                // pods.
+                if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Like {@link #deleteLeftoverPods()}, for one namespace. */
