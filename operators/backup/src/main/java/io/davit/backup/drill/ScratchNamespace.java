@@ -63,7 +63,7 @@ public final class ScratchNamespace implements AutoCloseable {
                 || !GRANT_VALUE.equals(namespace.getMetadata().getLabels().get(GRANT_LABEL))) {
             throw new BackupException(
                     "NotGranted",
-                    "namespace %1$s is not set aside for drills: create it, and run kubectl label namespace %1$s %2$s=%3$s"
+                    "namespace %1$s is not set aside for drills: create it, and run kubectl label namespace %1$s %2$s=%3$s --field-manager=davit-admin"
                             .formatted(name, GRANT_LABEL, GRANT_VALUE));
         }
         AccessChecker access = new AccessChecker(client);

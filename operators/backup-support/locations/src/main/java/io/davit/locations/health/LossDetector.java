@@ -115,7 +115,7 @@ public final class LossDetector {
                         .withStatus("True")
                         .withReason(loss.lostRuns() > 0 ? "RunsLost" : "RunsDamaged")
                         .withMessage(
-                                "%d runs have disappeared from the location, and %d are damaged. Find the cause, then acknowledge it: kubectl annotate --overwrite -n %s %s/%s %s=%s"
+                                "%d runs have disappeared from the location, and %d are damaged. Find the cause, then acknowledge it: kubectl annotate --overwrite -n %s %s/%s %s=%s --field-manager=davit-admin"
                                         .formatted(
                                                 loss.lostRuns(),
                                                 status.damagedRuns(),
