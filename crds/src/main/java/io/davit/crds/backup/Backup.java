@@ -604,7 +604,28 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
                     "The PersistentVolumeClaims in its namespace whose data the dump covers. Their files are"
                             + " not backed up, unless a volume source names them.")
             @Nullable
-            List<@NotBlank String> claimNames) {
+            List<@NotBlank String> claimNames,
+
+            @Size(max = 64)
+            @JsonPropertyDescription("What the database needs in order to start, such as its operator:"
+                    + " deployments.apps/operators/postgres, namespaces/operators for everything in that namespace,"
+                    + " or none. A restore starts nothing else before all dumps are in.")
+            @Nullable
+            List<@NotBlank String> prerequisites) {
+
+        /** Creates a command that names no prerequisites. */
+        public Command(
+                String name,
+                @Nullable String namespace,
+                io.fabric8.kubernetes.api.model.@Nullable LabelSelector podSelector,
+                @Nullable String container,
+                @Nullable String image,
+                @Nullable List<io.fabric8.kubernetes.api.model.EnvVar> env,
+                List<String> dump,
+                @Nullable List<String> restore,
+                @Nullable List<String> claimNames) {
+            this(name, namespace, podSelector, container, image, env, dump, restore, claimNames, null);
+        }
 
         /** Creates a command that covers no PVC. */
         public Command(

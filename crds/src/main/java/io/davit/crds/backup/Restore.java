@@ -46,21 +46,33 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Stages(
             @JsonPropertyDescription("The last stage to carry out. Volumes restores the configuration and the volumes,"
-                    + " and starts no pod. Databases also starts the pods that dumps are restored into, but"
-                    + " restores no dump. Workloads leaves out only quotas, APIServices, admission policies and"
+                    + " and starts no pod. Databases also starts the pods that dumps are restored into, and"
+                    + " their prerequisites, but restores no dump."
+                    + " Workloads leaves out only quotas, APIServices, admission policies and"
                     + " webhooks. Defaults to all stages.")
             @Nullable
             Stage stopAfter,
 
             @JsonPropertyDescription("Volumes and dumps that a later Restore brings back, such as volumes/shop/data or"
-                    + " commands/shop/orders. They are not restored, and the workloads that need them fail.")
+                    + " commands/shop/orders. They are not restored, and the workloads that need them are held.")
             @Nullable
             List<@NotBlank String> deferredData,
 
             @Default("false")
             @JsonPropertyDescription("If true, a dump fails while a Deployment or StatefulSet in its namespace, other"
-                    + " than a database, has replicas.")
-            boolean requireStoppedClients) {}
+                    + " than a database or a prerequisite, has replicas.")
+            boolean requireStoppedClients,
+
+            @JsonPropertyDescription("What starts before the dumps, in addition to the prerequisites that their sources"
+                    + " name and in the same format, such as deployments.apps/operators/postgres.")
+            @Nullable
+            List<@NotBlank String> prerequisites) {
+
+        /** Creates stages that add no prerequisites. */
+        public Stages(@Nullable Stage stopAfter, @Nullable List<String> deferredData, boolean requireStoppedClients) {
+            this(stopAfter, deferredData, requireStoppedClients, null);
+        }
+    }
 
     @ValidationRule(
             value = "!has(self.hooks) || !has(self.stages) || !has(self.stages.stopAfter)",
@@ -363,7 +375,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @Nullable
             Long skipped,
 
-            @JsonPropertyDescription("The number of objects that could not be restored.") @Nullable
+            @JsonPropertyDescription("The number of objects that could not be restored, or are held.") @Nullable
             Long failed,
 
             @JsonPropertyDescription(
@@ -611,7 +623,8 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     "The resource, namespace and name of the object, such as deployments.apps/shop/web.")
             String object,
 
-            @JsonPropertyDescription("The outcome: Created, Updated, Recreated, Restored, Skipped or Failed.")
+            @JsonPropertyDescription("The outcome: Created, Updated, Recreated, Restored, Skipped, Failed, or Held"
+                    + " for an object that must wait for a volume or a dump.")
             String action,
 
             @JsonPropertyDescription("The fields that differ, or the reason for the outcome.") @Nullable

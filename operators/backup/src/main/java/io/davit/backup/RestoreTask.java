@@ -84,7 +84,8 @@ final class RestoreTask {
     static String failureSummary(Restore.Status status) {
         String first = Stream.ofNullable(status.changes())
                 .flatMap(List::stream)
-                .filter(change -> change.action().equals("Failed"))
+                .filter(change ->
+                        change.action().equals("Failed") || change.action().equals("Held"))
                 .findFirst()
                 .map(change -> ", such as %s (%s)".formatted(change.object(), change.detail()))
                 .orElse("");

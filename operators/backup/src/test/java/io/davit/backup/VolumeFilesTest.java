@@ -12,6 +12,7 @@ import io.davit.backup.recovery.RecoveryPlan;
 import io.davit.backup.recovery.RecoveryRecord;
 import io.davit.backup.recovery.RecoveryRequest;
 import io.davit.backup.recovery.RecoveryResult;
+import io.davit.backup.recovery.RecoveryScope;
 import io.davit.backup.recovery.RestoreRunner;
 import io.davit.backup.restore.ClusterRestorer;
 import io.davit.crds.backup.Backup;
@@ -319,8 +320,7 @@ class VolumeFilesTest {
         run.put(path, "no archive ".repeat(100).getBytes(StandardCharsets.UTF_8));
 
         assertThat(restore(run, mapping))
-                .anyMatch(change ->
-                        change.startsWith("Failed pods/" + copy + "/app it would start without the files of PVC data"))
+                .anyMatch(change -> change.startsWith("Held pods/" + copy + "/app it waits until volumes/"))
                 .anyMatch(change -> change.startsWith("Created statefulsets.apps/" + copy + "/other"));
         assertThat(client.pods().inNamespace(copy).list().getItems()).isEmpty();
 
@@ -377,7 +377,7 @@ class VolumeFilesTest {
                 .singleElement()
                 .asString()
                 .startsWith("Skipped")
-                .contains("volumes: Recreate");
+                .contains("/data: Recreate");
 
         startPod();
         assertThat(execInApp("ls /data; rm /data/.hidden")).isEmpty();
@@ -444,7 +444,7 @@ class VolumeFilesTest {
 
         assertThat(restore(run, mapping))
                 .anyMatch(change -> change.startsWith("Failed " + volume) && change.contains("excludedResources"))
-                .anyMatch(change -> change.startsWith("Failed pods/"));
+                .anyMatch(change -> change.startsWith("Held pods/"));
         assertThat(restore(run, mapping + ", excludedResources: [" + volume + "]"))
                 .noneMatch(change -> change.startsWith("Failed"))
                 .anyMatch(change -> change.startsWith("Created pods/"));
@@ -514,10 +514,15 @@ spec:
 
     private RecoveryResult recover(InMemoryRun run, RestoreRunner runner, boolean overwrite) {
         RecoveryRecord record = new RecoveryRecord(api, run.id().series(), List.of(namespace), List.of(run.id()));
-        Recovery recovery = new Recovery(api, run, record, runner, new Recovery.Listener() {});
-        return recovery.carryOut(
-                recovery.plan(new RecoveryRequest(List.of(), List.of(), Map.of(), Map.of(), List.of(), List.of())),
-                overwrite);
+        RecoveryScope scope = RecoveryScope.resolve(
+                api,
+                run,
+                record,
+                new RecoveryRequest(
+                        List.of(), List.of(), Map.of(), Map.of(), List.of(), List.of(), List.of(), false, List.of()));
+        Recovery recovery = new Recovery(api, run, scope, record, runner, new Recovery.Listener() {});
+        RecoveryPlan plan = recovery.plan();
+        return recovery.carryOut(overwrite ? plan.overwriting(plan.existingData()) : plan, null, Duration.ofMinutes(1));
     }
 
     private String execInDatabase(String script) throws IOException {

@@ -80,8 +80,15 @@ public final class BackupCapture {
                         source, NamespaceScope.of(source, backupNamespace, () -> api.list(Namespace.class, null))));
         VolumeSelector selector = new VolumeSelector(api, backupNamespace);
         Set<String> podNamespaces = new TreeSet<>();
+        List<Command> commands = sources.stream()
+                .flatMap(source -> Stream.ofNullable(source.command()))
+                .toList();
+        PrerequisiteCheck prerequisites = new PrerequisiteCheck(api);
         CaptureResult result = new ObjectCapture(api).capture(scopes, run, context.progressListener(), object -> {
             selector.recordObject(object);
+            if (!commands.isEmpty()) {
+                prerequisites.recordObject(object);
+            }
             if (object.resource().equals("pods")) {
                 podNamespaces.add(String.valueOf(object.namespace()));
             }
@@ -90,6 +97,8 @@ public final class BackupCapture {
         if (scopes.values().stream().anyMatch(NamespaceScope::isEmpty)) {
             warnings.accept("an item of spec.sources matches no namespace");
         }
+        commands.forEach(
+                command -> prerequisites.warnings(command, backupNamespace).forEach(warnings));
         DataCapture data = new DataCapture(client, api, dataMover, backup, run, context.transferMeter());
         Backup.Snapshots snapshots = Objects.requireNonNullElse(backup.getSpec().snapshots(), Backup.Snapshots.DEFAULT);
         try (VolumeCapture volumes =
@@ -103,10 +112,7 @@ public final class BackupCapture {
                     .forEach(pod ->
                             VeleroHooks.warning(backup, pod.getMetadata()).ifPresent(warnings));
             selector.missingVolumes().forEach(volumes::recordFailedVolume);
-            data.setExpectedTransferCount(volumes.pendingCopyCount()
-                    + sources.stream()
-                            .filter(source -> source.command() != null)
-                            .count());
+            data.setExpectedTransferCount(volumes.pendingCopyCount() + commands.size());
             new BackupHooks(client, api)
                     .runWithHooks(
                             backup,

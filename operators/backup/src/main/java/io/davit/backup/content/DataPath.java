@@ -35,6 +35,10 @@ public record DataPath(String kind, String namespace, String name) {
         return parseDescriptorPath(name + "/" + DESCRIPTOR_FILE);
     }
 
+    public static DataPath volumeOf(ObjectPath pvc) {
+        return new DataPath(VOLUMES_KIND, String.valueOf(pvc.namespace()), pvc.name());
+    }
+
     /** Returns the volumes and dumps of a run, sorted. */
     public static List<DataPath> listAll(RunReader run) {
         try (var entries = run.entries()) {

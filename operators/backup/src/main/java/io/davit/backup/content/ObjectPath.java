@@ -3,6 +3,7 @@ package io.davit.backup.content;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.operator.client.ApiResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.net.URLEncoder;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -33,6 +34,15 @@ public record ObjectPath(
 
     public static ObjectPath of(ApiResource resource, @Nullable String namespace, String name) {
         return new ObjectPath(resource.group(), resource.version(), resource.plural(), namespace, name);
+    }
+
+    public static ObjectPath of(HasMetadata object) {
+        return new ObjectPath(
+                HasMetadata.getGroup(object.getClass()),
+                HasMetadata.getVersion(object.getClass()),
+                object.getPlural(),
+                object.getMetadata().getNamespace(),
+                object.getMetadata().getName());
     }
 
     /**

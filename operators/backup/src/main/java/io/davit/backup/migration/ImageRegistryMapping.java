@@ -3,6 +3,7 @@ package io.davit.backup.migration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.re2j.Pattern;
+import io.davit.backup.content.NearestName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Replaces the registry, and optionally leading path components, of the images in pod templates. The longest matching
@@ -29,6 +31,7 @@ final class ImageRegistryMapping {
     private record Rule(String key, String from, String to) {}
 
     private final List<Rule> rules = new ArrayList<>();
+    private final Set<String> seenRegistries = ConcurrentHashMap.newKeySet();
     private final Set<Rule> matchedRules = ConcurrentHashMap.newKeySet();
 
     ImageRegistryMapping(Map<String, String> targets) {
@@ -67,6 +70,7 @@ final class ImageRegistryMapping {
 
     String mapImage(String image) {
         String full = toFullyQualifiedName(image);
+        seenRegistries.add(firstComponent(full));
         for (Rule rule : rules) {
             if (full.startsWith(rule.from()) && endsAtBoundary(full, rule.from())) {
                 matchedRules.add(rule);
@@ -106,11 +110,10 @@ final class ImageRegistryMapping {
         return component.contains(".") || component.contains(":") || component.equals("localhost");
     }
 
-    List<String> unmatchedRules() {
+    /** Returns a message for each registry that no image has had so far. */
+    Map<String, String> mismatches() {
         return rules.stream()
                 .filter(rule -> !matchedRules.contains(rule))
-                .map(Rule::key)
-                .sorted()
-                .toList();
+                .collect(Collectors.toMap(Rule::key, rule -> NearestName.describeMismatch(rule.key(), seenRegistries)));
     }
 }

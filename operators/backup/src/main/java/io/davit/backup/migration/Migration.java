@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Applies the mappings and patches of a Restore, and records which of them match an object. Thread-safe. */
 public final class Migration {
@@ -74,15 +75,21 @@ public final class Migration {
         return registryMapping.mapImage(image);
     }
 
+    /** Returns a message for each StorageClass of the mapping that has not matched any object so far. */
+    public Map<String, String> unmatchedStorageClasses() {
+        return new TreeMap<>(storageClassMapping.mismatches());
+    }
+
+    /** Returns a message for each registry of the mapping that has not matched any image so far. */
+    public Map<String, String> unmatchedRegistries() {
+        return new TreeMap<>(registryMapping.mismatches());
+    }
+
     /** Returns a warning for each mapping and patch that has not matched any object so far. */
-    public List<String> unmatchedRuleWarnings() {
+    public List<String> unmatchedRuleWarnings(String storageClassSetting, String registrySetting) {
         List<String> warnings = new ArrayList<>();
-        storageClassMapping
-                .unmatchedClasses()
-                .forEach(name -> warnings.add("storageClassMapping: %s matches nothing".formatted(name)));
-        registryMapping
-                .unmatchedRules()
-                .forEach(name -> warnings.add("imageRegistryMapping: %s matches nothing".formatted(name)));
+        unmatchedStorageClasses().values().forEach(each -> warnings.add(storageClassSetting + ": " + each));
+        unmatchedRegistries().values().forEach(each -> warnings.add(registrySetting + ": " + each));
         patches.stream()
                 .filter(patch -> !patch.hasMatched())
                 .forEach(patch ->

@@ -2,10 +2,11 @@ package io.davit.backup.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
+import io.davit.backup.content.NearestName;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** Replaces StorageClass names in PVCs, PVs, and the volume claim templates of objects of any kind. */
 public final class StorageClassMapping {
@@ -14,7 +15,7 @@ public final class StorageClassMapping {
     private static final String STORAGE_CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
 
     private final Map<String, String> targetsBySourceClass;
-    private final Set<String> matchedClasses = ConcurrentHashMap.newKeySet();
+    private final Set<String> seenClasses = ConcurrentHashMap.newKeySet();
 
     StorageClassMapping(Map<String, String> targetsBySourceClass) {
         this.targetsBySourceClass = targetsBySourceClass;
@@ -46,16 +47,19 @@ public final class StorageClassMapping {
 
     private void mapField(JsonNode parent, String field) {
         String name = parent.path(field).textValue();
+        if (name != null) {
+            seenClasses.add(name);
+        }
         if (name != null && targetsBySourceClass.containsKey(name) && parent instanceof ObjectNode object) {
-            matchedClasses.add(name);
+
             object.put(field, targetsBySourceClass.get(name));
         }
     }
 
-    List<String> unmatchedClasses() {
+    /** Returns a message for each class that no object has had so far. */
+    Map<String, String> mismatches() {
         return targetsBySourceClass.keySet().stream()
-                .filter(name -> !matchedClasses.contains(name))
-                .sorted()
-                .toList();
+                .filter(name -> !seenClasses.contains(name))
+                .collect(Collectors.toMap(name -> name, name -> NearestName.describeMismatch(name, seenClasses)));
     }
 }

@@ -32,12 +32,7 @@ final class DryRuns {
 
     private static JsonNode send(
             ClusterClient api, HasMetadata object, String options, String contentType, JsonNode body, String remedy) {
-        ObjectPath path = new ObjectPath(
-                HasMetadata.getGroup(object.getClass()),
-                HasMetadata.getVersion(object.getClass()),
-                object.getPlural(),
-                object.getMetadata().getNamespace(),
-                object.getMetadata().getName());
+        ObjectPath path = ObjectPath.of(object);
         try {
             return api.send("PATCH", path.url() + QUERY + options, contentType, body, ObjectNode.class);
         } catch (KubernetesClientException e) {

@@ -3,6 +3,7 @@ package io.davit.backup.recovery;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.restore.Advice;
 import io.davit.backup.restore.Databases;
 import io.davit.backup.restore.PersistentVolumeFilter;
 import io.davit.backup.restore.RunContents;
@@ -49,7 +50,7 @@ final class EmptyVolumes {
                         && formerPvs.contains(path.name())
                         && requested.contains(path),
                 (path, pv) -> {
-                    if (filter.skipReason(pv).isEmpty()) {
+                    if (filter.skipReason(pv, Advice.RECOVER_COMMAND).isEmpty()) {
                         restoredPvs.add(path.name());
                     }
                 });

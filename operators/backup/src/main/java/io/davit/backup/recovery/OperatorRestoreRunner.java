@@ -1,5 +1,7 @@
 package io.davit.backup.recovery;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.restore.Advice;
 import io.davit.backup.restore.RestoreSpecBuilder;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.Restore;
@@ -118,21 +120,31 @@ public final class OperatorRestoreRunner implements RestoreRunner {
                 .build());
         restore.setSpec(
                 spec.location(new LocalObjectReference(metadata.getName())).build());
+        Advice.RECOVER_COMMAND.requestFor(restore);
         return restore;
     }
 
     @Override
     public void requirePermissions(RestoreSpecBuilder spec) {
         String remedy = "; --no-operator does not need it";
-        prerequisites().forEach(object -> DryRuns.apply(api, object, remedy));
+        supportingObjects().forEach(object -> DryRuns.apply(api, object, remedy));
         Restore restore = newRestore(spec);
         restore.setMetadata(metadata);
-        if (!DryRuns.apply(api, restore, remedy).path("spec").has("stages")) {
+        if (!knowsStages(Objects.requireNonNull(restore.getSpec().stages()))) {
             throw new BackupException(
                     "OperatorTooOld",
-                    "%s is from an earlier release, which cannot restore in stages: upgrade it and its CRDs, or add --no-operator"
+                    "%s is from an earlier release, which starts clients before their dumps: upgrade it and its CRDs, or add --no-operator"
                             .formatted(Resources.describe(operator)));
         }
+        DryRuns.apply(api, restore, remedy);
+    }
+
+    private boolean knowsStages(Restore.Stages stages) {
+        return api.read("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/restores.davit.io", ObjectNode.class)
+                .path("spec")
+                .findPath("stages")
+                .path("properties")
+                .has(stages.prerequisites() == null ? "stopAfter" : "prerequisites");
     }
 
     @Override
@@ -175,10 +187,10 @@ public final class OperatorRestoreRunner implements RestoreRunner {
     }
 
     private void setUp() {
-        prerequisites().forEach(object -> api.apply(object, Recovery.FIELD_MANAGER));
+        supportingObjects().forEach(object -> api.apply(object, Recovery.FIELD_MANAGER));
     }
 
-    private List<HasMetadata> prerequisites() {
+    private List<HasMetadata> supportingObjects() {
         BackupLocation location = new BackupLocation();
         location.setMetadata(metadata);
         location.setSpec(access.spec());

@@ -13,6 +13,7 @@ import io.davit.backup.restore.Databases;
 import io.davit.backup.restore.RestoreSpecBuilder;
 import io.davit.backup.restore.RunContents;
 import io.davit.backup.restore.VolumeMarks;
+import io.davit.backup.restore.WorkloadReadiness;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.crds.backup.Restore.Stage;
@@ -22,6 +23,7 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to restore a run into a new or rebuilt cluster. It stores its plan before the first change, and carries it
- * out with up to four Restores, each of which continues where the last one stopped.
+ * out with several Restores, each of which continues where the last one stopped.
  *
  * <p>It can be interrupted at any point. It never restores the same data twice, and never erases what an application may
  * have written since the user's approval.
@@ -60,6 +62,7 @@ public final class Recovery {
 
     private final ClusterClient api;
     private final RunReader run;
+    private final RecoveryScope scope;
     private final RunId runId;
     private final RecoveryRecord record;
     private final RestoreRunner runner;
@@ -68,15 +71,22 @@ public final class Recovery {
     private final RecoveryPlanner planner;
     private final Workloads workloads;
 
-    public Recovery(ClusterClient api, RunReader run, RecoveryRecord record, RestoreRunner runner, Listener listener) {
+    public Recovery(
+            ClusterClient api,
+            RunReader run,
+            RecoveryScope scope,
+            RecoveryRecord record,
+            RestoreRunner runner,
+            Listener listener) {
         this.api = api;
         this.run = run;
         this.runId = run.run().id();
         this.record = record;
         this.runner = runner;
         this.listener = listener;
-        this.databases = Databases.of(run);
-        this.planner = new RecoveryPlanner(api, run, databases, record);
+        this.scope = scope;
+        this.databases = scope.databases();
+        this.planner = new RecoveryPlanner(api, run, scope, record);
         this.workloads = new Workloads(api);
     }
 
@@ -94,8 +104,42 @@ public final class Recovery {
         runner.awaitEarlierRestores(this::observe);
     }
 
-    public RecoveryPlan plan(RecoveryRequest request) {
-        return planner.plan(record.request(runId).map(request::continuing).orElse(request));
+    /** Returns a plan that overwrites only what earlier attempts have begun to. */
+    public RecoveryPlan plan() {
+        return planner.plan();
+    }
+
+    /** Fails for a name that is not that of a volume or dump of the plan, or of a Secret of the run. */
+    public void requireOverwritable(RecoveryPlan plan, List<String> names) {
+        RecoveryScope.requireAmong(
+                "--overwrite",
+                names,
+                Stream.concat(plan.data().keySet().stream().map(DataPath::toString), scope.matches("secrets").stream())
+                        .toList());
+    }
+
+    /** @param cluster its {@linkplain Approval#digestOfCluster digest} */
+    public Approval approvalOf(RecoveryPlan plan, String cluster) {
+        List<Object> facts = List.of(
+                runId.toString(),
+                run.run().started().toString(),
+                record.attempts(),
+                scope.request(),
+                plan.data().entrySet().stream().map(Object::toString).sorted().toList(),
+                plan.overwritten().stream()
+                        .map(name -> name + " " + planner.identity(name))
+                        .sorted()
+                        .toList(),
+                plan.workloadsToStop().stream()
+                        .map(Resources::describe)
+                        .sorted()
+                        .toList());
+        return new Approval(cluster, shortHash(api.toTree(facts).toString()));
+    }
+
+    /** Returns whether the last attempt was started with this approval and these options, and so has used it up. */
+    public boolean continues(Approval approval) {
+        return record.wasStartedWith(approval) && record.request(runId).equals(Optional.of(scope.request()));
     }
 
     /**
@@ -103,67 +147,79 @@ public final class Recovery {
      *
      * @throws BackupException if it does not
      */
-    public void requirePermissions(RecoveryPlan plan, boolean overwrite) {
+    public void requirePermissions(RecoveryPlan plan) {
         record.requireWritable();
-        runner.requirePermissions(plan.request().toSpec(runId).stages(Stage.Databases, List.of()));
-        plan.workloadsToStop(overwrite).forEach(workloads::requireStoppable);
+        runner.requirePermissions(scope.toSpec()
+                .stages(Stage.Databases, List.of())
+                .prerequisites(
+                        List.copyOf(databases.prerequisitesOf(databases.all()).names())));
+        plan.workloadsToStop().forEach(workloads::requireStoppable);
     }
 
-    /** @param overwrite whether to replace what the plan lists as existing */
-    public RecoveryResult carryOut(RecoveryPlan plan, boolean overwrite) {
-        requirePermissions(plan, overwrite);
-        Attempt attempt = new Attempt(plan, overwrite);
-        attempt.storePlan();
-        workloads.stop(plan.workloadsToStop(overwrite), listener::onStep);
+    /**
+     * @param approval is stored, so that the same command can continue
+     * @param readyTimeout how long the workloads may take to start once everything is back
+     */
+    public RecoveryResult carryOut(RecoveryPlan plan, @Nullable Approval approval, Duration readyTimeout) {
+        requirePermissions(plan);
+        Attempt attempt = new Attempt(plan);
+        attempt.storePlan(approval);
+        attempt.overwriteSecrets();
+        workloads.stop(plan.workloadsToStop(), listener::onStep);
         if (attempt.hasDumps()) {
             if (attempt.hasVolumes()) {
                 attempt.restore(Stage.Volumes);
             }
             attempt.endApprovalsOfDumps();
             attempt.restore(Stage.Databases);
-            attempt.restart(this::isDatabase);
+            attempt.restart();
             attempt.awaitDatabases();
         }
-        if (!attempt.ownWorkloads().isEmpty()) {
+        if (!ownWorkloads().isEmpty()) {
             // A restored webhook may need a stopped workload, and would then reject its restart.
             attempt.restore(Stage.Workloads);
-            attempt.restart(_ -> true);
+            attempt.restart();
         }
         attempt.restore(null);
         runner.cleanUp();
-        return attempt.result();
+        RecoveryResult result = attempt.result();
+        return result.withNotReady(WorkloadReadiness.await(
+                api,
+                scope.formerlyReadyWorkloads(),
+                result.isRestored() ? readyTimeout : Duration.ZERO,
+                listener::onStep));
     }
 
     /** Returns the workloads that an attempt has stopped, and that are not running now. */
-    public List<HasMetadata> stoppedWorkloads(RecoveryRequest request) {
-        return ownWorkloads(request).stream()
+    public List<HasMetadata> stoppedWorkloads() {
+        return ownWorkloads().stream()
                 .filter(workload -> !workloads.hasReplicas(workload))
                 .toList();
     }
 
-    private List<HasMetadata> ownWorkloads(RecoveryRequest request) {
-        return recordedWorkloads(request).filter(Workloads::wasStopped).toList();
+    private List<HasMetadata> ownWorkloads() {
+        return recordedWorkloads().filter(Workloads::wasStopped).toList();
     }
 
     /** Earlier releases did not record the workloads, but stopped only those of the run's volumes. */
-    private Stream<HasMetadata> recordedWorkloads(RecoveryRequest request) {
+    private Stream<HasMetadata> recordedWorkloads() {
         List<DataPath> data = DataPath.listAll(run);
-        return workloads.in(requestedNamespaces(request)).stream()
+        return workloads.in(requestedNamespaces()).stream()
                 .filter(workload -> record.stopped().contains(Resources.describe(workload))
                         || (Workloads.wasStopped(workload)
                                 && data.stream().anyMatch(path -> workloads.mounts(workload, path))));
     }
 
     /** Returns the namespaces with data, or else those with objects. */
-    private Set<String> requestedNamespaces(RecoveryRequest request) {
+    private Set<String> requestedNamespaces() {
         Set<String> namespaces = Stream.concat(
                         DataPath.listAll(run).stream().map(DataPath::namespace), record.stoppedNamespaces().stream())
-                .filter(name ->
-                        request.namespaces().isEmpty() || request.namespaces().contains(name))
+                .filter(name -> scope.request().namespaces().isEmpty()
+                        || scope.request().namespaces().contains(name))
                 .collect(Collectors.toCollection(TreeSet::new));
         return !namespaces.isEmpty()
                 ? namespaces
-                : RunContents.requestedObjects(run, request.toSpec(runId).build()).stream()
+                : RunContents.requestedObjects(run, scope.toSpec().build()).stream()
                         .map(ObjectPath::namespace)
                         .filter(Objects::nonNull)
                         .collect(Collectors.toSet());
@@ -226,9 +282,9 @@ public final class Recovery {
         private final Map<DataPath, String> failures = new LinkedHashMap<>();
         private final List<Restore.Status> statuses = new ArrayList<>();
 
-        Attempt(RecoveryPlan plan, boolean overwrite) {
+        Attempt(RecoveryPlan plan) {
             this.plan = plan;
-            this.approved = plan.approved(overwrite);
+            this.approved = plan.approved();
             plan.data().forEach((path, state) -> {
                 if (state == State.RESTORED) {
                     settled.add(path);
@@ -238,11 +294,11 @@ public final class Recovery {
                 } else if (state == State.EXISTING) {
                     (path.isVolume() && !isPartlyWritten(path) ? pending : deferred).add(path);
                     steps.put(path, new Step(Action.Keep, ""));
-                } else if (state == State.NOT_BACKED_UP || !path.isVolume()) {
+                } else if (state == State.NOT_BACKED_UP || state == State.UNBINDABLE || !path.isVolume()) {
                     deferred.add(path);
                 }
             });
-            List<HasMetadata> stopping = plan.workloadsToStop(overwrite);
+            List<HasMetadata> stopping = plan.workloadsToStop();
             // These have run since an earlier attempt was approved, which stopping them again would hide.
             record.approvedVolumes(runId).stream()
                     .filter(volume -> stopping.stream().anyMatch(workload -> workloads.mounts(workload, volume)))
@@ -259,15 +315,23 @@ public final class Recovery {
                     .orElse(new Step(Action.Restore, ""));
         }
 
-        void storePlan() {
+        void storePlan(@Nullable Approval approval) {
             List<HasMetadata> stopping = approved.stream()
                     .flatMap(path -> plan.writers().getOrDefault(path, List.of()).stream())
                     .toList();
             record.begin(
                     runId,
-                    plan.request(),
+                    scope.request(),
                     steps,
-                    stopping.stream().map(Resources::describe).toList());
+                    stopping.stream().map(Resources::describe).toList(),
+                    approval);
+        }
+
+        void overwriteSecrets() {
+            if (!plan.overwrittenSecrets().isEmpty()) {
+                statuses.add(
+                        runner.run(scope.toSpec().namespaces(List.of(), Map.of()).overwriteSecrets(plan.overwrittenSecrets()), listener::onStatus));
+            }
         }
 
         boolean hasDumps() {
@@ -298,10 +362,6 @@ public final class Recovery {
             failures.put(dump, cause);
         }
 
-        List<HasMetadata> ownWorkloads() {
-            return Recovery.this.ownWorkloads(plan.request());
-        }
-
         private boolean hasFailed() {
             return !statuses.isEmpty() && statuses.getLast().failure() != null;
         }
@@ -314,16 +374,19 @@ public final class Recovery {
             List<DataPath> written = pending.stream()
                     .filter(path -> path.isVolume() || stopAfter == null || stopAfter == Stage.Workloads)
                     .toList();
-            RestoreSpecBuilder spec = plan.request()
-                    .toSpec(runId)
+            RestoreSpecBuilder spec = scope.toSpec()
                     .stages(stopAfter, deferred)
                     .exclude(settled)
+                    // Once it exists, a PVC can get neither another PV nor another StorageClass.
+                    .exclude(plan.in(State.UNBINDABLE).stream()
+                            .map(volume -> "persistentvolumeclaims/" + volume.qualifiedName())
+                            .toList())
                     .onConflict(
                             filter(written, path -> path.isVolume() && isOverwritten(path)), ConflictPolicy.Recreate)
                     .onConflict(filter(written, path -> !path.isVolume()), ConflictPolicy.Update);
             Restore.Status status = runner.run(spec, Recovery.this::observe);
             statuses.add(status);
-            record.markRecoveredInto(requestedNamespaces(plan.request()));
+            record.markRecoveredInto(requestedNamespaces());
             failures.putAll(dataChanges(status, "Failed"));
             for (DataPath path : written) {
                 boolean back = path.isVolume() ? !failures.containsKey(path) && !lacksFiles(path) : isDone(path);
@@ -353,7 +416,7 @@ public final class Recovery {
                 return Optional.of("its database runs on its former PV, whose data may be newer");
             }
             try {
-                if (!database.operated()) {
+                if (!database.lacksPrerequisites()) {
                     DatabasePods.awaitReady(api, database, database.dump().namespace(), listener::onStep);
                 }
                 return Optional.empty();
@@ -365,11 +428,18 @@ public final class Recovery {
             }
         }
 
-        /** Restarts the matching workloads whose data is back. */
-        void restart(Predicate<HasMetadata> filter) {
+        /** Restarts the workloads whose volumes are back. Until all dumps are in, those are only the databases and what they need. */
+        void restart() {
+            List<Database> awaited = plan.data().keySet().stream()
+                    .filter(path -> !settled.contains(path))
+                    .flatMap(path -> databases.find(path).stream())
+                    .toList();
+            List<ObjectPath> prerequisites = scope.startedEarly(List.copyOf(databases.all()));
             Set<String> waiting = waitingWorkloads();
             for (HasMetadata workload : ownWorkloads()) {
-                if (filter.test(workload) && !waiting.contains(Resources.describe(workload))) {
+                boolean mayStart =
+                        awaited.isEmpty() || isDatabase(workload) || prerequisites.contains(ObjectPath.of(workload));
+                if (mayStart && !waiting.contains(Resources.describe(workload))) {
                     listener.onStep("restarting " + Resources.describe(workload));
                     workloads.restart(workload);
                 }
@@ -379,9 +449,8 @@ public final class Recovery {
         /** A volume whose overwriting failed before it began still has its files, so its workloads need not wait. */
         private Set<String> waitingWorkloads() {
             return plan.data().keySet().stream()
-                    .filter(path -> path.isVolume()
-                            ? (steps.containsKey(path) && lacksFiles(path)) || isPartlyWritten(path)
-                            : !settled.contains(path))
+                    .filter(DataPath::isVolume)
+                    .filter(path -> (steps.containsKey(path) && lacksFiles(path)) || isPartlyWritten(path))
                     .flatMap(path -> planner.users(path).stream())
                     .map(Resources::describe)
                     .collect(Collectors.toSet());
@@ -389,12 +458,12 @@ public final class Recovery {
 
         RecoveryResult result() {
             // An attempt may have been interrupted between a restart and this.
-            recordedWorkloads(plan.request())
+            recordedWorkloads()
                     .filter(workload -> !Workloads.wasStopped(workload))
                     .forEach(workloads::releaseFields);
             Map<Boolean, List<HasMetadata>> running =
                     ownWorkloads().stream().collect(Collectors.partitioningBy(workloads::hasReplicas));
-            RecoveryPlan remaining = planner.plan(plan.request());
+            RecoveryPlan remaining = planner.plan();
             remaining.in(State.EXISTING).stream()
                     .filter(DataPath::isVolume)
                     .forEach(volume -> record.update(volume, new Step(Action.Keep, "")));
@@ -403,7 +472,8 @@ public final class Recovery {
                     failures,
                     statuses,
                     running.getOrDefault(false, List.of()),
-                    running.getOrDefault(true, List.of()));
+                    running.getOrDefault(true, List.of()),
+                    Map.of());
         }
 
         private boolean isOverwritten(DataPath path) {

@@ -1,24 +1,30 @@
 package io.davit.backup.recovery;
 
 import io.davit.backup.content.DataPath;
+import io.davit.backup.restore.Database;
+import io.davit.backup.restore.Databases;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What an attempt of a recovery will do with the application data of a run.
  *
- * @param request with what it has inherited from earlier attempts
+ * @param bindingFailures why the PVCs of {@linkplain State#UNBINDABLE unbindable} volumes would stay pending
  * @param writers the running workloads that must stop before each volume or dump is written
  * @param differingSecrets the Secrets that the applications need, and that the cluster has with other values
  * @param warnings what the user should know before approving it
+ * @param overwritten the existing volumes, databases and Secrets that it replaces
  */
 public record RecoveryPlan(
-        RecoveryRequest request,
         Map<DataPath, State> data,
+        Map<DataPath, String> bindingFailures,
         Map<DataPath, List<HasMetadata>> writers,
         List<String> differingSecrets,
-        List<String> warnings) {
+        List<String> warnings,
+        List<String> overwritten) {
 
     /** The state of a volume or a dump in the cluster. */
     public enum State {
@@ -32,7 +38,9 @@ public record RecoveryPlan(
         /** The run lacks a volume that it should have, or has no restore command for the dump. */
         UNAVAILABLE,
         /** The run has the PVC, but the Backup does not cover its data. */
-        NOT_BACKED_UP
+        NOT_BACKED_UP,
+        /** The cluster has no volume for its PVC. */
+        UNBINDABLE
     }
 
     public List<DataPath> in(State... states) {
@@ -41,13 +49,50 @@ public record RecoveryPlan(
                 .toList();
     }
 
-    /** Returns the data to write. */
-    public List<DataPath> approved(boolean overwrite) {
-        return overwrite ? in(State.NEW, State.INTERRUPTED, State.EXISTING) : in(State.NEW, State.INTERRUPTED);
+    /** Returns the names of the volumes and dumps in whose place the cluster may have other data. */
+    public List<String> existingData() {
+        return in(State.EXISTING).stream().map(DataPath::toString).toList();
     }
 
-    public List<HasMetadata> workloadsToStop(boolean overwrite) {
-        return approved(overwrite).stream()
+    /** Returns a plan that overwrites those of the named volumes, databases and Secrets that are in the way. */
+    public RecoveryPlan overwriting(Collection<String> names) {
+        return new RecoveryPlan(
+                data,
+                bindingFailures,
+                writers,
+                differingSecrets,
+                warnings,
+                Stream.concat(existingData().stream(), differingSecrets.stream())
+                        .filter(names::contains)
+                        .toList());
+    }
+
+    /** Returns the data to write. */
+    public List<DataPath> approved() {
+        return in(State.NEW, State.INTERRUPTED, State.EXISTING).stream()
+                .filter(path -> data.get(path) != State.EXISTING || overwritten.contains(path.toString()))
+                .toList();
+    }
+
+    List<String> overwrittenSecrets() {
+        return differingSecrets.stream().filter(overwritten::contains).toList();
+    }
+
+    /** Returns whether it brings back all data and Secrets. */
+    public boolean leavesNothingMissing() {
+        return approved().size() + in(State.RESTORED).size() == data.size()
+                && overwritten.containsAll(differingSecrets);
+    }
+
+    /** Returns the databases that still need their dumps. */
+    public List<Database> awaitedAmong(Databases databases) {
+        return in(State.NEW, State.INTERRUPTED, State.EXISTING).stream()
+                .flatMap(path -> databases.find(path).stream())
+                .toList();
+    }
+
+    public List<HasMetadata> workloadsToStop() {
+        return approved().stream()
                 .flatMap(path -> writers.getOrDefault(path, List.of()).stream())
                 .distinct()
                 .toList();

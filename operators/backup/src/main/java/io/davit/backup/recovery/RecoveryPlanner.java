@@ -1,13 +1,17 @@
 package io.davit.backup.recovery;
 
 import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectPath;
 import io.davit.backup.recovery.RecoveryPlan.State;
 import io.davit.backup.recovery.StoredPlan.Action;
 import io.davit.backup.recovery.StoredPlan.Step;
 import io.davit.backup.restore.Database;
 import io.davit.backup.restore.Databases;
+import io.davit.backup.restore.DumpMarks;
 import io.davit.backup.restore.MissingVolumes;
 import io.davit.backup.restore.RunContents;
+import io.davit.backup.restore.RunningClients;
+import io.davit.backup.restore.UnbindableVolumes;
 import io.davit.backup.restore.VolumeMarks;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.client.ClusterClient;
@@ -16,13 +20,16 @@ import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the data of a run with the cluster and with the record of earlier attempts. It changes nothing. */
 final class RecoveryPlanner {
@@ -30,21 +37,23 @@ final class RecoveryPlanner {
     private final ClusterClient api;
     private final RunReader run;
     private final RunId runId;
+    private final RecoveryScope scope;
     private final Databases databases;
     private final RecoveryRecord record;
     private final Workloads workloads;
 
-    RecoveryPlanner(ClusterClient api, RunReader run, Databases databases, RecoveryRecord record) {
+    RecoveryPlanner(ClusterClient api, RunReader run, RecoveryScope scope, RecoveryRecord record) {
         this.api = api;
         this.run = run;
         this.runId = run.run().id();
-        this.databases = databases;
+        this.scope = scope;
+        this.databases = scope.databases();
         this.record = record;
         this.workloads = new Workloads(api);
     }
 
-    RecoveryPlan plan(RecoveryRequest request) {
-        Restore.Spec spec = request.toSpec(runId).build();
+    RecoveryPlan plan() {
+        Restore.Spec spec = scope.toSpec().build();
         Map<DataPath, State> data = new LinkedHashMap<>();
         Map<DataPath, List<HasMetadata>> writers = new LinkedHashMap<>();
         List<String> warnings = new ArrayList<>();
@@ -61,7 +70,65 @@ final class RecoveryPlanner {
         }
         MissingVolumes.of(run, spec).forEach(path -> data.put(path, State.UNAVAILABLE));
         EmptyVolumes.find(api, run, databases, spec).forEach(path -> data.putIfAbsent(path, State.NOT_BACKED_UP));
-        return new RecoveryPlan(request, data, writers, DifferingSecrets.find(api, run, spec), warnings);
+        Map<DataPath, String> bindingFailures = new LinkedHashMap<>();
+        UnbindableVolumes.find(api, run, databases, spec, warnings::add).forEach((volume, cause) -> {
+            if (receivesData(volume, data)) {
+                data.put(volume, State.UNBINDABLE);
+                bindingFailures.put(volume, cause);
+            } else {
+                warnings.add(volume + ": " + cause);
+            }
+        });
+        List<Database> awaited = databases.all().stream()
+                .filter(database -> isWritable(data.get(database.dump())))
+                .toList();
+        warnings.addAll(scope.prerequisiteWarnings(awaited));
+        if (!awaited.isEmpty()) {
+            warnOfRunningClients(spec, writers).ifPresent(warnings::add);
+        }
+        return new RecoveryPlan(
+                data, bindingFailures, writers, DifferingSecrets.find(api, run, spec), warnings, List.of());
+    }
+
+    private boolean receivesData(DataPath volume, Map<DataPath, State> data) {
+        return isWritable(data.get(volume))
+                || databases.all().stream()
+                        .anyMatch(database -> isWritable(data.get(database.dump()))
+                                && database.coveredVolumes().contains(volume));
+    }
+
+    private static boolean isWritable(@Nullable State state) {
+        return state == State.NEW || state == State.EXISTING || state == State.INTERRUPTED;
+    }
+
+    /** They are not stopped, because the cluster's network, storage or admission may be among them. */
+    private Optional<String> warnOfRunningClients(Restore.Spec spec, Map<DataPath, List<HasMetadata>> writers) {
+        Set<ObjectPath> stopped = writers.values().stream()
+                .flatMap(List::stream)
+                .map(ObjectPath::of)
+                .collect(Collectors.toSet());
+        List<String> running = RunningClients.find(api, run, databases, spec).stream()
+                .filter(path -> !stopped.contains(path))
+                .map(ObjectPath::toString)
+                .toList();
+        return running.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "these workloads keep running while the dumps are restored, so stop those that use a database: "
+                                + String.join(", ", running));
+    }
+
+    /** Returns what tells the overwritten volume, database or Secret from a later one of the same name. */
+    String identity(String name) {
+        String[] parts = name.split("/", -1);
+        return DataPath.parse(name)
+                .map(path -> databases
+                        .find(path)
+                        .map(this::identity)
+                        .or(() -> findPvc(path).map(pvc -> pvc.getMetadata().getUid())))
+                .orElseGet(() -> api.get(Secret.class, parts[1], parts[2])
+                        .map(secret -> secret.getMetadata().getResourceVersion()))
+                .orElse("");
     }
 
     /** Returns the Deployments and StatefulSets that mount the volume, or that are clients of the dump's database. */
@@ -109,7 +176,8 @@ final class RecoveryPlanner {
         Step step = record.step(runId, database.dump()).orElse(new Step(Action.Keep, ""));
         if (step.action() == Action.Done
                 && !step.target().isEmpty()
-                && identity(database).startsWith(step.target())) {
+                && identity(database).startsWith(step.target())
+                && !DumpMarks.isPending(api, database.dump())) {
             return State.RESTORED;
         }
         if (mayHaveRun(database)) {

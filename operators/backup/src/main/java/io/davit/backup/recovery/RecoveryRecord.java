@@ -42,6 +42,7 @@ public final class RecoveryRecord {
     private final ClusterClient api;
     private final String backup;
     private final String cluster;
+    private final Optional<ConfigMap> untrusted;
     private ConfigMap configMap;
     private @Nullable StoredPlan plan;
 
@@ -58,18 +59,15 @@ public final class RecoveryRecord {
         String name = "davit-recovery-plan-" + Recovery.shortHash(backup);
         List<ConfigMap> found = api.list("/api/v1/configmaps?fieldSelector=metadata.name%3D" + name, ConfigMap.class);
         Optional<ConfigMap> own = found.stream()
+                .filter(each -> namespaces.contains(each.getMetadata().getNamespace()))
+                .sorted(Comparator.comparing(
+                        each -> namespaces.indexOf(each.getMetadata().getNamespace())))
                 .filter(each -> cluster.equals(parse(each).cluster()))
-                .min(Comparator.comparing(
-                        each -> !namespaces.contains(each.getMetadata().getNamespace())));
-        if (own.filter(each -> !namespaces.contains(each.getMetadata().getNamespace()))
-                .isPresent()) {
-            throw new BackupException(
-                    "Conflict",
-                    "%s records an earlier attempt: to continue it, add --restore-namespace %s; otherwise delete it"
-                            .formatted(
-                                    Resources.describe(own.get()),
-                                    own.get().getMetadata().getNamespace()));
-        }
+                .findFirst();
+        this.untrusted = found.stream()
+                .filter(each -> own.isEmpty()
+                        && each.getData().getOrDefault(PLAN_KEY, "").contains(cluster))
+                .findFirst();
         this.configMap = own.or(() -> api.get(ConfigMap.class, namespaces.getFirst(), name))
                 .orElseGet(() -> new ConfigMapBuilder()
                         .withNewMetadata()
@@ -78,6 +76,19 @@ public final class RecoveryRecord {
                         .endMetadata()
                         .build());
         this.plan = own.map(this::parse).or(() -> readLegacy(runs)).orElse(null);
+    }
+
+    /** Fails if another namespace seems to hold the record. A tenant may have written that, so only the user can choose it. */
+    public void requireNoneElsewhere() {
+        untrusted.ifPresent(other -> {
+            throw new BackupException(
+                    "Conflict",
+                    "%s claims to record an earlier attempt: if you stored it there, add --restore-namespace %s; otherwise add --restore-namespace %s"
+                            .formatted(
+                                    Resources.describe(other),
+                                    other.getMetadata().getNamespace(),
+                                    configMap.getMetadata().getNamespace()));
+        });
     }
 
     /** Returns the run of the last attempt. */
@@ -107,6 +118,14 @@ public final class RecoveryRecord {
         return runToContinue().flatMap(_ -> planOf(run)).map(StoredPlan::request);
     }
 
+    int attempts() {
+        return plan == null ? 0 : plan.attempts();
+    }
+
+    boolean wasStartedWith(Approval approval) {
+        return plan != null && approval.toString().equals(plan.approval());
+    }
+
     /** Returns the workloads that any attempt has stopped, also for another run. */
     Set<String> stopped() {
         return plan == null ? Set.of() : plan.stopped();
@@ -134,7 +153,12 @@ public final class RecoveryRecord {
     }
 
     /** Stores the plan of an attempt. It keeps the steps of this run that the attempt does not cover. */
-    void begin(RunId run, RecoveryRequest request, Map<DataPath, Step> steps, Collection<String> stopping) {
+    void begin(
+            RunId run,
+            RecoveryRequest request,
+            Map<DataPath, Step> steps,
+            Collection<String> stopping,
+            @Nullable Approval approval) {
         Map<String, Step> all = new TreeMap<>(planOf(run).map(StoredPlan::steps).orElse(Map.of()));
         steps.forEach((path, step) -> all.put(path.toString(), step));
         Set<String> stopped = new TreeSet<>(stopped());
@@ -143,7 +167,15 @@ public final class RecoveryRecord {
                 .flatMap(_ -> planOf(run))
                 .map(StoredPlan::namespaces)
                 .orElse(Map.of());
-        save(new StoredPlan(cluster, run.name(), request, namespaces, all, stopped));
+        save(new StoredPlan(
+                cluster,
+                run.name(),
+                request,
+                namespaces,
+                all,
+                stopped,
+                attempts() + 1,
+                approval == null ? null : approval.toString()));
     }
 
     /** Records the namespaces that exist by now. */
@@ -154,7 +186,7 @@ public final class RecoveryRecord {
                 .map(Namespace::getMetadata)
                 .filter(each -> names.contains(each.getName()))
                 .forEach(each -> namespaces.put(each.getName(), each.getUid()));
-        save(new StoredPlan(cluster, stored.run(), stored.request(), namespaces, stored.steps(), stored.stopped()));
+        save(stored.withProgress(namespaces, stored.steps()));
     }
 
     /** Changes one step of the last attempt. */
@@ -162,7 +194,7 @@ public final class RecoveryRecord {
         StoredPlan stored = Optional.ofNullable(plan).orElseThrow();
         Map<String, Step> steps = new TreeMap<>(stored.steps());
         steps.put(path.toString(), step);
-        save(new StoredPlan(cluster, stored.run(), stored.request(), stored.namespaces(), steps, stored.stopped()));
+        save(stored.withProgress(stored.namespaces(), steps));
     }
 
     /** Returns the volumes that the last attempt was allowed to write. */
@@ -237,7 +269,7 @@ public final class RecoveryRecord {
                         steps.put(each.getKey(), new Step(Action.Done, state.substring(LEGACY_RESTORED.length())));
                     }
                 });
-        return new StoredPlan(cluster, run.name(), null, Map.of(), steps, Set.of());
+        return new StoredPlan(cluster, run.name(), null, Map.of(), steps, Set.of(), 0, null);
     }
 
     private Optional<String> uidOfNamespace(String name) {

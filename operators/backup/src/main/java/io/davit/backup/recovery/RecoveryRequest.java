@@ -1,9 +1,13 @@
 package io.davit.backup.recovery;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.davit.backup.restore.RestoreSpecBuilder;
 import io.davit.repository.run.RunId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -14,6 +18,9 @@ import java.util.stream.Stream;
  * @param excluded resources, objects and data, whose absence the user accepts
  * @param statusOf the resources whose status is restored
  * @param reusedPvs the PVs of the lost cluster to attach, or {@code *}
+ * @param prerequisites what the databases need in order to start, besides what their sources name
+ * @param rehearsal whether the cluster that wrote the backup is still in use
+ * @param sharingWorkloads those that may write to their inline volumes in a rehearsal
  */
 public record RecoveryRequest(
         List<String> namespaces,
@@ -21,7 +28,15 @@ public record RecoveryRequest(
         Map<String, String> storageClassMapping,
         Map<String, String> registryMapping,
         List<String> statusOf,
-        List<String> reusedPvs) {
+        List<String> reusedPvs,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> prerequisites,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rehearsal,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> sharingWorkloads) {
 
     /** Returns a new spec for a Restore of the run. */
     public RestoreSpecBuilder toSpec(RunId run) {
@@ -32,20 +47,32 @@ public record RecoveryRequest(
                 .storageClassMapping(storageClassMapping)
                 .imageRegistryMapping(registryMapping)
                 .statusOf(statusOf)
+                .prerequisites(prerequisites)
                 .reusePersistentVolumes(reusedPvs);
     }
 
-    /** Adds how an earlier attempt adapted the objects, so that all of them are adapted alike. */
-    RecoveryRequest continuing(RecoveryRequest earlier) {
+    /**
+     * Adds how an earlier attempt adapted the objects, so that all of them are adapted alike.
+     *
+     * @param unmatched the names of that attempt that match nothing, which no option could take back
+     */
+    RecoveryRequest continuing(RecoveryRequest earlier, Set<String> unmatched) {
         return new RecoveryRequest(
                 namespaces,
                 excluded,
                 merge(earlier.storageClassMapping, storageClassMapping),
                 merge(earlier.registryMapping, registryMapping),
-                Stream.concat(earlier.statusOf.stream(), statusOf.stream())
+                Stream.concat(earlier.statusOf.stream().filter(name -> !unmatched.contains(name)), statusOf.stream())
                         .distinct()
                         .toList(),
-                reusedPvs);
+                reusedPvs,
+                prerequisites.isEmpty()
+                        ? earlier.prerequisites.stream()
+                                .filter(name -> !unmatched.contains(name))
+                                .toList()
+                        : prerequisites,
+                rehearsal,
+                sharingWorkloads);
     }
 
     private static Map<String, String> merge(Map<String, String> earlier, Map<String, String> later) {

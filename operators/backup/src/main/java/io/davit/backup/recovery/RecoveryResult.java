@@ -1,6 +1,7 @@
 package io.davit.backup.recovery;
 
 import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectPath;
 import io.davit.backup.recovery.RecoveryPlan.State;
 import io.davit.crds.backup.Restore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -15,13 +16,15 @@ import java.util.Map;
  * @param statuses the final status of each Restore; the last one covers the objects of all that precede it
  * @param stopped the workloads that stay stopped, because their data is not back
  * @param runningTooEarly the workloads that something else has started before their data was back
+ * @param notReady the workloads that were ready in the backup and have no ready pod, with the causes
  */
 public record RecoveryResult(
         RecoveryPlan remaining,
         Map<DataPath, String> dataFailures,
         List<Restore.Status> statuses,
         List<HasMetadata> stopped,
-        List<HasMetadata> runningTooEarly) {
+        List<HasMetadata> runningTooEarly,
+        Map<ObjectPath, String> notReady) {
 
     public List<DataPath> notRecovered() {
         return remaining.data().keySet().stream()
@@ -29,8 +32,17 @@ public record RecoveryResult(
                 .toList();
     }
 
-    /** Returns whether nothing that the applications need is missing. */
+    RecoveryResult withNotReady(Map<ObjectPath, String> workloads) {
+        return new RecoveryResult(remaining, dataFailures, statuses, stopped, runningTooEarly, workloads);
+    }
+
+    /** Returns whether the applications have all that they need, and run. */
     public boolean isComplete() {
+        return isRestored() && notReady.isEmpty();
+    }
+
+    /** Returns whether nothing that the applications need is missing. */
+    public boolean isRestored() {
         Restore.Status last = statuses.getLast();
         return notRecovered().isEmpty()
                 && remaining.differingSecrets().isEmpty()

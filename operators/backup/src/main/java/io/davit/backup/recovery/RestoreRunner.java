@@ -1,9 +1,11 @@
 package io.davit.backup.recovery;
 
+import io.davit.backup.restore.Advice;
 import io.davit.backup.restore.ClusterRestorer;
 import io.davit.backup.restore.RestoreSpecBuilder;
 import io.davit.crds.backup.Restore;
 import io.davit.repository.run.RunReader;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -32,9 +34,11 @@ public interface RestoreRunner {
         return (spec, listener) -> {
             Restore restore = new Restore();
             restore.setSpec(spec.build());
+            Advice.RECOVER_COMMAND.requestFor(restore);
             Restore.Status status = restorer.withUnlimitedChangeList()
                     .withPodOwner(Recovery.nameFor(run.run().id()))
-                    .restore(restore, run, listener);
+                    .restore(restore, run, listener)
+                    .completed(Instant.now());
             listener.accept(status);
             return status;
         };

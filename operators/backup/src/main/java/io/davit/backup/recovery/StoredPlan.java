@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param namespaces the UIDs of the namespaces that were recovered into
  * @param steps by the path of the volume or dump
  * @param stopped the workloads that have been stopped, such as {@code Deployment shop/web}
+ * @param attempts how many have begun, so that an approval counts once
+ * @param approval the one that the last attempt was started with
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record StoredPlan(
@@ -21,7 +23,13 @@ record StoredPlan(
         @Nullable RecoveryRequest request,
         Map<String, String> namespaces,
         Map<String, Step> steps,
-        Set<String> stopped) {
+        Set<String> stopped,
+        int attempts,
+        @Nullable String approval) {
+
+    StoredPlan withProgress(Map<String, String> newNamespaces, Map<String, Step> newSteps) {
+        return new StoredPlan(cluster, run, request, newNamespaces, newSteps, stopped, attempts, approval);
+    }
 
     enum Action {
         /** Writes only where there is no data. */

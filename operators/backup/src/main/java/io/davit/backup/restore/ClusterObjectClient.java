@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -55,6 +56,23 @@ final class ClusterObjectClient {
 
     boolean isServed(String resource) {
         return servedResources.containsKey(resource);
+    }
+
+    Set<String> servedResources() {
+        return servedResources.keySet();
+    }
+
+    /** @param name such as {@code deployments.apps/shop/web} */
+    boolean exists(String name) {
+        String[] parts = name.split("/", -1);
+        ApiResource resource = servedResources.get(parts[0]);
+        return resource != null
+                && parts.length == (resource.namespaced() ? 3 : 2)
+                && ObjectPath.parse(ObjectPath.of(
+                                        resource, resource.namespaced() ? parts[1] : null, parts[parts.length - 1])
+                                .path())
+                        .flatMap(this::get)
+                        .isPresent();
     }
 
     /** Returns the object's path in a served API version, preferring the version in the backup. */

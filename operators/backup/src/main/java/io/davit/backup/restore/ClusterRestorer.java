@@ -103,6 +103,11 @@ public final class ClusterRestorer {
         ObjectPreparer objectPreparer = new ObjectPreparer(
                 ScheduleSuspendingRunReader.wrapIfFromOtherCluster(run, api), restoreFilter, migration, clusterObjects);
         Map<String, Entry> data = dataEntries(run);
+        Advice advice = Advice.of(restore);
+        Databases databases = Databases.of(run, restoreFilter.prerequisites());
+        List<RunNames.Mismatch> mismatches =
+                RunNames.of(run, databases, clusterObjects).findMismatches(restore.getSpec());
+        List<String> planWarnings = new ArrayList<>(UnmatchedFilters.check(restoreFilter, mismatches, advice));
 
         RestoreProgress initialProgress = new RestoreProgress(name, 0, maxListedChanges, progress);
         initialProgress.beginStep("comparing the backup with the cluster");
@@ -111,12 +116,11 @@ public final class ClusterRestorer {
         if (!dryRun && awaitTerminatingNamespaces(planned, clusterObjects, initialProgress)) {
             planned = plan.planAll(run);
         }
-        Databases databases = Databases.of(run);
-        List<String> planWarnings = new ArrayList<>();
+
         planned = SupersededObjects.omit(planned);
         planned = HelmHistories.omitMixed(planned, restoreFilter, clusterObjects, planWarnings::add);
         planned = PersistentVolumeFilter.of(run, databases, restore.getSpec(), api)
-                .omitUnsafe(planned, objectPreparer);
+                .omitUnsafe(planned, objectPreparer, advice);
         Set<String> objects =
                 planned.stream().map(each -> each.sourcePath().toString()).collect(Collectors.toSet());
         List<DataPath> deferred = restoreFilter.deferredData();
@@ -133,8 +137,7 @@ public final class ClusterRestorer {
                 planned,
                 databases,
                 Stream.concat(paths.stream(), deferred.stream()).toList(),
-                restoreFilter,
-                objectPreparer);
+                restoreFilter);
         RestoreProgress restoreProgress = new RestoreProgress(name, stages.all().size(), maxListedChanges, progress);
         planWarnings.forEach(restoreProgress::warn);
         UnmatchedFilters.requireNamedObjectsExist(restoreFilter, planned, paths);
@@ -142,15 +145,22 @@ public final class ClusterRestorer {
         planned.stream()
                 .filter(each -> each.action() == Action.SKIP
                         && each.targetPath().resource().equals("namespaces"))
-                .forEach(each -> warnOfMissingLabels(each, objectPreparer, clusterObjects, restoreProgress));
+                .forEach(each -> warnOfMissingLabels(each, objectPreparer, clusterObjects, restoreProgress, advice));
         MissingResources.read(run.run())
                 .forEach(missing ->
                         restoreProgress.warn("the backup is partial, without %s: %s; an earlier run may have them"
                                 .formatted(missing.resource(), missing.cause())));
-        UnmatchedFilters.warnings(restoreFilter, planned, paths).forEach(restoreProgress::warn);
-        migration.unmatchedRuleWarnings().forEach(restoreProgress::warn);
+        UnmatchedFilters.warnings(restoreFilter, planned, paths, mismatches).forEach(restoreProgress::warn);
+        if (advice != Advice.RECOVER_COMMAND) {
+            // A recovery has reported these in its plan.
+            migration
+                    .unmatchedRuleWarnings(
+                            advice.nameOf(Advice.Setting.STORAGE_CLASS_MAPPING),
+                            advice.nameOf(Advice.Setting.REGISTRY_MAPPING))
+                    .forEach(restoreProgress::warn);
+        }
         if (!dryRun) {
-            rejectConflicts(planned, restoreProgress);
+            rejectConflicts(planned, restoreProgress, advice);
         }
         new WriteAccessCheck(client).requirePermissions(planned);
 
@@ -181,6 +191,8 @@ public final class ClusterRestorer {
                 api,
                 pods,
                 placement,
+                clusterObjects,
+                stages,
                 objectPreparer,
                 restore,
                 uid,
@@ -194,10 +206,18 @@ public final class ClusterRestorer {
                 migration);
         missingVolumes.forEach(dataRestorer::recordMissingVolume);
         RestorableVolumes volumes = RestorableVolumes.of(paths, databases, dataRestorer::snapshotSize, name, uid);
-        VolumeBinding binding = new VolumeBinding(clusterObjects, volumes, planned, restoreProgress);
+        VolumeBinding binding = new VolumeBinding(clusterObjects, volumes, planned, restoreProgress, advice);
         ObjectWriter writer =
                 new ObjectWriter(clusterObjects, objectPreparer, restoreFilter, owners, plan, binding, restoreProgress);
-        new RestoreExecutor(stages, clusterObjects, writer, restoreProgress, transfer, dryRun, dataRestorer)
+        new RestoreExecutor(
+                        stages,
+                        clusterObjects,
+                        writer,
+                        restoreProgress,
+                        transfer,
+                        dryRun,
+                        dataRestorer,
+                        new DatabaseStartup(api, stages, databases, restoreFilter, objectPreparer, restoreProgress))
                 .restoreAll();
         if (restoreFilter.stages().stopAfter() == null) {
             dataRestorer.awaitCrossClusterSnapshotPvcs();
@@ -236,15 +256,23 @@ public final class ClusterRestorer {
 
     /** The labels of a namespace enforce Pod Security, and select NetworkPolicies and sidecars. */
     private static void warnOfMissingLabels(
-            PlannedAction namespace, ObjectPreparer preparer, ClusterObjectClient cluster, RestoreProgress progress) {
+            PlannedAction namespace,
+            ObjectPreparer preparer,
+            ClusterObjectClient cluster,
+            RestoreProgress progress,
+            Advice advice) {
         Set<String> labels = new TreeSet<>();
         preparer.prepare(namespace, _ -> {}).at("/metadata/labels").fieldNames().forEachRemaining(labels::add);
         cluster.get(namespace.targetPath()).ifPresent(live -> labels.removeIf(live.at("/metadata/labels")::has));
         if (!labels.isEmpty()) {
             progress.warn(
                     namespace.targetPath(),
-                    "exists without the labels %s: add them, or set conflictPolicies: {namespaces: Update}"
-                            .formatted(labels));
+                    "exists without the labels %s: add them%s"
+                            .formatted(
+                                    labels,
+                                    advice == Advice.RESOURCE
+                                            ? ", or set conflictPolicies: {namespaces: Update}"
+                                            : ""));
         }
     }
 
@@ -270,7 +298,7 @@ public final class ClusterRestorer {
         return waited;
     }
 
-    private static void rejectConflicts(List<PlannedAction> planned, RestoreProgress restoreProgress) {
+    private static void rejectConflicts(List<PlannedAction> planned, RestoreProgress restoreProgress, Advice advice) {
         List<PlannedAction> conflicts =
                 planned.stream().filter(each -> each.action() == Action.REFUSE).toList();
         if (!conflicts.isEmpty()) {
@@ -280,8 +308,12 @@ public final class ClusterRestorer {
             PlannedAction first = conflicts.getFirst();
             throw new BackupException(
                     "Conflict",
-                    "%d objects already exist and differ, such as %s in %s. Nothing was changed: choose another conflictPolicy"
-                            .formatted(conflicts.size(), first.targetPath(), first.detail()));
+                    "%d objects already exist and differ, such as %s in %s. Nothing was changed: choose another %s"
+                            .formatted(
+                                    conflicts.size(),
+                                    first.targetPath(),
+                                    first.detail(),
+                                    advice.nameOf(Advice.Setting.CONFLICT_POLICY)));
         }
     }
 }

@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,11 @@ final class DataRestorer {
     private final VolumeFiller filler;
     private final SnapshotRestorer snapshotRestorer;
     private final DumpRestorer dumpRestorer;
-    private final ObjectPreparer objectPreparer;
+    private final DumpMarks dumpMarks;
+    private final RestoreStages stages;
+    private final Holds holds;
+    private final Advice advice;
+    private final ClusterObjectClient clusterObjects;
     private final Databases databases;
 
     /** The volumes and dumps to restore. */
@@ -92,6 +97,8 @@ final class DataRestorer {
             ClusterClient api,
             ExecPods execPods,
             DataMoverPlacement placement,
+            ClusterObjectClient clusterObjects,
+            RestoreStages stages,
             ObjectPreparer objectPreparer,
             Restore restore,
             String restoreUid,
@@ -104,10 +111,13 @@ final class DataRestorer {
             RestoreTransferTracker transferTracker,
             Migration migration) {
         this.api = api;
+        this.advice = Advice.of(restore);
+        this.stages = stages;
+        this.clusterObjects = clusterObjects;
         this.execPods = execPods;
         this.marks = new VolumeMarks(api, runReader.run().id(), restoreUid);
         this.movers = new RestoreMovers(client, execPods, placement, marks);
-        this.filler = new VolumeFiller(execPods, movers, marks, runReader.run());
+        this.filler = new VolumeFiller(execPods, movers, marks, runReader.run(), advice);
         this.snapshotRestorer = new SnapshotRestorer(api);
 
         this.runReader = runReader;
@@ -117,7 +127,8 @@ final class DataRestorer {
         this.transferTracker = transferTracker;
         this.migration = migration;
         this.dryRun = restore.getSpec().dryRun();
-        this.objectPreparer = objectPreparer;
+        this.holds = new Holds(stages, restoreFilter, objectPreparer);
+        this.dumpMarks = new DumpMarks(api, restoreUid, restore.getMetadata().getUid() == null, restoreProgress::warn);
         this.data = data;
         this.databases = databases;
         this.previouslyRestored = previouslyRestoredPaths(restore);
@@ -125,71 +136,89 @@ final class DataRestorer {
         this.incompletePaths.addAll(deferredPaths);
         deferredPaths.forEach(
                 path -> firstFailureByNamespace.put(restoreFilter.targetNamespace(path.namespace()), path));
-        this.dumpRestorer = new DumpRestorer(client, api, execPods, restore, marks, databases, restoreProgress);
+        this.dumpRestorer = new DumpRestorer(
+                client,
+                api,
+                execPods,
+                restore,
+                marks,
+                dumpMarks,
+                () -> RunningClients.find(
+                        clusterObjects,
+                        stages.all().stream().map(PlannedAction::sourcePath).toList(),
+                        databases,
+                        restoreFilter),
+                databases,
+                restoreProgress);
     }
 
     /** Returns the reason an object must not be written yet: its pods would start without their data. */
+    Optional<String> holdReason(PlannedAction object) {
+        return holds.holdIfNeeded(object, incompletePaths);
+    }
+
+    /** Returns the reason a PVC cannot be created. */
     Optional<String> blockingReason(PlannedAction object) {
-        if (!Set.of(Action.CREATE, Action.UPDATE, Action.RECREATE).contains(object.action())) {
+        if (object.action() != Action.CREATE || !object.sourcePath().resource().equals(VolumeBinding.PVCS_RESOURCE)) {
             return Optional.empty();
         }
-        if (RestoreOrder.stepOf(object.sourcePath().resource()) == RestoreOrder.WEBHOOK_STEP) {
-            return webhookBlockingReason(object);
+        DataPath path = DataPath.volumeOf(object.sourcePath());
+        if (incompletePaths.contains(path) && !deferredPaths.contains(path)) {
+            return Optional.of("it would be empty: see the failure of " + path);
         }
-        String namespace = object.targetPath().namespace();
-        if (namespace == null) {
-            return Optional.empty();
-        }
-        if (object.sourcePath().resource().equals("persistentvolumeclaims")) {
-            DataPath path = new DataPath(
-                    DataPath.VOLUMES_KIND,
-                    String.valueOf(object.sourcePath().namespace()),
-                    object.sourcePath().name());
-            if (object.action() == Action.CREATE && incompletePaths.contains(path) && !deferredPaths.contains(path)) {
-                return Optional.of("it would be empty: see the failure of " + path);
+        return data.contains(path) && !isSnapshot(path)
+                ? inUseReason(
+                        restoreFilter.targetNamespace(path.namespace()),
+                        path.name(),
+                        dryRun ? Duration.ZERO : POD_WAIT_TIMEOUT)
+                : Optional.empty();
+    }
+
+    /** Records the dumps that new databases await, and takes over those that earlier restores have left. */
+    void trackDumps() {
+        for (Database database : databases.all()) {
+            if (!data.contains(database.dump()) && !deferredPaths.contains(database.dump())) {
+                honorUnselectedDump(database.dump());
+            } else if (stages.creates(database)) {
+                dumpRestorer.markAwaited(database);
             }
-            return object.action() == Action.CREATE && data.contains(path) && !isSnapshot(path)
-                    ? inUseReason(namespace, path.name(), dryRun ? Duration.ZERO : POD_WAIT_TIMEOUT)
-                    : Optional.empty();
         }
-        List<DataPath> nearby = incompletePaths.stream()
-                .filter(path -> restoreFilter.targetNamespace(path.namespace()).equals(namespace))
+        List<DataPath> own = databases.all().stream()
+                .map(database -> restoreFilter.targetPath(database.dump()))
                 .toList();
-        if (nearby.isEmpty()) {
-            return Optional.empty();
-        }
-        JsonNode workload = objectPreparer.readMigrated(object.entry());
-        return nearby.stream()
-                .filter(path -> path.isVolume()
-                        ? PvcReferences.mountsPvc(workload, path.name())
-                        : databases.isClient(object.sourcePath(), workload))
-                .findFirst()
-                .map(this::describeMissingData);
+        stages.objects(RestoreStage.WORKLOADS).stream()
+                .filter(PlannedAction::mayWrite)
+                .flatMap(each -> Stream.ofNullable(each.targetPath().namespace()))
+                .distinct()
+                .flatMap(namespace -> dumpMarks.pendingIn(namespace).stream())
+                .filter(dump -> !own.contains(dump))
+                .forEach(holds::addForeignDump);
     }
 
-    private String describeMissingData(DataPath path) {
-        if (deferredPaths.contains(path)) {
-            return "it is held back until %s is restored".formatted(path);
+    /** Only excluding a dump says that its clients may start without it. */
+    private void honorUnselectedDump(DataPath dump) {
+        DataPath target = restoreFilter.targetPath(dump);
+        if (dumpMarks.find(target).filter(DumpMarks.Mark::isPending).isEmpty()) {
+            return;
         }
-        return path.isVolume()
-                ? "it would start without the files of PVC %s: fix the failure of %s, then restore again"
-                        .formatted(path.name(), path)
-                : "it would start without its database's data: fix the failure of %s, then restore again and overwrite the database"
-                        .formatted(path);
+        List<String> excluded = restoreFilter.resourceFilter().excluded();
+        if (!excluded.contains(dump.toString()) && !excluded.contains(dump.kind())) {
+            incompletePaths.add(dump);
+            restoreProgress.warn(
+                    "an earlier restore has left a database without %s: restore that, or go on without it with %s"
+                            .formatted(dump, advice.toExclude(dump)));
+        } else if (!dryRun) {
+            dumpMarks.record(target, DumpMarks.State.Skipped);
+            restoreProgress.warn(dump + " is excluded, so its database stays as an earlier restore has left it");
+        }
     }
 
-    /** A webhook whose server is held back would reject the requests of the next restore. */
-    private Optional<String> webhookBlockingReason(PlannedAction configuration) {
-        if (incompletePaths.isEmpty() || configuration.action() != Action.CREATE) {
-            return Optional.empty();
-        }
-        List<String> namespaces = objectPreparer.readMigrated(configuration.entry()).findValues("service").stream()
-                .map(service -> service.path("namespace").asText())
+    /** Returns the dumps of a stage that are still to come, and whose databases have their volumes. */
+    List<DataPath> startableDumps(RestoreStage stage) {
+        return dataOf(stage).stream()
+                .filter(dump -> !previouslyRestored.contains(dump.toString())
+                        && databases.find(dump).orElseThrow().volumes().stream().noneMatch(incompletePaths::contains))
                 .toList();
-        return incompletePaths.stream()
-                .filter(path -> namespaces.contains(restoreFilter.targetNamespace(path.namespace())))
-                .findFirst()
-                .map("its server may not start without %s: restore that, then restore again"::formatted);
     }
 
     boolean hasData(RestoreStage stage) {
@@ -226,8 +255,8 @@ final class DataRestorer {
             incompletePaths.add(path);
             recordFailure(
                     path,
-                    "the run lacks its data (%s): restore another run, or accept that with excludedResources: [%s]"
-                            .formatted(cause, path));
+                    "the run lacks its data (%s): restore another run, or accept that with %s"
+                            .formatted(cause, advice.toExclude(path)));
         }
     }
 
@@ -332,9 +361,9 @@ final class DataRestorer {
         incompletePaths.remove(path);
     }
 
-    /** Returns data that could not be restored into a target namespace. */
+    /** Returns data that could not be restored, and that the workloads of a target namespace wait for. */
     Optional<DataPath> findFirstFailedDataPath(String namespace) {
-        return Optional.ofNullable(firstFailureByNamespace.get(namespace));
+        return Optional.ofNullable(firstFailureByNamespace.get(namespace)).or(() -> incompletePaths.stream().filter(path -> !path.isVolume()).findFirst());
     }
 
     private void recordFailure(DataPath path, String cause) {
@@ -387,6 +416,8 @@ final class DataRestorer {
             restoreSnapshot(path, pvc);
             recordRestored(path, List.of());
         } else {
+            VolumeSupply.awaitBindable(
+                    clusterObjects, restoreFilter.targetPath(path), advice, restoreProgress::beginStep);
             Optional<FileSource> source = isSnapshot(path) ? Optional.empty() : Optional.of(getFileSource(path));
             switch (filler.fill(new VolumeFiller.Request(
                     path, pvc, restoreFilter.dataConflictPolicy(path), moverSettings(path), source))) {
@@ -397,7 +428,7 @@ final class DataRestorer {
                             "the volume keeps the files that it already has: "
                                     + (source.isEmpty()
                                             ? "to restore its snapshot, delete the PVC first"
-                                            : VolumeFiller.REPLACE_HINT));
+                                            : "to replace them, " + advice.toOverwrite(path)));
             }
         }
         incompletePaths.remove(path);
@@ -410,7 +441,8 @@ final class DataRestorer {
                 && restoreFilter.dataConflictPolicy(path) != ConflictPolicy.Recreate) {
             recordSkipped(
                     path,
-                    "the PVC already exists, and keeps its files unless it is empty: " + VolumeFiller.REPLACE_HINT);
+                    "the PVC already exists, and keeps its files unless it is empty: to replace them, "
+                            + advice.toOverwrite(path));
             return;
         }
         if (pvc != null) {
@@ -437,8 +469,8 @@ final class DataRestorer {
         if (!restoreFilter.namespaces().isEmpty()
                 && !snapshotRestorer.wasTakenInThisCluster(snapshot, path.namespace())) {
             throw new IOException(
-                    "its volume snapshot is not registered for namespace %s in this cluster: only a Restore without spec.namespaces can restore it"
-                            .formatted(path.namespace()));
+                    "its volume snapshot is not registered for namespace %s in this cluster: it can be restored only without %s"
+                            .formatted(path.namespace(), advice.nameOf(Advice.Setting.NAMESPACES)));
         }
         snapshotRestorer.restore(snapshot, pvc);
         marks.markRestored(pvc);

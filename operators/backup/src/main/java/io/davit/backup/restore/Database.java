@@ -2,6 +2,7 @@ package io.davit.backup.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectPath;
 import io.davit.crds.backup.Backup;
 import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -17,7 +18,8 @@ import java.util.Set;
  * @param objects its pods and their owners in the run, such as {@code statefulsets.apps/shop/postgres}
  * @param originalPvs the PVs of the PVCs that its pods had, by the names of the PVCs
  * @param identified false if the command points to none of the run's workloads, so that each one with a PVC may be it
- * @param operated whether its pods depend on an operator
+ * @param owners the custom resources that own its pods; if the run lacks those pods, the ones that may
+ * @param lacksPrerequisites whether it may need something in order to start, and nobody has said what
  */
 public record Database(
         DataPath dump,
@@ -25,7 +27,8 @@ public record Database(
         Set<String> objects,
         Map<String, String> originalPvs,
         boolean identified,
-        boolean operated) {
+        List<ObjectPath> owners,
+        boolean lacksPrerequisites) {
 
     public boolean isRestorable() {
         return command.restore() != null && !command.restore().isEmpty();

@@ -4,10 +4,8 @@ import io.davit.locations.BackupException;
 import io.davit.locations.command.ExecPods;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.client.LabelSelectors;
-import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.util.Comparator;
@@ -15,7 +13,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Waits for a database to start, and says what it is waiting for. */
 public final class DatabasePods {
@@ -35,26 +32,24 @@ public final class DatabasePods {
      */
     public static Optional<Pod> awaitReady(
             ClusterClient api, Database database, String namespace, Consumer<String> steps) {
+        return awaitReady(api, database, namespace, READY_TIMEOUT, steps);
+    }
+
+    static Optional<Pod> awaitReady(
+            ClusterClient api, Database database, String namespace, Duration timeout, Consumer<String> steps) {
         LabelSelector selector = database.command().podSelector();
         long start = System.nanoTime();
         String reported = "";
         while (true) {
-            List<Pod> pods = api.list(Pod.class, namespace)
-                    .filter(pod -> !pod.isMarkedForDeletion() && !ExecPods.isHelperPod(pod))
-                    .filter(pod -> selector == null
-                            ? database.isRunBy(api.toTree(pod))
-                            : LabelSelectors.matches(selector, pod.getMetadata().getLabels()))
-                    .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
-                    .toList();
+            List<Pod> pods = list(api, database, namespace);
             Optional<Pod> ready = pods.stream().filter(Readiness::isPodReady).findFirst();
             Duration waited = Duration.ofNanos(System.nanoTime() - start);
-            boolean expired =
-                    waited.compareTo(selector == null && pods.isEmpty() ? CREATION_TIMEOUT : READY_TIMEOUT) > 0;
+            boolean expired = waited.compareTo(selector == null && pods.isEmpty() ? CREATION_TIMEOUT : timeout) > 0;
             boolean external = pods.isEmpty() && database.objects().isEmpty();
             if (ready.isPresent() || (selector == null && (expired || external))) {
                 return ready;
             }
-            String cause = pods.isEmpty() ? "it has no pod yet" : describe(pods.getFirst());
+            String cause = pods.isEmpty() ? "it has no pod yet" : WorkloadReadiness.describe(pods.getFirst());
             if (expired) {
                 throw new BackupException(
                         "NoReadyPod",
@@ -69,28 +64,14 @@ public final class DatabasePods {
         }
     }
 
-    private static String describe(Pod pod) {
-        String name = pod.getMetadata().getName();
-        if (pod.getStatus() == null) {
-            return "pod %s is pending".formatted(name);
-        }
-        Stream<String> unschedulable = pod.getStatus().getConditions().stream()
-                .filter(each -> each.getType().equals("PodScheduled")
-                        && each.getStatus().equals("False"))
-                .map(PodCondition::getMessage);
-        Stream<String> waiting = Stream.concat(
-                        pod.getStatus().getInitContainerStatuses().stream(),
-                        pod.getStatus().getContainerStatuses().stream())
-                .flatMap(container -> Stream.ofNullable(container.getState()))
-                .flatMap(state -> Stream.ofNullable(state.getWaiting()))
-                .map(ContainerStateWaiting::getReason);
-        return "pod %s is not ready%s"
-                .formatted(
-                        name,
-                        Stream.concat(unschedulable, waiting)
-                                .filter(Objects::nonNull)
-                                .findFirst()
-                                .map(" (%s)"::formatted)
-                                .orElse(""));
+    static List<Pod> list(ClusterClient api, Database database, String namespace) {
+        LabelSelector selector = database.command().podSelector();
+        return api.list(Pod.class, namespace)
+                .filter(pod -> !pod.isMarkedForDeletion() && !ExecPods.isHelperPod(pod))
+                .filter(pod -> selector == null
+                        ? database.isRunBy(api.toTree(pod))
+                        : LabelSelectors.matches(selector, pod.getMetadata().getLabels()))
+                .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))
+                .toList();
     }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ExtensionResources;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.Prerequisites;
+import io.davit.backup.content.WorkloadResources;
 import io.davit.crds.backup.Backup;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.RunReader;
@@ -19,46 +21,79 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Tells the databases that a run has dumps of from their clients. Nothing records who uses a database, so every other
- * workload in its namespace counts as a client.
+ * The databases that a run has dumps of, and what they need in order to start. Nothing records who uses a database, so
+ * every other workload counts as a client.
  */
 public final class Databases {
 
-    private static final Set<String> SERVER_RESOURCES = Set.of(
-            "pods",
-            "replicasets.apps",
-            "deployments.apps",
-            "statefulsets.apps",
-            "daemonsets.apps",
-            "replicationcontrollers");
-    private static final Set<String> JOB_RESOURCES = Set.of("jobs.batch", "cronjobs.batch");
-    private static final Set<String> BINDING_RESOURCES =
-            Set.of("rolebindings.rbac.authorization.k8s.io", "clusterrolebindings.rbac.authorization.k8s.io");
+    private final Map<DataPath, Database> databases;
+    private final List<String> addedPrerequisites;
+    private final Prerequisites prerequisites;
+    private final Supplier<OperatorCandidates> operators;
 
-    private final Map<DataPath, Database> databases = new LinkedHashMap<>();
+    private Databases(
+            Map<DataPath, Database> databases,
+            List<String> addedPrerequisites,
+            Supplier<OperatorCandidates> operators) {
+        this.databases = databases;
+        this.addedPrerequisites = addedPrerequisites;
+        this.operators = operators;
+        this.prerequisites = prerequisitesOf(databases.values());
+    }
 
-    /** The ServiceAccounts that have been granted a role, as {@code namespace/name}. Operators run as one of them. */
-    private final Set<String> apiUsers = new HashSet<>();
+    /** @param addedPrerequisites those of all databases, besides the ones that their sources name */
+    public static Databases of(RunReader run, List<String> addedPrerequisites) {
+        Map<DataPath, Database> databases = new LinkedHashMap<>();
+        RunContents.dumps(run)
+                .forEach((dump, command) -> databases.put(
+                        dump,
+                        locate(
+                                run,
+                                dump,
+                                command,
+                                !addedPrerequisites.isEmpty()
+                                        || !Prerequisites.namedBy(command).isEmpty())));
+        return new Databases(databases, addedPrerequisites, SingletonSupplier.of(() -> OperatorCandidates.of(run)));
+    }
 
-    private Databases() {}
+    /** Returns what has been named for these databases. */
+    public Prerequisites prerequisitesOf(Collection<Database> selected) {
+        return new Prerequisites(selected.stream()
+                .flatMap(database ->
+                        Stream.concat(Prerequisites.namedBy(database.command()).stream(), addedPrerequisites.stream()))
+                .collect(Collectors.toCollection(TreeSet::new)));
+    }
 
-    public static Databases of(RunReader run) {
-        Databases result = new Databases();
-        RunContents.dumps(run).forEach((dump, command) -> result.databases.put(dump, locate(run, dump, command)));
-        if (result.all().stream().anyMatch(Database::operated)) {
-            RunContents.forEachObject(
-                    run,
-                    path -> BINDING_RESOURCES.contains(path.resource()),
-                    (path, binding) -> binding.path("subjects")
-                            .forEach(subject -> result.apiUsers.add(
-                                    subject.path("namespace").asText(path.namespace()) + "/"
-                                            + subject.path("name").asText())));
+    /** Returns what stands in for the prerequisites that nobody has named: its owners, and whoever may manage them. */
+    public List<String> presumedPrerequisites(Database database) {
+        return !database.lacksPrerequisites()
+                ? List.of()
+                : Stream.concat(
+                                database.owners().stream().map(ObjectPath::toString),
+                                operators.get().withAccessTo(database.owners()).stream())
+                        .filter(name -> !database.objects().contains(name))
+                        .toList();
+    }
+
+    /** Returns the names among which the user is likely to find the prerequisites. */
+    public List<String> suggestPrerequisites(Database database) {
+        List<String> presumed = presumedPrerequisites(database);
+        if (!database.identified()) {
+            return Stream.concat(presumed.stream(), database.objects().stream().sorted())
+                    .toList();
         }
-        return result;
+        return presumed.isEmpty()
+                ? operators.get().withAnyAccess().stream()
+                        .filter(name -> !database.objects().contains(name))
+                        .toList()
+                : presumed;
     }
 
     public Collection<Database> all() {
@@ -81,39 +116,44 @@ public final class Databases {
      */
     public List<HasMetadata> liveClients(ClusterClient api, Database database, String namespace) {
         return liveWorkloads(api, namespace)
-                .filter(workload -> isClient(
-                        new ObjectPath(
-                                "apps",
-                                "v1",
-                                workload.getPlural(),
-                                database.dump().namespace(),
-                                workload.getMetadata().getName()),
-                        api.toTree(workload)))
+                .filter(workload -> isNearbyClient(
+                        ObjectPath.of(workload).withNamespace(database.dump().namespace()), api.toTree(workload)))
                 .toList();
     }
 
-    /** Returns whether the object runs pods that may write to a database in its namespace. */
-    boolean isClient(ObjectPath path, JsonNode object) {
-        List<Database> nearby = all().stream()
-                .filter(database -> database.dump().namespace().equals(path.namespace()))
-                .toList();
-        if (nearby.isEmpty() || "kube-system".equals(path.namespace()) || isBackupOperator(object)) {
-            return false;
-        }
-        if (JOB_RESOURCES.contains(path.resource())) {
-            return true;
-        }
-        boolean server = SERVER_RESOURCES.contains(path.resource());
-        boolean runsPods = server
-                || (ExtensionResources.isExtension(path.resource())
-                        && object.path("spec").findValue("containers") != null);
-        boolean isDatabase = nearby.stream()
-                .anyMatch(database ->
-                        database.objects().contains(path.toString()) || (server && database.isRunBy(object)));
-        boolean mayBeOperator = nearby.stream().anyMatch(Database::operated)
-                && object.path("spec").findValuesAsText("serviceAccountName").stream()
-                        .anyMatch(name -> apiUsers.contains(path.namespace() + "/" + name));
-        return runsPods && !isDatabase && !mayBeOperator;
+    /** Returns whether the object may run pods that write to a database in any namespace. */
+    boolean mayBeClient(ObjectPath path, JsonNode object) {
+        return !isInfrastructure(path, object)
+                && !prerequisites.includes(path)
+                && in(path).noneMatch(database -> database.identified() && isPartOf(database, path, object));
+    }
+
+    /**
+     * Returns whether the object must not run while a dump in its namespace is restored. Until the prerequisites are named,
+     * any workload with a role may be one.
+     */
+    boolean isNearbyClient(ObjectPath path, JsonNode object) {
+        return in(path).findAny().isPresent()
+                && object.path("spec").findValue("containers") != null
+                && mayBeClient(path, object)
+                && in(path).noneMatch(database -> database.lacksPrerequisites()
+                        && (isPartOf(database, path, object)
+                                || (!database.owners().isEmpty()
+                                        && operators.get().hasRole(path, object))));
+    }
+
+    private Stream<Database> in(ObjectPath neighbor) {
+        return all().stream().filter(database -> database.dump().namespace().equals(neighbor.namespace()));
+    }
+
+    private static boolean isPartOf(Database database, ObjectPath path, JsonNode object) {
+        return database.objects().contains(path.toString())
+                || (WorkloadResources.isServer(path.resource()) && database.isRunBy(object));
+    }
+
+    /** Returns whether the restore itself depends on the workload. */
+    static boolean isInfrastructure(ObjectPath path, JsonNode workload) {
+        return "kube-system".equals(path.namespace()) || isBackupOperator(workload);
     }
 
     private static boolean isBackupOperator(JsonNode workload) {
@@ -124,12 +164,18 @@ public final class Databases {
 
     /** An object that runs pods, or may own one that does. */
     private record Candidate(
-            ObjectPath path, String uid, List<String> owners, boolean named, boolean stateful, boolean hasCustomOwner) {
+            ObjectPath path,
+            String uid,
+            List<String> owners,
+            boolean named,
+            boolean stateful,
+            boolean hasCustomOwner,
+            boolean hasContainers) {
 
         static Candidate of(ObjectPath path, JsonNode object, Backup.Command command) {
             JsonNode owners = object.at("/metadata/ownerReferences");
             List<String> ownerKinds = owners.findValuesAsText("kind");
-            boolean server = SERVER_RESOURCES.contains(path.resource()) && !ownerKinds.contains("Job");
+            boolean server = WorkloadResources.isServer(path.resource()) && !ownerKinds.contains("Job");
             return new Candidate(
                     path,
                     ClusterObjectClient.uid(object),
@@ -138,7 +184,8 @@ public final class Databases {
                     server && Database.hasPvcs(object),
                     server
                             && owners.findValuesAsText("apiVersion").stream()
-                                    .anyMatch(version -> !version.equals("apps/v1") && !version.equals("v1")));
+                                    .anyMatch(version -> !WorkloadResources.isBuiltInOwner(version)),
+                    object.path("spec").findValue("containers") != null);
         }
 
         boolean isCustom() {
@@ -146,13 +193,13 @@ public final class Databases {
         }
     }
 
-    private static Database locate(RunReader run, DataPath dump, Backup.Command command) {
+    private static Database locate(RunReader run, DataPath dump, Backup.Command command, boolean hasPrerequisites) {
         List<Candidate> candidates = new ArrayList<>();
         Map<String, String> pvsByPvc = new HashMap<>();
         RunContents.forEachObject(
                 run,
-                path -> dump.namespace().equals(path.namespace())
-                        && (SERVER_RESOURCES.contains(path.resource())
+                path -> (path.namespace() == null || dump.namespace().equals(path.namespace()))
+                        && (WorkloadResources.isServer(path.resource())
                                 || path.resource().equals(VolumeBinding.PVCS_RESOURCE)
                                 || (ExtensionResources.isExtension(path.resource())
                                         && !path.group().equals("davit.io"))),
@@ -166,7 +213,7 @@ public final class Databases {
         boolean named = candidates.stream().anyMatch(Candidate::named);
         Set<Candidate> members = withRelatives(
                 candidates.stream()
-                        .filter(each -> named ? each.named() : each.stateful())
+                        .filter(each -> named ? each.named() : each.stateful() && !hasPrerequisites)
                         .toList(),
                 candidates);
         Set<ObjectPath> paths = members.stream().map(Candidate::path).collect(Collectors.toSet());
@@ -181,14 +228,23 @@ public final class Databases {
                         originalPvs.put(pvc, pv);
                     }
                 }));
+        boolean identified = named || hasPrerequisites || (members.isEmpty() && command.podSelector() != null);
+        List<ObjectPath> owners = candidates.stream()
+                .filter(each -> each.isCustom()
+                        && (members.contains(each)
+                                || (!named && each.path().namespace() != null && !each.hasContainers())))
+                .map(Candidate::path)
+                .toList();
+        boolean mayNeedOthers =
+                !owners.isEmpty() || members.stream().anyMatch(each -> each.hasCustomOwner() || !identified);
         return new Database(
                 dump,
                 command,
                 paths.stream().map(ObjectPath::toString).collect(Collectors.toSet()),
                 originalPvs,
-                named || (members.isEmpty() && command.podSelector() != null),
-                members.stream().anyMatch(Candidate::hasCustomOwner)
-                        || (!named && candidates.stream().anyMatch(Candidate::isCustom)));
+                identified,
+                owners,
+                mayNeedOthers && !hasPrerequisites);
     }
 
     /** Adds the owners of the objects, and the replicas that their built-in owners have. */

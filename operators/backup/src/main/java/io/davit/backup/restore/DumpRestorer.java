@@ -1,6 +1,8 @@
 package io.davit.backup.restore;
 
 import io.davit.backup.content.DataPath;
+import io.davit.backup.content.NameLists;
+import io.davit.backup.content.ObjectPath;
 import io.davit.backup.migration.Migration;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Restore;
@@ -27,6 +29,7 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,7 +40,7 @@ import java.util.function.Supplier;
 final class DumpRestorer {
 
     private static final Duration POD_START_TIMEOUT = Duration.ofMinutes(5);
-    private static final String OVERWRITE_HINT = ": to restore it anyway, set conflictPolicies: {commands: Update}";
+    private static final int MAX_LISTED_CLIENTS = 50;
 
     /** The result for a dump that has not failed. */
     sealed interface Result {
@@ -55,6 +58,10 @@ final class DumpRestorer {
     private final Databases databases;
     private final RestoreProgress progress;
     private final Instant startTime;
+    private final Advice advice;
+    private final DumpMarks dumpMarks;
+    private final Supplier<List<ObjectPath>> runningClients;
+    private final Set<DataPath> createdDatabases = new HashSet<>();
 
     DumpRestorer(
             KubernetesClient client,
@@ -62,8 +69,13 @@ final class DumpRestorer {
             ExecPods execPods,
             Restore restore,
             VolumeMarks marks,
+            DumpMarks dumpMarks,
+            Supplier<List<ObjectPath>> runningClients,
             Databases databases,
             RestoreProgress progress) {
+        this.advice = Advice.of(restore);
+        this.dumpMarks = dumpMarks;
+        this.runningClients = runningClients;
         this.client = client;
         this.api = api;
         this.execPods = execPods;
@@ -76,6 +88,23 @@ final class DumpRestorer {
         this.startTime = created == null ? Instant.now().truncatedTo(ChronoUnit.SECONDS) : Instant.parse(created);
     }
 
+    /** Records that a database is about to be created. What an earlier restore has left unfinished stays on record. */
+    void markAwaited(Database database) {
+        DataPath target = filter.targetPath(database.dump());
+        if (database.isRestorable()
+                && database.identified()
+                && DatabasePods.list(api, database, target.namespace()).isEmpty()) {
+            createdDatabases.add(database.dump());
+            if (!spec.dryRun()
+                    && dumpMarks
+                            .find(target)
+                            .filter(mark -> mark.isPending() || dumpMarks.isOwn(mark))
+                            .isEmpty()) {
+                dumpMarks.record(target, DumpMarks.State.Awaited);
+            }
+        }
+    }
+
     /** @param missingData the data that is not back */
     Result restore(Database database, Set<DataPath> missingData, Supplier<InputStream> content) throws IOException {
         DataPath dump = database.dump();
@@ -85,8 +114,23 @@ final class DumpRestorer {
         }
         ConflictPolicy policy = filter.dataConflictPolicy(dump);
         boolean overwrite = policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate;
+        Optional<DumpMarks.Mark> mark = dumpMarks.find(filter.targetPath(dump));
+        Optional<DumpMarks.State> ownState = mark.filter(dumpMarks::isOwn).map(DumpMarks.Mark::state);
+        if (ownState.equals(Optional.of(DumpMarks.State.Done))) {
+            return new Result.Restored("");
+        }
+        boolean pending = mark.filter(DumpMarks.Mark::isPending).isPresent();
+        boolean leftByOther = pending && ownState.isEmpty();
+        if (!overwrite
+                && pending
+                && (command.podSelector() == null || (leftByOther && !createdDatabases.contains(dump)))) {
+            throw lacksDump(dump);
+        }
         if (command.podSelector() == null && !overwrite) {
-            return new Result.Skipped("live data would be overwritten" + OVERWRITE_HINT);
+            return skipped(dump, "live data would be overwritten");
+        }
+        if (ownState.equals(Optional.of(DumpMarks.State.Started))) {
+            progress.warn(dump + ": its restore command was interrupted, and runs again on what it has left");
         }
         for (DataPath volume : database.volumes()) {
             if (database.identified() && missingData.contains(volume)) {
@@ -109,9 +153,26 @@ final class DumpRestorer {
             }
         }
         Optional<String> existing = overwrite ? Optional.empty() : findExistingData(database, pod.orElseThrow());
-        return existing.isPresent()
-                ? new Result.Skipped(existing.get() + OVERWRITE_HINT)
-                : send(database, ExecPods.resolveContainer(pod.orElseThrow(), command.container()), content);
+        if (existing.isEmpty()) {
+            return send(database, ExecPods.resolveContainer(pod.orElseThrow(), command.container()), content);
+        }
+        if (leftByOther) {
+            throw lacksDump(dump);
+        }
+        if (pending) {
+            dumpMarks.record(filter.targetPath(dump), DumpMarks.State.Skipped);
+        }
+        return skipped(dump, existing.get());
+    }
+
+    private Result skipped(DataPath dump, String reason) {
+        return new Result.Skipped(reason + ": to restore it anyway, " + advice.toOverwrite(dump));
+    }
+
+    private IOException lacksDump(DataPath dump) {
+        return new IOException(
+                "a restore has left its database without the dump, and it may have accepted writes since: to erase those, %s; to go on without the dump, use %s"
+                        .formatted(advice.toOverwrite(dump), advice.toExclude(dump)));
     }
 
     /** Returns why the database may have data of its own. A new pod may run on an old volume. */
@@ -162,6 +223,9 @@ final class DumpRestorer {
         if (filter.stages().requireStoppedClients()) {
             requireStoppedClients(database, container.namespace());
         }
+        reportRunningClients(database);
+        DataPath target = filter.targetPath(database.dump());
+        dumpMarks.record(target, DumpMarks.State.Started);
         List<String> command = Objects.requireNonNull(database.command().restore());
         try (InputStream data = content.get();
                 RunningCommand running = hasShell
@@ -169,15 +233,30 @@ final class DumpRestorer {
                         : RunningCommand.start(client, container, command, true)) {
             running.sendInput(data);
         }
+        dumpMarks.record(target, DumpMarks.State.Done);
         return new Result.Restored("");
+    }
+
+    private void reportRunningClients(Database database) {
+        List<ObjectPath> clients = runningClients.get();
+        if (!clients.isEmpty()) {
+            progress.warn("%s: these workloads ran before the dump, which may have erased their writes: %s%s"
+                    .formatted(
+                            database.dump(),
+                            NameLists.abbreviate(clients, MAX_LISTED_CLIENTS),
+                            database.lacksPrerequisites()
+                                    ? "; to start only what the database needs, name that in "
+                                            + advice.nameOf(Advice.Setting.PREREQUISITES)
+                                    : ""));
+        }
     }
 
     private void requireStoppedClients(Database database, String namespace) throws IOException {
         for (HasMetadata workload : databases.liveClients(api, database, namespace)) {
             if (api.toTree(workload).at("/spec/replicas").asInt(1) > 0) {
                 throw new IOException(
-                        "%s is running, and the dump would erase what it has written: suspend what has started it, such as a GitOps sync"
-                                .formatted(Resources.describe(workload)));
+                        "%s is running, and the dump would erase what it has written: suspend what has started it, such as a GitOps sync, or name it in %s"
+                                .formatted(Resources.describe(workload), advice.nameOf(Advice.Setting.PREREQUISITES)));
             }
         }
     }

@@ -3,6 +3,7 @@ package io.davit.backup.restore;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.FieldDiff;
+import io.davit.backup.content.NameLists;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.migration.Migration;
@@ -133,23 +134,17 @@ final class ObjectPreparer {
         }
         List<String> shared = mapNamespaces(planned.sourcePath(), object);
         if (!shared.isEmpty()) {
-            warnings.accept("the copy of the Helm release omits what belongs to the original: " + abbreviate(shared));
+            warnings.accept("the copy of the Helm release omits what belongs to the original: "
+                    + NameLists.abbreviate(shared, MAX_LISTED_NAMES));
         }
         List<String> references = restoreFilter.namespaceMapping().isEmpty()
                 ? List.of()
                 : namespaceMapping.findUnmappedReferences(resource, object);
         if (!references.isEmpty()) {
-            warnings.accept("still refers to the original namespace in " + abbreviate(references));
+            warnings.accept(
+                    "still refers to the original namespace in " + NameLists.abbreviate(references, MAX_LISTED_NAMES));
         }
         return object;
-    }
-
-    private static String abbreviate(List<String> names) {
-        return names.size() <= MAX_LISTED_NAMES
-                ? String.join(", ", names)
-                : "%s and %d more"
-                        .formatted(
-                                String.join(", ", names.subList(0, MAX_LISTED_NAMES)), names.size() - MAX_LISTED_NAMES);
     }
 
     /**

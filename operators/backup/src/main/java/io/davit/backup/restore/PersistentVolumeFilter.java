@@ -2,7 +2,6 @@ package io.davit.backup.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.DataPath;
-import io.davit.backup.content.ObjectJson;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.client.ClusterClient;
@@ -30,14 +29,8 @@ public final class PersistentVolumeFilter {
         this.filter = filter;
         this.sameCluster = sameCluster;
         databases.all().forEach(database -> volumesWithData.addAll(database.coveredVolumes()));
-        try (var entries = run.entries()) {
-            entries.forEach(entry -> DataPath.parseDescriptorPath(entry.path()).ifPresent(path -> {
-                volumesWithData.add(path);
-                if (ObjectJson.read(entry.path(), run.read(entry)).has("snapshot")) {
-                    volumesWithSnapshot.add(path);
-                }
-            }));
-        }
+        volumesWithData.addAll(DataPath.listAll(run));
+        volumesWithSnapshot.addAll(RunContents.volumesWithSnapshot(run));
     }
 
     public static PersistentVolumeFilter of(
@@ -49,11 +42,11 @@ public final class PersistentVolumeFilter {
                 SingletonSupplier.of(() -> RunOrigin.isThisCluster(run, api)));
     }
 
-    List<PlannedAction> omitUnsafe(List<PlannedAction> planned, ObjectPreparer preparer) {
+    List<PlannedAction> omitUnsafe(List<PlannedAction> planned, ObjectPreparer preparer, Advice advice) {
         return planned.stream()
                 .map(each -> each.action() == Action.CREATE
                                 && each.sourcePath().resource().equals(VolumeBinding.PVS_RESOURCE)
-                        ? skipReason(preparer.readMigrated(each.entry()))
+                        ? skipReason(preparer.readMigrated(each.entry()), advice)
                                 .map(reason -> each.withAction(Action.OMIT, reason))
                                 .orElse(each)
                         : each)
@@ -61,7 +54,7 @@ public final class PersistentVolumeFilter {
     }
 
     /** Returns the reason not to restore a PV that the cluster lacks. */
-    public Optional<String> skipReason(JsonNode pv) {
+    public Optional<String> skipReason(JsonNode pv, Advice advice) {
         if (filter.reuses(pv.at("/metadata/name").asText())) {
             return Optional.empty();
         }
@@ -74,12 +67,12 @@ public final class PersistentVolumeFilter {
             return Optional.of("its data is restored into a new volume");
         }
         if (!sameCluster.get()) {
-            return Optional.of(
-                    "its disk may belong to another cluster: to attach it, list it in reusePersistentVolumes");
+            return Optional.of("its disk may belong to another cluster: to attach it, list it in "
+                    + advice.nameOf(Advice.Setting.REUSED_PVS));
         }
         return dynamic && !VolumeBinding.isRetained(pv)
-                ? Optional.of(
-                        "its disk is deleted with it: if the disk still exists, list it in reusePersistentVolumes")
+                ? Optional.of("its disk is deleted with it: if the disk still exists, list it in "
+                        + advice.nameOf(Advice.Setting.REUSED_PVS))
                 : Optional.empty();
     }
 }

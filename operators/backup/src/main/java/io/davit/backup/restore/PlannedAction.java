@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.ObjectPath;
 import io.davit.repository.index.Entry;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,11 @@ record PlannedAction(
     PlannedAction withAction(Action other, String reason) {
         return new PlannedAction(
                 entry, sourcePath, targetPath, uid, ownerReferences, other, reason, liveObject, migrationChanges);
+    }
+
+    boolean mayWrite() {
+        return Set.of(Action.CREATE, Action.UPDATE, Action.RECREATE, Action.UNDECIDED)
+                .contains(action);
     }
 
     /** Returns whether the object is restored into another namespace. */

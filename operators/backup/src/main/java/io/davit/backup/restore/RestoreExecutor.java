@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
@@ -36,6 +37,7 @@ final class RestoreExecutor {
 
     private final DataRestorer dataRestorer;
     private final RestoreStages stages;
+    private final DatabaseStartup startup;
 
     /**
      * Resources, and groups written as {@code *.example.com}, that become available once other objects are restored.
@@ -44,6 +46,7 @@ final class RestoreExecutor {
 
     private final Set<String> newNamespaces = new HashSet<>();
     private final List<PlannedAction> postponed = new ArrayList<>();
+    private final Set<ObjectPath> attempted = new HashSet<>();
 
     /** The objects whose owner references and managed fields remain to be restored. */
     private final List<Result> unfinished = new ArrayList<>();
@@ -55,7 +58,9 @@ final class RestoreExecutor {
             RestoreProgress restoreProgress,
             RestoreTransferTracker transferTracker,
             boolean dryRun,
-            DataRestorer dataRestorer) {
+            DataRestorer dataRestorer,
+            DatabaseStartup startup) {
+        this.startup = startup;
         this.dataRestorer = dataRestorer;
         this.stages = stages;
         this.clusterObjects = clusterObjects;
@@ -89,12 +94,18 @@ final class RestoreExecutor {
                 restoreObjects(stage);
                 createMissingNamespaces();
             }
-            case CONFIGURATION, DATABASES, WORKLOADS, OPERATED_CLIENTS -> restoreObjects(stage);
-            case VOLUMES, DUMPS, OPERATED_DUMPS -> {
-                if (dataRestorer.hasData(stage)) {
-                    retryPostponed(false);
-                    dataRestorer.restore(stage);
+            case CONFIGURATION, WORKLOADS -> restoreObjects(stage);
+            case DATABASES -> {
+                dataRestorer.trackDumps();
+                restoreObjects(stage);
+            }
+            case PREREQUISITES -> startPrerequisites();
+            case VOLUMES, DUMPS -> restoreData(stage);
+            case LATE_DUMPS -> {
+                if (!dryRun && !startup.awaitUnaided(dataRestorer.startableDumps(stage))) {
+                    restoreObjects(RestoreStage.WORKLOADS, startup::mayBeUnnamedPrerequisite);
                 }
+                restoreData(stage);
             }
             // Nothing is left to write once a policy could deny it, or a webhook that is still starting.
             case POLICIES -> {
@@ -111,8 +122,40 @@ final class RestoreExecutor {
         }
     }
 
+    private void restoreData(RestoreStage stage) {
+        if (dataRestorer.hasData(stage)) {
+            retryPostponed(false);
+            dataRestorer.restore(stage);
+        }
+    }
+
+    private void startPrerequisites() {
+        // An operator does not recognize its objects without their owner references.
+        Set<String> owners =
+                unfinished.stream().map(result -> result.planned().uid()).collect(Collectors.toSet());
+        if (!stages.objects(RestoreStage.DATABASES).isEmpty()) {
+            finishObjects(object -> !object.ownerReferences().isEmpty()
+                    && owners.containsAll(object.ownerReferences().findValuesAsText("uid")));
+        }
+        restoreObjects(RestoreStage.PREREQUISITES);
+        if (!dryRun) {
+            startup.awaitPrerequisites();
+        }
+    }
+
     private void restoreObjects(RestoreStage stage) {
-        stages.steps(stage).forEach((step, objects) -> {
+        restoreObjects(stage, _ -> true);
+    }
+
+    private void restoreObjects(RestoreStage stage, Predicate<PlannedAction> filter) {
+        stages.steps(stage).forEach((step, all) -> {
+            List<PlannedAction> objects = all.stream()
+                    .filter(each -> !attempted.contains(each.sourcePath()) && filter.test(each))
+                    .toList();
+            if (objects.isEmpty()) {
+                return;
+            }
+            objects.forEach(each -> attempted.add(each.sourcePath()));
             restoreProgress.beginStep(
                     "restoring " + objects.getFirst().targetPath().resource());
             restore(objects, !dryRun);
@@ -163,6 +206,10 @@ final class RestoreExecutor {
     }
 
     private Result restore(PlannedAction object, boolean allowPortReassignment) {
+        Optional<String> hold = dataRestorer.holdReason(object);
+        if (hold.isPresent()) {
+            return Result.notRestored(object, Outcome.Held, hold.get(), false);
+        }
         Optional<String> blocker = dataRestorer.blockingReason(object);
         if (blocker.isPresent()) {
             return Result.notRestored(object, Outcome.Failed, blocker.get(), false);
@@ -236,21 +283,27 @@ final class RestoreExecutor {
 
     /** Restores the owner references and managed fields of the objects that have been restored so far. */
     private void finishObjects() {
-        for (int attempt = 0; !unfinished.isEmpty(); attempt++) {
+        finishObjects(_ -> true);
+    }
+
+    private void finishObjects(Predicate<PlannedAction> filter) {
+        List<Result> remaining = unfinished.stream()
+                .filter(result -> filter.test(result.planned()))
+                .toList();
+        unfinished.removeIf(result -> filter.test(result.planned()));
+        for (int attempt = 0; !remaining.isEmpty(); attempt++) {
             if (attempt == 0) {
                 restoreProgress.beginStep("restoring owner references and managed fields");
             } else {
                 restoreProgress.beginStep("retrying the managed fields of %d objects, whose webhook is unavailable"
-                        .formatted(unfinished.size()));
+                        .formatted(remaining.size()));
                 ClusterObjectClient.sleep(RETRY_DELAYS_MILLIS.get(attempt - 1));
             }
             boolean canRetry = attempt < RETRY_DELAYS_MILLIS.size();
-            List<Result> again = unfinished.stream()
+            remaining = remaining.stream()
                     .gather(Gatherers.mapConcurrent(CONCURRENCY, result -> finishObject(result, canRetry)))
                     .flatMap(Optional::stream)
                     .toList();
-            unfinished.clear();
-            unfinished.addAll(again);
         }
     }
 

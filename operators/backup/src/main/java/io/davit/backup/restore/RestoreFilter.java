@@ -72,6 +72,31 @@ record RestoreFilter(
                 || objects.contains(VolumeBinding.PVS_RESOURCE + "/" + pvName);
     }
 
+    List<String> prerequisites() {
+        return Objects.requireNonNullElse(stages.prerequisites(), List.of());
+    }
+
+    /** Returns a filter for only these resources, with the same exclusions. */
+    RestoreFilter withResources(String... resources) {
+        return new RestoreFilter(
+                namespaces,
+                objects,
+                namespaceMapping,
+                selector,
+                new ResourceFilter(List.of(resources), resourceFilter.excluded()),
+                defaultConflictPolicy,
+                conflictPolicies,
+                statusResources,
+                reusedPvs,
+                stages);
+    }
+
+    /** Returns whether any policy allows the loss of something that exists. */
+    boolean overwrites() {
+        return Stream.concat(Stream.of(defaultConflictPolicy), conflictPolicies.values().stream())
+                .anyMatch(policy -> policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate);
+    }
+
     /** Returns the data that a later Restore brings back. */
     List<DataPath> deferredData() {
         return Stream.ofNullable(stages.deferredData())
@@ -135,6 +160,10 @@ record RestoreFilter(
         return object.resource().equals(NAMESPACES_RESOURCE)
                 ? object.withName(targetNamespace(object.name()))
                 : object.namespace() == null ? object : object.withNamespace(targetNamespace(object.namespace()));
+    }
+
+    DataPath targetPath(DataPath data) {
+        return new DataPath(data.kind(), targetNamespace(data.namespace()), data.name());
     }
 
     String targetNamespace(String namespace) {

@@ -46,6 +46,8 @@ final class RestoreProgress {
         Failed,
         /** Application data was restored. */
         Restored,
+        /** The object must wait for data that is not back. */
+        Held,
         Recreated,
         Updated,
         Skipped,
@@ -180,7 +182,7 @@ final class RestoreProgress {
                         count(Outcome.Created),
                         count(Outcome.Updated, Outcome.Recreated),
                         count(Outcome.Kept, Outcome.Skipped, Outcome.Omitted),
-                        count(Outcome.Failed),
+                        count(Outcome.Failed, Outcome.Held),
                         first)
                 .withWarnings(List.copyOf(warnings))
                 .withTransfer(transfer);
@@ -203,6 +205,7 @@ final class RestoreProgress {
         part.accept(count(Outcome.Kept), "of them unchanged");
         part.accept(count(Outcome.Skipped), "skipped");
         part.accept(count(Outcome.Omitted), "not to be restored");
+        part.accept(count(Outcome.Held), "held");
         part.accept(count(Outcome.Failed), "failed");
         part.accept(
                 (long) warnings.size(),

@@ -9,10 +9,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the specs of the Restores that drills and recoveries consist of. They change no existing object. */
+/** Builds the specs of the Restores that drills and recoveries consist of.  */
 public final class RestoreSpecBuilder {
 
     private final String backup;
@@ -28,6 +29,7 @@ public final class RestoreSpecBuilder {
     private @Nullable List<String> statusOf;
     private @Nullable List<String> reusedPvs;
     private Restore.@Nullable Stages stages;
+    private List<String> prerequisites = List.of();
     private @Nullable Drill drill;
     private @Nullable Integer deadlineSeconds;
     private boolean dryRun;
@@ -83,6 +85,18 @@ public final class RestoreSpecBuilder {
         return this;
     }
 
+    public RestoreSpecBuilder prerequisites(List<String> names) {
+        prerequisites = names;
+        return this;
+    }
+
+    /** Restores only these Secrets, over those of the cluster. */
+    public RestoreSpecBuilder overwriteSecrets(List<String> secrets) {
+        objects = secrets;
+        conflictPolicies.put("secrets", ConflictPolicy.Update);
+        return this;
+    }
+
     /** Restores only this data, which must not be empty. */
     public RestoreSpecBuilder only(Collection<DataPath> data) {
         objects = data.stream().map(DataPath::toString).toList();
@@ -134,7 +148,15 @@ public final class RestoreSpecBuilder {
                 null,
                 deadlineSeconds,
                 drill,
-                stages,
+                buildStages(),
                 reusedPvs);
+    }
+
+    private Restore.@Nullable Stages buildStages() {
+        Restore.Stages base = Objects.requireNonNullElse(stages, new Restore.Stages(null, null, false));
+        return prerequisites.isEmpty()
+                ? stages
+                : new Restore.Stages(
+                        base.stopAfter(), base.deferredData(), base.requireStoppedClients(), prerequisites);
     }
 }

@@ -13,13 +13,13 @@ enum RestoreStage {
     VOLUMES,
     /** The pods that dumps are restored into, with their controllers. */
     DATABASES,
+    /** What the databases need in order to start, such as their operators. */
+    PREREQUISITES,
     DUMPS,
+    /** The dumps of databases whose prerequisites nobody has named, so that other workloads may have to start first. */
+    LATE_DUMPS,
     /** The other workloads, Jobs and custom resources. */
     WORKLOADS,
-    /** The dumps of databases that cannot start without their operators. */
-    OPERATED_DUMPS,
-    /** The workloads in the namespaces of those databases. */
-    OPERATED_CLIENTS,
     /** Quotas, APIServices and admission policies. */
     POLICIES,
     WEBHOOKS;
@@ -28,8 +28,8 @@ enum RestoreStage {
     static RestoreStage last(Restore.@Nullable Stage stopAfter) {
         return switch (stopAfter) {
             case Volumes -> VOLUMES;
-            case Databases -> DATABASES;
-            case Workloads -> OPERATED_CLIENTS;
+            case Databases -> PREREQUISITES;
+            case Workloads -> WORKLOADS;
             case null -> WEBHOOKS;
         };
     }
@@ -38,6 +38,6 @@ enum RestoreStage {
         if (data.isVolume()) {
             return VOLUMES;
         }
-        return databases.find(data).filter(Database::operated).isPresent() ? OPERATED_DUMPS : DUMPS;
+        return databases.find(data).filter(Database::lacksPrerequisites).isPresent() ? LATE_DUMPS : DUMPS;
     }
 }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads entries of a run as model classes. */
@@ -60,6 +61,34 @@ public final class RunContents {
                     .filter(filter)
                     .ifPresent(path -> visitor.accept(path, ObjectJson.read(entry.path(), run.read(entry)))));
         }
+    }
+
+    /** Returns the images of the data movers and of the pods that run commands. */
+    public static List<String> helperImages(RunReader run) {
+        try (var entries = run.entries()) {
+            return entries.filter(
+                            entry -> DataPath.parseDescriptorPath(entry.path()).isPresent())
+                    .flatMap(entry -> ObjectJson.read(entry.path(), run.read(entry)).findValues("image").stream())
+                    .filter(JsonNode::isTextual)
+                    .map(JsonNode::asText)
+                    .toList();
+        }
+    }
+
+    static Set<DataPath> volumesWithSnapshot(RunReader run) {
+        try (var entries = run.entries()) {
+            return entries.flatMap(entry -> DataPath.parseDescriptorPath(entry.path())
+                            .filter(_ -> ObjectJson.read(entry.path(), run.read(entry))
+                                    .has("snapshot"))
+                            .stream())
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    /** Returns whether a restore would create the object at all, unlike a finished Job or a mirror pod. */
+    public static boolean isRestorable(ObjectPath path, JsonNode object) {
+        return ClusterOwnedObjects.skipReason(path, object).isEmpty()
+                && FinishedObjects.skipReason(path.resource(), object).isEmpty();
     }
 
     /** Returns the dumps, sorted, with their commands. */

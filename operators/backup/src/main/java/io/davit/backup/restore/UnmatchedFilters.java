@@ -14,6 +14,21 @@ final class UnmatchedFilters {
 
     private UnmatchedFilters() {}
 
+    /**
+     * Throws an exception if the Restore overwrites anything, because the name may be meant to protect it.
+     *
+     * @return the warnings for a Restore that only adds
+     */
+    static List<String> check(RestoreFilter restoreFilter, List<RunNames.Mismatch> mismatches, Advice advice) {
+        List<String> messages =
+                mismatches.stream().map(each -> each.describe(advice)).toList();
+        if (mismatches.stream()
+                .anyMatch(each -> restoreFilter.overwrites() || each.setting() == Advice.Setting.OBJECTS)) {
+            throw new BackupException("Missing", String.join(". ", messages) + ". Nothing was changed");
+        }
+        return messages;
+    }
+
     /** Throws an exception if an object that the Restore names is not among those to restore. */
     static void requireNamedObjectsExist(
             RestoreFilter restoreFilter, List<PlannedAction> objects, List<DataPath> data) {
@@ -23,12 +38,17 @@ final class UnmatchedFilters {
         if (!missing.isEmpty()) {
             throw new BackupException(
                     "Missing",
-                    "objects: %s is not in the backup, or another filter excludes it; names look like deployments.apps/shop/web. Nothing was changed"
+                    "objects: %s is excluded by another filter, or the backup lacks its data. Nothing was changed"
                             .formatted(String.join(", ", missing)));
         }
     }
 
-    static List<String> warnings(RestoreFilter restoreFilter, List<PlannedAction> objects, List<DataPath> data) {
+    /** Returns warnings for the filters that are spelled correctly, but select nothing together with the others. */
+    static List<String> warnings(
+            RestoreFilter restoreFilter,
+            List<PlannedAction> objects,
+            List<DataPath> data,
+            List<RunNames.Mismatch> reported) {
         Set<String> namespaces = new HashSet<>();
         Set<String> resources = new HashSet<>();
         for (PlannedAction each : objects) {
@@ -43,6 +63,10 @@ final class UnmatchedFilters {
         if (resources.isEmpty()) {
             warnings.add("nothing in the backup matches the namespaces, resources and selector");
         }
+        for (RunNames.Mismatch each : reported) {
+            namespaces.add(each.name());
+            resources.add(each.name());
+        }
         restoreFilter.namespaces().stream()
                 .filter(name -> !namespaces.contains(name))
                 .sorted()
@@ -53,9 +77,7 @@ final class UnmatchedFilters {
                 .forEach(name -> warnings.add("namespaceMapping: %s matches nothing".formatted(name)));
         restoreFilter.resourceFilter().included().stream()
                 .filter(name -> resources.stream().noneMatch(resource -> ResourceFilter.matches(name, resource)))
-                .forEach(name -> warnings.add(
-                        "resources: %s matches nothing; names are plural and include the group, such as deployments.apps"
-                                .formatted(name)));
+                .forEach(name -> warnings.add("resources: %s matches nothing".formatted(name)));
         return warnings;
     }
 }

@@ -3,6 +3,7 @@ package io.davit.backup.restore;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.migration.StorageClassMapping;
@@ -42,6 +43,7 @@ final class VolumeBinding {
     private final ClusterObjectClient clusterObjects;
     private final RestorableVolumes restorableVolumes;
     private final RestoreProgress restoreProgress;
+    private final Advice advice;
     private final Set<String> restoredPvNames;
     private final Set<String> omittedPvNames;
     private @Nullable List<UnclaimedVolume> unclaimedVolumes;
@@ -52,7 +54,9 @@ final class VolumeBinding {
             ClusterObjectClient clusterObjects,
             RestorableVolumes restorableVolumes,
             List<PlannedAction> planned,
-            RestoreProgress restoreProgress) {
+            RestoreProgress restoreProgress,
+            Advice advice) {
+        this.advice = advice;
         this.clusterObjects = clusterObjects;
         this.restorableVolumes = restorableVolumes;
         this.restoreProgress = restoreProgress;
@@ -89,8 +93,8 @@ final class VolumeBinding {
                 findUnclaimedVolume(pvc).ifPresent(other -> {
                     throw new BackupException(
                             "SnapshotFailed",
-                            "Kubernetes would bind the unclaimed PV %s instead of restoring the snapshot: reserve or delete that PV, or use storageClassMapping"
-                                    .formatted(other));
+                            "Kubernetes would bind the unclaimed PV %s instead of restoring the snapshot: reserve or delete that PV, or use %s"
+                                    .formatted(other, advice.nameOf(Advice.Setting.STORAGE_CLASS_MAPPING)));
                 });
             }
             return "";
@@ -116,8 +120,8 @@ final class VolumeBinding {
         if (hasData && (released || (free && isDynamicallyProvisioned(volume)))) {
             restoreProgress.warn(
                     planned.targetPath(),
-                    "PV %s keeps its current files; conflictPolicies: {volumes: Recreate} restores those of the backup"
-                            .formatted(name));
+                    "PV %s keeps its current files; to restore those of the backup, %s"
+                            .formatted(name, advice.toOverwrite(DataPath.volumeOf(planned.sourcePath()))));
         } else {
             restorableVolumes.markAwaitingData(planned, pvc);
         }
@@ -134,7 +138,9 @@ final class VolumeBinding {
         String cause = "PV %s %s"
                 .formatted(
                         name,
-                        omittedPvNames.contains(name) ? "is not restored without reusePersistentVolumes" : blocker);
+                        omittedPvNames.contains(name)
+                                ? "is not restored without " + advice.nameOf(Advice.Setting.REUSED_PVS)
+                                : blocker);
         boolean hasData = restorableVolumes.hasData(planned.sourcePath());
         JsonNode annotations = backup.at("/metadata/annotations");
         boolean provisioned = annotations.has("volume.kubernetes.io/storage-provisioner")
@@ -242,7 +248,7 @@ final class VolumeBinding {
         return Set.of("Released", "Failed").contains(volume.at("/status/phase").asText());
     }
 
-    private static boolean isUnclaimed(JsonNode volume) {
+    static boolean isUnclaimed(JsonNode volume) {
         return existsAndIsNotTerminating(volume)
                 && !volume.at(CLAIM_REF_POINTER).has("name");
     }
@@ -255,7 +261,7 @@ final class VolumeBinding {
         return refersTo(pvc, volume) && volume.at(CLAIM_REF_POINTER).has("uid") && isRetained(volume);
     }
 
-    private static boolean refersTo(ObjectPath pvc, JsonNode volume) {
+    static boolean refersTo(ObjectPath pvc, JsonNode volume) {
         JsonNode reference = volume.at(CLAIM_REF_POINTER);
         return existsAndIsNotTerminating(volume)
                 && reference.path("name").asText().equals(pvc.name())
@@ -314,7 +320,7 @@ final class VolumeBinding {
         return unclaimed;
     }
 
-    private static BigDecimal storageBytes(JsonNode resources) {
+    static BigDecimal storageBytes(JsonNode resources) {
         return new Quantity(resources.path("storage").asText("0")).getNumericalAmount();
     }
 

@@ -21,8 +21,6 @@ import java.util.Optional;
 /** Looks into the volume of a PVC, and writes the files of a backup if it may. Thread-safe. */
 final class VolumeFiller {
 
-    static final String REPLACE_HINT = "to replace them, stop its pods and set conflictPolicies: {volumes: Recreate}";
-
     private static final Duration POD_STOP_TIMEOUT = Duration.ofMinutes(5);
 
     /** The result for a volume that has not failed. */
@@ -47,8 +45,10 @@ final class VolumeFiller {
     private final RestoreMovers movers;
     private final VolumeMarks marks;
     private final Run run;
+    private final Advice advice;
 
-    VolumeFiller(ExecPods execPods, RestoreMovers movers, VolumeMarks marks, Run run) {
+    VolumeFiller(ExecPods execPods, RestoreMovers movers, VolumeMarks marks, Run run, Advice advice) {
+        this.advice = advice;
         this.execPods = execPods;
         this.movers = movers;
         this.marks = marks;
@@ -85,12 +85,12 @@ final class VolumeFiller {
                     yield new Result.Kept();
                 }
                 case REJECT ->
-                    throw new IOException("the volume already has files%s: %s"
+                    throw new IOException("the volume already has files%s: to replace them, %s"
                             .formatted(
                                     VolumeMarks.isPartlyWritten(pvc)
                                             ? " from an unfinished restore of another run"
                                             : "",
-                                    REPLACE_HINT));
+                                    advice.toOverwrite(request.path())));
             };
         }
     }

@@ -64,7 +64,7 @@ class MigrationTest {
         Migration migration = migration("imageRegistryMapping: {'%s': new.io/mirror}".formatted(prefix));
 
         assertThat(migration.mapImage(image)).isEqualTo(mapped.replace("new.io", "new.io/mirror"));
-        assertThat(migration.unmatchedRuleWarnings().isEmpty()).isEqualTo(!mapped.equals(image));
+        assertThat(migration.unmatchedRuleWarnings("", "").isEmpty()).isEqualTo(!mapped.equals(image));
     }
 
     @Test
@@ -73,7 +73,7 @@ class MigrationTest {
 
         assertThat(migration.mapImage("a.io/team/app")).isEqualTo("c.io/app");
         assertThat(migration.mapImage("a.io/app")).isEqualTo("b.io/app");
-        assertThat(migration.unmatchedRuleWarnings()).containsExactly("imageRegistryMapping: b.io matches nothing");
+        assertThat(migration.unmatchedRegistries()).containsOnlyKeys("b.io");
     }
 
     @Test
@@ -105,7 +105,7 @@ class MigrationTest {
                         .apply(CUSTOM_RESOURCE_PATH, parseYaml(site.formatted("old.io", "slow")))
                         .object())
                 .isEqualTo(parseYaml(site.formatted("new.io", "fast")));
-        assertThat(migration.unmatchedRuleWarnings()).containsExactly("storageClassMapping: fast matches nothing");
+        assertThat(migration.unmatchedStorageClasses()).containsOnlyKeys("fast");
     }
 
     @ParameterizedTest
@@ -168,7 +168,7 @@ class MigrationTest {
 
         assertThat(migration.apply(DEPLOYMENT_PATH, parseYaml(DEPLOYMENT_YAML)).patched())
                 .isEqualTo(selected);
-        assertThat(migration.unmatchedRuleWarnings().contains("patches[0] matches nothing"))
+        assertThat(migration.unmatchedRuleWarnings("", "").contains("patches[0] matches nothing"))
                 .isEqualTo(!selected);
     }
 
@@ -191,7 +191,7 @@ class MigrationTest {
                 .isInstanceOf(BackupException.class)
                 .hasMessageStartingWith("patches[0] does not apply")
                 .hasMessageContaining(cause);
-        assertThat(migration.unmatchedRuleWarnings()).isEmpty();
+        assertThat(migration.unmatchedRuleWarnings("", "")).isEmpty();
     }
 
     @Test

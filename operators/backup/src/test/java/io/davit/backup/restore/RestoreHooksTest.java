@@ -192,4 +192,20 @@ class RestoreHooksTest {
         return BackupFixtures.commandSource(new Backup.Command(
                 name, scenario.sourceNamespace, pods, null, null, null, List.of("echo", "12345"), restore));
     }
+
+    @Test
+    void aNewProcessDoesNotRepeatADumpThatItsStatusHasMissed() {
+        backUp(1, dumpSource("orders", List.of("sh", "-c", "cat >> /tmp/orders")));
+        Restore restore = scenario.newRestore("conflictPolicies: {commands: Update}");
+        restore.getMetadata().setUid("resumed");
+        scenario.restore(restore);
+        assertThat(scenario.reportedStatuses)
+                .anyMatch(status -> String.valueOf(status.progress()).contains("running its command"));
+        scenario.reportedStatuses.clear();
+
+        assertThat(scenario.restore(restore).changes())
+                .anyMatch(change -> change.action().equals("Restored"));
+        assertThat(scenario.reportedStatuses)
+                .noneMatch(status -> String.valueOf(status.progress()).contains("running its command"));
+    }
 }

@@ -113,8 +113,8 @@ class RestoreMigrationTest {
         assertThat(findChange(planned, "configmaps", "a").fields()).isNull();
         assertThat(planned.warnings())
                 .containsExactly(
-                        "storageClassMapping: tape matches nothing",
-                        "imageRegistryMapping: quay.io matches nothing",
+                        "storageClassMapping: tape matches nothing; the nearest match is slow",
+                        "imageRegistryMapping: quay.io matches nothing; the nearest match is docker.io",
                         "patches[2] matches nothing");
         assertThat(client.namespaces().withName(scenario.targetNamespace).get()).isNull();
 
@@ -172,7 +172,7 @@ class RestoreMigrationTest {
         String spec = "namespaceMapping: {SOURCE: COPY}\nobjects: [%s]";
 
         assertThatThrownBy(() -> scenario.restore(spec.formatted("configmaps/SOURCE/a, configmaps/SOURCE/c")))
-                .hasMessageContaining("objects: configmaps/%s/c is not in the backup", scenario.sourceNamespace);
+                .hasMessageContaining("objects: configmaps/%s/c matches nothing", scenario.sourceNamespace);
         assertThat(restoredConfigMap("a")).isNull();
 
         assertThat(scenario.restore(spec.formatted("configmaps/SOURCE/a")).changes())

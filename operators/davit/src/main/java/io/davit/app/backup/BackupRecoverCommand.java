@@ -1,16 +1,20 @@
 package io.davit.app.backup;
 
 import io.davit.app.cli.CommandException;
+import io.davit.app.cli.DurationFlag;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.OperatorClient;
 import io.davit.backup.content.DataPath;
+import io.davit.backup.migration.Migration;
+import io.davit.backup.recovery.Approval;
 import io.davit.backup.recovery.OperatorRestoreRunner;
 import io.davit.backup.recovery.Recovery;
 import io.davit.backup.recovery.RecoveryPlan;
 import io.davit.backup.recovery.RecoveryRecord;
 import io.davit.backup.recovery.RecoveryRequest;
 import io.davit.backup.recovery.RecoveryResult;
+import io.davit.backup.recovery.RecoveryScope;
 import io.davit.backup.recovery.RestoreRunner;
 import io.davit.backup.restore.ClusterRestorer;
 import io.davit.backup.restore.RunSelector;
@@ -34,6 +38,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,6 +48,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -54,7 +60,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "For example: davit backup recover --location s3://backups/clusters/west \\",
-            "               --key-file backup.key"
+            "               --key-file backup.key --overwrite --dry-run"
         },
         mixinStandardHelpOptions = true)
 final class BackupRecoverCommand implements Callable<Integer> {
@@ -127,17 +133,51 @@ final class BackupRecoverCommand implements Callable<Integer> {
     private List<String> reusedPvs = List.of();
 
     @Option(
-            names = "--overwrite",
+            names = "--prerequisite",
+            paramLabel = "NAMES",
+            split = ",",
             description =
-                    "Stops the workloads of existing volumes, and replaces the data of those volumes and of running databases.")
-    private boolean overwrite;
+                    "Starts these before the dumps, besides those that the Backup names: a database's operator such as deployments.apps/operators/postgres, namespaces/operators, or none.")
+    private List<String> prerequisites = List.of();
+
+    @Option(
+            names = "--rehearsal",
+            description =
+                    "Rejects the cluster that wrote the backup, and leaves out what could write to its storage: BackupLocations, dumps of external databases, and workloads with inline volumes such as nfs and hostPath.")
+    private boolean rehearsal;
+
+    @Option(
+            names = "--share-volumes-of",
+            paramLabel = "NAMES",
+            split = ",",
+            description =
+                    "Lets these workloads write to their inline volumes in a rehearsal, such as daemonsets.apps/logging/agent.")
+    private List<String> sharingWorkloads = List.of();
+
+    @Option(
+            names = "--ready-timeout",
+            paramLabel = "DURATION",
+            description = "How long to wait at the end for the workloads that were ready in the backup (default: 5m).")
+    private String readyTimeout = "5m";
+
+    @Mixin
+    private OverwriteOption overwrite = new OverwriteOption();
+
+    @Option(
+            names = "--approve",
+            paramLabel = "ID",
+            description = "Carries out the plan that a dry run has printed, and fails for any other plan or cluster.")
+    private @Nullable String approvalId;
 
     @Option(
             names = {"-y", "--yes"},
             description = "Does not ask for confirmation. Does not imply --overwrite.")
     private boolean confirmed;
 
-    @Option(names = "--dry-run", description = "Shows the plan, and checks that the cluster would accept it.")
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Shows the plan, checks that the cluster would accept it, and prints the command that approves it.")
     private boolean dryRun;
 
     @Option(
@@ -166,6 +206,7 @@ final class BackupRecoverCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Logging.setVerbosity(0);
+        validateOptions();
         PrintWriter err = spec.commandLine().getErr();
         try (Repository repository = repositoryOption.openReadOnly();
                 OperatorClient cluster = new OperatorClient(kubeconfig.loadConfigAndPrintCluster(err));
@@ -174,6 +215,12 @@ final class BackupRecoverCommand implements Callable<Integer> {
             if (!new AccessChecker(cluster.kubernetesClient()).hasAllPermissions(null)) {
                 throw new CommandException(
                         "a recovery requires the cluster-admin role; for one namespace, use davit backup restore");
+            }
+            if (approval()
+                    .filter(each -> !each.cluster().equals(clusterDigest(cluster.kubernetesClient(), api)))
+                    .isPresent()) {
+                throw new CommandException(
+                        "this plan was approved for another cluster, so nothing was changed: check your kubeconfig, or review a plan for this one with --dry-run");
             }
             RecoverySources sources = new RecoverySources(repository.readableRuns(), localCluster(api));
             report.print(sources.render());
@@ -187,19 +234,43 @@ final class BackupRecoverCommand implements Callable<Integer> {
                     backup,
                     recordNamespaces(operator, operators),
                     runs.stream().map(Run::id).toList());
+            if (restoreNamespace == null) {
+                record.requireNoneElsewhere();
+            }
             Run run = findNamedOrContinuedRun(runs, record, report)
                     .orElseGet(() -> chooseNewestRun(repository, sources.choose(backup, clusterId), report));
-            if (sources.isFromThisCluster(run)) {
-                report.warn(
-                        "this cluster wrote the backup, so the recovery changes its own source. For a rehearsal, use another cluster");
+            if (rehearsal && sources.isFromThisCluster(run)) {
+                throw new CommandException("this cluster wrote the backup: rehearse in another one");
             }
             try (RunReader reader = repository.openRun(run.id())) {
-                new FilteredRunReader(reader, namespaces, List.of()).requireEveryFilterMatches();
-                return new Session(cluster.kubernetesClient(), api, reader, record, operator, report).recover();
+
+                return new Session(cluster.kubernetesClient(), api, reader, record, operator, report)
+                        .recover(sources.isFromThisCluster(run));
             }
         } catch (BackupException | KubernetesClientException e) {
             throw new CommandException(FailureCause.describe(e) + ". Then run this command again", e);
         }
+    }
+
+    private void validateOptions() {
+        DurationFlag.parse("--ready-timeout", readyTimeout);
+        if (rehearsal && !reusedPvs.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--rehearsal cannot be combined with --reuse-pv, which attaches production's disks");
+        }
+        if (!rehearsal && !sharingWorkloads.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--share-volumes-of requires --rehearsal");
+        }
+    }
+
+    /** A dry run ignores it, so that adding that option to any command shows what remains. */
+    private Optional<Approval> approval() {
+        return Optional.ofNullable(dryRun ? null : approvalId).map(Approval::parse);
+    }
+
+    private static String clusterDigest(KubernetesClient client, ClusterClient api) {
+        return Approval.digestOfCluster(localCluster(api), client.getMasterUrl().toString());
     }
 
     private static String localCluster(ClusterClient api) {
@@ -270,7 +341,16 @@ final class BackupRecoverCommand implements Callable<Integer> {
     }
 
     private RecoveryRequest request() {
-        return new RecoveryRequest(namespaces, excluded, storageClassMapping, registryMapping, statusOf, reusedPvs);
+        return new RecoveryRequest(
+                namespaces,
+                excluded,
+                new TreeMap<>(storageClassMapping),
+                new TreeMap<>(registryMapping),
+                statusOf.stream().distinct().toList(),
+                reusedPvs,
+                prerequisites,
+                rehearsal,
+                sharingWorkloads);
     }
 
     /** Plans and carries out one attempt with the chosen run. */
@@ -283,7 +363,9 @@ final class BackupRecoverCommand implements Callable<Integer> {
         private final Optional<Deployment> operator;
         private final RecoveryReport report;
         private final RestoreRunner runner;
+        private final RecoveryScope scope;
         private final Recovery recovery;
+        private final String cluster;
 
         Session(
                 KubernetesClient client,
@@ -299,30 +381,88 @@ final class BackupRecoverCommand implements Callable<Integer> {
             this.operator = operator;
             this.report = report;
             this.runner = runnerFor(reader.run().id());
-            this.recovery = new Recovery(api, reader, record, runner, report);
+            this.cluster = clusterDigest(client, api);
+            this.scope = RecoveryScope.resolve(api, reader, record, request());
+            this.recovery = new Recovery(api, reader, scope, record, runner, report);
         }
 
-        int recover() {
+        /** @param ownSource whether this cluster wrote the backup */
+        int recover(boolean ownSource) {
             if (!dryRun) {
                 awaitEarlierAttempt();
             }
-            RecoveryPlan plan = recovery.plan(request());
-            printPlan(plan);
-            if (dryRun) {
-                recovery.requirePermissions(plan, overwrite);
-                return report.printDryRun(previewObjects(plan)) ? ExitCode.OK : ExitCode.SOFTWARE;
+            RecoveryAdvice advice = new RecoveryAdvice(
+                    scope,
+                    new RecoveryCommands(
+                            spec.commandLine().getParseResult(),
+                            reader.run().id(),
+                            each -> recovery.approvalOf(each, cluster)));
+            Migration mappings = scope.tryMappings();
+            RecoveryPlan plan = choosePlan();
+            requireMappingsMatch(plan, mappings);
+            printPlan(plan, mappings);
+            if (ownSource) {
+                report.warn(
+                        "this cluster wrote the backup, so the recovery changes its own source. For a rehearsal, use another cluster");
             }
-            boolean replace = overwrite
-                    || (!confirmed
-                            && !plan.in(RecoveryPlan.State.EXISTING).isEmpty()
-                            && Confirmation.ask("Stop those workloads, and overwrite the existing data?"));
-            if (!confirmed && !Confirmation.ask("Start the recovery?")) {
+            if (dryRun) {
+                recovery.requirePermissions(plan);
+                boolean accepted = report.printPreview(previewObjects());
+                report.print(advice.afterDryRun(plan, accepted));
+                return accepted ? ExitCode.OK : ExitCode.SOFTWARE;
+            }
+            RecoveryPlan approved = confirmed || approval().isPresent() ? plan : askUser(plan);
+            RecoveryResult result = reportingInterruption(() -> recovery.carryOut(
+                    approved, approval().orElse(null), DurationFlag.parse("--ready-timeout", readyTimeout)));
+            report.printResult(result);
+            report.print(advice.afterAttempt(result));
+            return result.isComplete() ? ExitCode.OK : ExitCode.SOFTWARE;
+        }
+
+        /** An approval that an attempt has used continues that attempt, and approves nothing anew. */
+        private RecoveryPlan choosePlan() {
+            RecoveryPlan current = recovery.plan();
+            if (approval().filter(recovery::continues).isPresent()) {
+                return current;
+            }
+            recovery.requireOverwritable(current, overwrite.names());
+            RecoveryPlan plan = overwrite.applyTo(current);
+            if (approval()
+                    .filter(each -> !each.equals(recovery.approvalOf(plan, cluster)))
+                    .isPresent()) {
+                runner.cleanUp();
+                throw new CommandException(
+                        "the cluster or the options have changed since this plan was made, so nothing was changed: add --dry-run to review the new plan");
+            }
+            return plan;
+        }
+
+        /** A mapping may be meant for another Backup, so one that matches nothing stops only a plan that overwrites. */
+        private void requireMappingsMatch(RecoveryPlan plan, Migration mappings) {
+            if (!plan.overwritten().isEmpty()) {
+                RecoveryScope.reject(Stream.concat(
+                                storageClassMapping.keySet().stream()
+                                        .flatMap(name -> Stream.ofNullable(mappings.unmatchedStorageClasses()
+                                                .get(name)))
+                                        .map("--map-storage-class: "::concat),
+                                registryMapping.keySet().stream()
+                                        .flatMap(name -> Stream.ofNullable(
+                                                mappings.unmatchedRegistries().get(name)))
+                                        .map("--map-registry: "::concat))
+                        .toList());
+            }
+        }
+
+        private RecoveryPlan askUser(RecoveryPlan plan) {
+            String alternative = "add --dry-run, and run the command that it prints";
+            boolean replace = !overwrite.isGiven()
+                    && !plan.existingData().isEmpty()
+                    && Confirmation.ask("Stop those workloads, and overwrite the existing data?", alternative);
+            if (!Confirmation.ask("Start the recovery?", alternative)) {
                 runner.cleanUp();
                 throw new CommandException("the recovery was not started");
             }
-            RecoveryResult result = reportingInterruption(() -> recovery.carryOut(plan, replace));
-            report.printResult(result, reader.run().id());
-            return result.isComplete() ? ExitCode.OK : ExitCode.SOFTWARE;
+            return replace ? plan.overwriting(plan.existingData()) : plan;
         }
 
         private void awaitEarlierAttempt() {
@@ -342,7 +482,8 @@ final class BackupRecoverCommand implements Callable<Integer> {
             Thread onExit = new Thread(
                     () -> {
                         printLeftovers();
-                        report.printLast("The recovery was interrupted. Run this command again to continue.");
+                        report.printLast("The recovery was interrupted. Run this command again%s to continue."
+                                .formatted(approval().isEmpty() && overwrite.isGiven() ? " without --overwrite" : ""));
                     },
                     "recovery-interrupted");
             Runtime.getRuntime().addShutdownHook(onExit);
@@ -362,17 +503,16 @@ final class BackupRecoverCommand implements Callable<Integer> {
 
         private void printLeftovers() {
             try {
-                report.printLeftovers(recovery.stoppedWorkloads(request()), runner.leftovers());
+                report.printLeftovers(recovery.stoppedWorkloads(), runner.leftovers());
             } catch (KubernetesClientException e) {
                 report.warn("cannot tell which workloads are still stopped: " + FailureCause.describe(e));
             }
         }
 
-        private Restore.Status previewObjects(RecoveryPlan plan) {
+        private Restore.Status previewObjects() {
             return RestoreRunner.inProcess(restorer, reader)
                     .run(
-                            plan.request()
-                                    .toSpec(reader.run().id())
+                            scope.toSpec()
                                     // A pod's controller replaces it, and its admission needs objects that a dry run
                                     // lacks.
                                     .exclude(List.of(DataPath.VOLUMES_KIND, DataPath.COMMANDS_KIND, "pods"))
@@ -380,7 +520,7 @@ final class BackupRecoverCommand implements Callable<Integer> {
                             _ -> {});
         }
 
-        private void printPlan(RecoveryPlan plan) {
+        private void printPlan(RecoveryPlan plan, Migration mappings) {
             Run run = reader.run();
             report.print(
                     "Plan for run %s of %s:".formatted(run.id(), run.started().truncatedTo(ChronoUnit.SECONDS)));
@@ -399,7 +539,7 @@ final class BackupRecoverCommand implements Callable<Integer> {
                                                 OperatorRestoreRunner.serviceAccountOf(each)));
                     },
                     () -> report.print("  Send all data from this machine, without the backup operator"));
-            report.printPlan(plan, overwrite);
+            new RecoveryPlanPrinter(report, scope).print(plan, mappings);
         }
 
         private RestoreRunner runnerFor(RunId run) {

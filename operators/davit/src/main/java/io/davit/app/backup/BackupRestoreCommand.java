@@ -8,6 +8,7 @@ import io.davit.app.cli.ProgressBar;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.inspection.RunExporter;
 import io.davit.backup.progress.TransferMeter;
+import io.davit.backup.restore.Advice;
 import io.davit.backup.restore.ClusterRestorer;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.RestorePatch;
@@ -130,6 +131,13 @@ final class BackupRestoreCommand implements Callable<Integer> {
     private List<String> excluded = List.of();
 
     @Option(
+            names = "--prerequisite",
+            paramLabel = "NAMES",
+            split = ",",
+            description = "Starts these before the dumps, such as deployments.apps/operators/postgres, or none.")
+    private List<String> prerequisites = List.of();
+
+    @Option(
             names = "--conflicts",
             paramLabel = "POLICY",
             defaultValue = "Skip",
@@ -188,6 +196,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                     "--patches",
                     "--resources",
                     "--exclude",
+                    "--prerequisite",
                     "--dry-run");
         }
         if (volume != null) {
@@ -265,6 +274,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 .setCreationTimestamp(
                         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
         restore.setSpec(restoreSpec(run, patches));
+        Advice.RESTORE_COMMAND.requestFor(restore);
         ClientConfig target = dryRun
                 ? kubeconfig.clientConfig()
                 : kubeconfig.loadConfigAndPrintCluster(spec.commandLine().getErr());
@@ -305,6 +315,10 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 storageClassMapping,
                 registryMapping,
                 patches,
+                null,
+                null,
+                null,
+                new Restore.Stages(null, null, false, prerequisites),
                 null);
     }
 

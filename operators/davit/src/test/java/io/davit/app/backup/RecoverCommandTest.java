@@ -2,25 +2,33 @@ package io.davit.app.backup;
 
 import static io.davit.app.backup.SimulatedCluster.TIMEOUT;
 import static io.davit.app.backup.SimulatedCluster.deployment;
+import static io.davit.app.backup.SimulatedCluster.deploymentOnNfs;
 import static io.davit.app.backup.SimulatedCluster.dumpSource;
+import static io.davit.app.backup.SimulatedCluster.failingDumpSource;
 import static io.davit.app.backup.SimulatedCluster.helmRevision;
 import static io.davit.app.backup.SimulatedCluster.pvc;
+import static io.davit.app.backup.SimulatedCluster.staticPv;
+import static io.davit.app.backup.SimulatedCluster.staticPvc;
 import static io.davit.app.backup.SimulatedCluster.unavailableWebhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.backup.SimulatedCluster.Output;
 import io.davit.await.Await;
 import io.davit.backup.recovery.Recovery;
+import io.davit.crds.backup.BackupRun;
 import io.davit.locations.command.ExecPods;
 import io.davit.locations.command.HelperPodSpecs;
 import io.davit.repository.run.RunId;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -100,9 +108,9 @@ class RecoverCommandTest {
                 .containsSubsequence(
                         "\n\nNot recovered commands/failing/rows",
                         "deployments.apps/failing/shop",
-                        "Failed validatingwebhookconfigurations",
+                        "Held validatingwebhookconfigurations",
                         "The recovery is incomplete. Next")
-                .doesNotContain("100%");
+                .doesNotContain("100%", "Failed ", "conflictPolicies");
         assertThat(cluster.replicas("failing", "shop")).isZero();
 
         cluster.write("failing", "db", "new");
@@ -198,8 +206,7 @@ class RecoverCommandTest {
 
         allow = denyConfigMapsIn("kube-system");
         run("recover helm --overwrite --dry-run", 0);
-        String nextStep = run("recover helm --overwrite --yes", 1).lastLine();
-        run(nextStep.substring(nextStep.indexOf("restore default/helm")), 0);
+        run(run("recover helm --overwrite --yes", 1).nextCommand(), 0);
         run("recover helm --yes", 0);
         allow.run();
 
@@ -300,5 +307,215 @@ class RecoverCommandTest {
                         .get()
                         .<String>get("status", "id"))
                 .isEqualTo("vol-123");
+    }
+
+    private static void backUpOperatedDatabase(String namespace, String dump) {
+        lost.installOperatedDatabase(namespace);
+        lost.installWithRole(namespace, namespace, "reader", "apiGroups: [''], resources: [configmaps]");
+        lost.apply(namespace + "-far", deployment("billing", false));
+        lost.write(namespace, "db", "old");
+        lost.backUp(namespace, "1", WHOLE_CLUSTER + ", {namespaces: [NS-system, NS-far]}, " + dump);
+    }
+
+    private static Output recoverWithOnlyTheOperatorBeforeTheDump(String namespace, String command) {
+        List<Integer> replicas = new ArrayList<>();
+        Output output = cluster.davitBackup(command, line -> {
+            if (line.contains("running its command")) {
+                replicas.addAll(List.of(
+                        cluster.replicas(namespace + "-system", "operator"),
+                        cluster.replicas(namespace, "reader"),
+                        cluster.replicas(namespace + "-far", "billing")));
+            }
+        });
+        assertThat(output.exitCode()).as(output.text()).isZero();
+        assertThat(replicas).containsExactly(1, 0, 0);
+        assertThat(cluster.rows(namespace, "db")).containsExactly("old");
+        assertThat(cluster.replicas(namespace + "-far", "billing")).isOne();
+        return output;
+    }
+
+    @Test
+    void asksForTheOperatorOfADatabaseAndStartsNothingElseBeforeTheDump() {
+        backUpOperatedDatabase("ask", dumpSource(true));
+        assertThat(lost.api
+                        .get(BackupRun.class, "default", "ask-1")
+                        .orElseThrow()
+                        .getStatus()
+                        .warnings())
+                .anyMatch(warning -> warning.contains("the Database db owns its database"));
+
+        Output question = run("recover ask --dry-run", 0);
+        assertThat(question.text())
+                .contains("Candidates for --prerequisite: deployments.apps/ask-system/operator\n")
+                .doesNotContain("--approve");
+        assertThat(run(question.nextCommand().replace("NAME", "deployments/ask-system/operator"), 1)
+                        .lastLine())
+                .contains("the nearest match is deployments.apps/ask-system/operator");
+        Output plan = run(question.nextCommand().replace("NAME", "namespaces/ask-system"), 0);
+
+        assertThat(plan.text()).contains("Start deployments.apps/ask-system/operator before the dumps");
+        assertThat(recoverWithOnlyTheOperatorBeforeTheDump("ask", plan.nextCommand())
+                        .text())
+                .containsOnlyOnce("Objects: ")
+                .doesNotContainPattern("restored \\d+ of")
+                .doesNotContain("ran before the dump");
+    }
+
+    @Test
+    void reportsWhatRanBeforeTheDumpIfAScriptNamesNoPrerequisite() {
+        backUpOperatedDatabase("script", dumpSource(true));
+
+        assertThat(recoverWithOnlyTheOperatorBeforeTheDump("script", "recover --overwrite script --yes")
+                        .text())
+                .contains("may have erased their writes: deployments.apps/script-system/operator;");
+    }
+
+    @Test
+    void everyRestoreHoldsTheClientsOfADatabaseThatLacksItsDump() {
+        install(lost, "held", "db", "old");
+        lost.apply("held", deployment("shop", false));
+        lost.apply("held-far", deployment("billing", false));
+        lost.backUp("held", "1", "{namespaces: [held, held-far]}, " + failingDumpSource(true));
+        lost.backUp("held-objects", "1", "{namespaces: [held]}");
+
+        assertThat(cluster.restore("first", "backup: held").failed()).isPositive();
+        cluster.letDumpSucceed("held", true);
+        assertThat(cluster.restore("second", "backup: held").changes())
+                .anyMatch(change -> String.valueOf(change.detail()).contains("{commands/held/rows: Update}"));
+        assertThat(cluster.restore("part", "backup: held, namespaces: [held-far]")
+                        .failed())
+                .isPositive();
+        assertThat(cluster.restore("other", "backup: held-objects").failed()).isPositive();
+        assertThat(cluster.pods("held", "shop")).isEmpty();
+        assertThat(cluster.pods("held-far", "billing")).isEmpty();
+
+        assertThat(cluster.restore("last", "backup: held, conflictPolicies: {commands/held/rows: Update}")
+                        .failed())
+                .isZero();
+        assertThat(cluster.rows("held", "db")).containsExactly("old");
+        assertThat(cluster.replicas("held-far", "billing")).isOne();
+    }
+
+    @Test
+    void anApprovalErasesOnlyWhatItsPlanListedAndOnlyInItsCluster() {
+        for (String name : List.of("cache", "ledger")) {
+            install(lost, "plan", name, "old");
+        }
+        lost.backUp("plan", "1", "{namespaces: [plan], volumes: {}}");
+        install(cluster, "plan", "cache", "new");
+        String stale = run("recover plan --overwrite --dry-run", 0).nextCommand();
+        install(cluster, "plan", "ledger", "new");
+
+        assertThat(lost.davitBackup(stale, _ -> {}).lastLine()).contains("approved for another cluster");
+        assertThat(run(stale, 1).lastLine()).contains("have changed since this plan");
+        String command = run(stale + " --dry-run", 0).nextCommand();
+        assertThat(run(command + " --overwrite", 1).lastLine()).contains("have changed since this plan");
+        assertThat(cluster.rows("plan", "cache")).containsExactly("new");
+
+        run(command, 1);
+        Output repeated = run(command + " --overwrite", 1);
+        assertThat(cluster.rows("plan", "cache")).containsExactly("old");
+        assertThat(cluster.rows("plan", "ledger")).containsExactly("new");
+
+        assertThat(repeated.lastLine()).contains("in place of volumes/plan/ledger:");
+        run(repeated.nextCommand(), 0);
+        assertThat(cluster.rows("plan", "ledger")).containsExactly("old");
+    }
+
+    @Test
+    void aNameThatMatchesNothingOverwritesNothing() {
+        install(lost, "typo", "uploads", "old");
+        lost.apply("typo", settings("red"));
+        lost.backUp("typo", "1", "{namespaces: [typo], volumes: {}}");
+        install(cluster, "typo", "uploads", "new");
+        cluster.apply("typo", settings("blue"));
+
+        Map.of(
+                        "--exclude volumes/typo/upload",
+                        "volumes/typo/uploads",
+                        "--overwrite=volumes/typo/upload",
+                        "volumes/typo/uploads",
+                        "--status-of deployments",
+                        "deployments.apps",
+                        "--namespace tpyo",
+                        "typo",
+                        "--map-registry docker.com=example.com",
+                        "docker.io")
+                .forEach((option, nearest) -> assertThat(run("recover typo --overwrite --yes " + option, 1)
+                                .lastLine())
+                        .contains("matches nothing; the nearest match is " + nearest + "."));
+        Map.of(
+                        "policy",
+                        "conflictPolicies: {configmaps/typo/settings: Skip}",
+                        "mapping",
+                        "namespaceMapping: {tpyo: copy}",
+                        "exclusion",
+                        "excludedResources: [configmap]")
+                .forEach((name, field) -> assertThat(
+                                cluster.restore(name, "backup: typo, conflictPolicy: Update, " + field)
+                                        .progress())
+                        .contains("matches nothing", "Nothing was changed"));
+
+        assertThat(cluster.rows("typo", "uploads")).containsExactly("new");
+        assertThat(cluster.api
+                        .get(ConfigMap.class, "typo", "settings")
+                        .orElseThrow()
+                        .getData())
+                .containsEntry("color", "blue");
+    }
+
+    @Test
+    void aRehearsalNamesWhatCannotWorkAndSharesNoVolumeUnasked() {
+        lost.apply(
+                "spare",
+                staticPv("archive"),
+                staticPvc("archive"),
+                deployment("archive", true),
+                deploymentOnNfs("gallery"));
+        lost.write("spare", "archive", "old");
+        lost.backUp("spare", "1", "{namespaces: [spare], volumes: {}}");
+        assertThat(lost.davitBackup("recover spare --rehearsal --yes", _ -> {}).lastLine())
+                .contains("rehearse in another one");
+
+        Output plan = run("recover spare --rehearsal --dry-run", 0);
+        assertThat(plan.text())
+                .contains(
+                        "Cannot restore volumes/spare/archive: its PVC cannot be bound, because PV spare-archive",
+                        "Leave out deployments.apps/spare/gallery, which would write to nfs files.example.com:/gallery");
+        run(plan.nextCommand(), 1);
+        assertThat(cluster.api.list(Pod.class, "spare")).isEmpty();
+
+        cluster.apply("spare", staticPv("archive"));
+        run("recover spare --rehearsal --share-volumes-of deployments.apps/spare/gallery --yes", 0);
+        assertThat(cluster.rows("spare", "archive")).containsExactly("old");
+        assertThat(cluster.replicas("spare", "gallery")).isOne();
+    }
+
+    @Test
+    void namesAWorkloadThatCannotStart() {
+        lost.client
+                .nodes()
+                .withName("node1")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"labels\": {\"pool\": \"lost\"}}}");
+        lost.apply(
+                "stuck",
+                deployment("portal", false)
+                        .replace("terminationGrace", "nodeSelector: {pool: lost}, terminationGrace"));
+        lost.awaitReady("stuck", "portal");
+        lost.backUp("stuck", "1", "{namespaces: [stuck]}");
+
+        assertThat(run("recover stuck --yes --ready-timeout 0s", 1).text())
+                .contains("Not ready deployments.apps/stuck/portal: ");
+    }
+
+    @Test
+    void ignoresATenantsConfigMapWithTheNameOfThePlan() {
+        lost.apply("tenant", settings("red"));
+        lost.backUp("tenant", "1", "{namespaces: [tenant]}");
+        String name =
+                run("recover tenant --dry-run", 0).text().replaceFirst("(?s).*(davit-recovery-plan-\\w+).*", "$1");
+        cluster.apply("tenant", settings("red").replace("settings", name));
+
+        run("recover tenant --yes", 0);
     }
 }

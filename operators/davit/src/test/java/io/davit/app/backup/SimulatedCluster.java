@@ -9,6 +9,7 @@ import io.davit.app.server.ServerAddresses;
 import io.davit.app.up.flags.ControllerNames;
 import io.davit.await.Await;
 import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Restore;
 import io.davit.kubelet.KubeletController;
 import io.davit.locations.command.PodContainer;
 import io.davit.locations.command.RunningCommand;
@@ -51,6 +52,13 @@ final class SimulatedCluster implements AutoCloseable {
     record Output(int exitCode, String text) {
         String lastLine() {
             return text.lines().toList().getLast();
+        }
+
+        /** Returns the arguments of the command that it ends with, without those that {@link #davitBackup} adds. */
+        String nextCommand() {
+            return lastLine()
+                    .replaceFirst(".*davit backup ", "")
+                    .replaceAll(" --(location|key-file|kubeconfig) \\S+", "");
         }
     }
 
@@ -97,6 +105,98 @@ final class SimulatedCluster implements AutoCloseable {
                   containers: [{name: app, image: app, volumeMounts: [{name: data, mountPath: /data}]}]}}}}
                 """.formatted(
                         name, stateful ? "persistentVolumeClaim: {claimName: %s}".formatted(name) : "emptyDir: {}");
+    }
+
+    /** Returns a Deployment whose data is in a directory that its pod names directly. */
+    static String deploymentOnNfs(String name) {
+        return deployment(name, false)
+                .replace("emptyDir: {}", "nfs: {server: files.example.com, path: /%s}".formatted(name));
+    }
+
+    static String staticPvc(String name) {
+        return pvc(name).replace("spec: {", "spec: {storageClassName: '', volumeName: NS-%s, ".formatted(name));
+    }
+
+    static String staticPv(String name) {
+        return "{apiVersion: v1, kind: PersistentVolume, metadata: {name: NS-%1$s}, spec: {capacity: {storage: 1Mi}, accessModes: [ReadWriteOnce], hostPath: {path: /NS/%1$s}, claimRef: {namespace: NS, name: %1$s}}}"
+                .formatted(name);
+    }
+
+    /** Returns the source of a dump whose restore command fails unless {@link #letDumpSucceed} allows it. */
+    static String failingDumpSource(boolean coversPvc) {
+        return dumpSource(coversPvc)
+                .replace("'cat >/data/rows'", "'cat >/tmp/dump; cat /tmp/repaired && cat /tmp/dump >/data/rows'");
+    }
+
+    void letDumpSucceed(String namespace, boolean succeed) {
+        exec(namespace, "db", succeed ? "touch /tmp/repaired" : "rm -f /tmp/repaired");
+    }
+
+    /** Installs the Deployment {@code db} with a custom resource as its owner, and its {@code operator} in the namespace {@code NS-system}. */
+    void installOperatedDatabase(String namespace) {
+        apply(namespace, """
+                {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: databases.NS.example.com, labels: {case: NS}},
+                 spec: {group: NS.example.com, scope: Namespaced, names: {kind: Database, plural: databases},
+                  versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}
+                """);
+        Await.atMost(TIMEOUT)
+                .ignoreExceptions()
+                .untilAsserted(() -> apply(
+                        namespace,
+                        "{apiVersion: NS.example.com/v1, kind: Database, metadata: {name: db, labels: {case: NS}}}"));
+        String uid = client.genericKubernetesResources(namespace + ".example.com/v1", "Database")
+                .inNamespace(namespace)
+                .withName("db")
+                .get()
+                .getMetadata()
+                .getUid();
+        apply(
+                namespace,
+                pvc("db"),
+                deployment("db", true)
+                        .replaceFirst(
+                                "labels:",
+                                "ownerReferences: [{apiVersion: NS.example.com/v1, kind: Database, name: db, uid: %s}], labels:"
+                                        .formatted(uid)));
+        installWithRole(
+                namespace, namespace + "-system", "operator", "apiGroups: [NS.example.com], resources: [databases]");
+    }
+
+    /** Installs a Deployment in {@code home} that may watch some resources in the namespace. */
+    void installWithRole(String namespace, String home, String name, String rule) {
+        apply(
+                home,
+                "{apiVersion: v1, kind: ServiceAccount, metadata: {name: %s, labels: {case: NS}}}".formatted(name),
+                deployment(name, false)
+                        .replace("terminationGrace", "serviceAccountName: %s, terminationGrace".formatted(name)));
+        apply(
+                namespace,
+                "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: %s, labels: {case: NS}}, rules: [{%s, verbs: [watch]}]}"
+                        .formatted(name, rule),
+                "{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: %1$s, labels: {case: NS}}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: %1$s}, subjects: [{kind: ServiceAccount, namespace: %2$s, name: %1$s}]}"
+                        .formatted(name, home));
+        awaitReady(home, name);
+    }
+
+    void awaitReady(String namespace, String name) {
+        Await.atMost(TIMEOUT)
+                .until(() -> api.get(Deployment.class, namespace, name)
+                        .filter(Readiness::isDeploymentReady)
+                        .isPresent());
+    }
+
+    /** Creates a Restore, and returns its final status. */
+    Restore.Status restore(String name, String spec) {
+        client.resource(
+                        "---\n{apiVersion: davit.io/v1, kind: Restore, metadata: {name: %s, namespace: default}, spec: {%s}}"
+                                .formatted(name, spec))
+                .create();
+        return Objects.requireNonNull(Await.atMost(TIMEOUT)
+                .until(
+                        () -> api.get(Restore.class, "default", name)
+                                .orElseThrow()
+                                .getStatus(),
+                        status -> status != null && (status.completionTime() != null || status.failure() != null)));
     }
 
     static String helmRevision(int revision, String status, String values) {
