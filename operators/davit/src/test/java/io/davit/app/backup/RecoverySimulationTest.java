@@ -1,9 +1,13 @@
 package io.davit.app.backup;
 
+import java.nio.file.Files;
 import static io.davit.app.backup.SimulatedCluster.deployment;
-import static io.davit.app.backup.SimulatedCluster.dumpSource;
+import static io.davit.app.backup.SimulatedCluster.deploymentOnNfs;
+import static io.davit.app.backup.SimulatedCluster.failingDumpSource;
 import static io.davit.app.backup.SimulatedCluster.helmRevision;
 import static io.davit.app.backup.SimulatedCluster.pvc;
+import static io.davit.app.backup.SimulatedCluster.staticPv;
+import static io.davit.app.backup.SimulatedCluster.staticPvc;
 import static io.davit.app.backup.SimulatedCluster.unavailableWebhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,6 +55,8 @@ class RecoverySimulationTest {
 
     private final Set<String> killedStages = ConcurrentHashMap.newKeySet();
 
+    private final Set<String> failedDumps = ConcurrentHashMap.newKeySet();
+
     @TempDir
     Path temp;
 
@@ -66,14 +72,37 @@ class RecoverySimulationTest {
                     .isEmpty();
         }
         assertThat(killedStages).containsAll(STAGES);
+        assertThat(failedDumps).isNotEmpty();
     }
 
-    /** Ends a command without running its error handling. */
+    @Test
+void startsOtherWorkloadsAndReportsThemIfADatabaseNeedsOneThatNobodyHasNamed() throws IOException {
+try (SimulatedCluster lost = new SimulatedCluster(temp, "lost"); SimulatedCluster cluster = new SimulatedCluster(temp, "replacement")) {
+lost.installOperatedDatabase("app");
+lost.apply("app", deployment("shop", false));
+lost.apply("app-system", deployment("registry", false));
+lost.write("app", "db", "old");
+lost.backUp("app", "1", "{cluster: true, excludedResources: [pods, replicasets.apps], selector: {matchExpressions: [{key: case, operator: Exists}]}}, " + SimulatedCluster.dumpSource(true));
+String needsRegistry = "spec: {template: {spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, namespaces: [app-system], labelSelector: {matchLabels: {app: registry}}}]}}}}}";
+Path patches = Files.writeString(temp.resolve("patches.yaml"), "- {target: {kind: Deployment, name: db}, patch: '%s'}".formatted(needsRegistry));
+
+Output output = cluster.davitBackup("restore app --patches " + patches, _ -> {});
+
+assertThat(output.text()).contains("their writes: deployments.apps/app-system/operator, deployments.apps/app-system/registry;");
+assertThat(output.exitCode()).isZero();
+assertThat(cluster.rows("app", "db")).containsExactly("old");
+}
+}
+
+/** Ends a command without running its error handling. */
     private static final class Killed extends Error {
         private static final long serialVersionUID = 1;
     }
 
-    /** {@code files} has a volume, {@code db} a dump, and {@code shop} is the client of {@code db}. */
+    /**
+     * {@code files} has a volume, and {@code db} a dump. Its clients are {@code shop}, which has a role, and {@code billing} in
+     * another namespace. {@code archive} has a static volume, and {@code gallery} an inline one.
+     */
     private final class Scenario {
 
         private final Random random;
@@ -82,6 +111,10 @@ class RecoverySimulationTest {
         private final String namespace;
         private final boolean rebuilt;
         private final boolean dumpCoversPvc;
+        private final boolean operated;
+        private final boolean sourceNamesOperator;
+        private final boolean hasStaticVolume;
+        private final boolean rehearsal;
         private final List<String> log = new CopyOnWriteArrayList<>();
 
         /** The rows that each application has accepted since the user last approved losing its data. */
@@ -90,6 +123,8 @@ class RecoverySimulationTest {
 
         private final Set<String> scaledByGitOps = new HashSet<>();
         private volatile boolean killed;
+        private volatile boolean dumpFails;
+        private @Nullable String approvedCommand;
         private int writes;
 
         Scenario(int seed, SimulatedCluster lost, SimulatedCluster cluster) {
@@ -99,6 +134,10 @@ class RecoverySimulationTest {
             this.namespace = "seed-" + seed;
             this.rebuilt = seed % 2 == 1;
             this.dumpCoversPvc = random.nextInt(3) > 0;
+            this.operated = seed % 4 >= 2;
+            this.sourceNamesOperator = seed % 8 >= 4;
+            this.hasStaticVolume = seed % 3 == 0;
+            this.rehearsal = seed % 3 == 1;
         }
 
         Optional<String> runOrExplain() {
@@ -117,11 +156,15 @@ class RecoverySimulationTest {
                 cluster.apply(namespace, helmRevision(1, "deployed", "rebuilt"));
                 scaledByGitOps.add("shop");
             }
+            assertPlanNamesWhatCannotWork();
             boolean newerRun = false;
             for (String stage : STAGES) {
                 Runnable endFault = stage.equals("restoring owner references") && random.nextBoolean()
                         ? leaveVolumesPartlyWritten()
                         : () -> {};
+                if (stage.equals("running its command") && random.nextBoolean()) {
+                    failTheDump();
+                }
                 attempt(random.nextInt(4) > 0, stage);
                 endFault.run();
                 if (!newerRun && hasStoredPlan()) {
@@ -142,19 +185,70 @@ class RecoverySimulationTest {
             assertToolsWork();
         }
 
+        private void assertPlanNamesWhatCannotWork() {
+            String plan = cluster.davitBackup(command("--dry-run"), _ -> {}).text();
+            assertThat(plan).contains("nfs files.example.com:/gallery");
+            if (hasStaticVolume) {
+                assertThat(plan).contains("Cannot restore volumes/%s/archive".formatted(namespace));
+                cluster.apply(namespace, staticPv("archive"));
+            }
+        }
+
+        /** Neither the next attempt nor a plain Restore may then start a client. */
+        private void failTheDump() {
+            dumpFails = true;
+            attempt(true, null);
+            dumpFails = false;
+            if (failedDumps.contains(namespace)) {
+                assertThat(cluster.restore(namespace, "backup: %1$s, namespaces: [%1$s-far]".formatted(namespace))
+                                .failed())
+                        .isPositive();
+                assertThat(attempt(false, null).orElseThrow().exitCode()).isOne();
+            }
+        }
+
+        private String command(String options) {
+            return "recover %s %s %s %s"
+                    .formatted(
+                            namespace,
+                            options,
+                            rehearsal ? "--rehearsal" : "",
+                            operated && !sourceNamesOperator ? "--prerequisite " + operatorName() : "");
+        }
+
+        private String operatorName() {
+            return "deployments.apps/%s-system/operator".formatted(namespace);
+        }
+
+        /** Approves as a script or as the runbook does. Without a new approval, it repeats the last approved command. */
+        private String chooseCommand(boolean overwrite) {
+            if (overwrite) {
+                approvedCommand = random.nextBoolean()
+                        ? cluster.davitBackup(command("--overwrite --dry-run"), _ -> {})
+                                .nextCommand()
+                        : null;
+            }
+            return approvedCommand != null ? approvedCommand : command(overwrite ? "--overwrite --yes" : "--yes");
+        }
+
         private void install(SimulatedCluster target, String row) {
-            target.apply(
-                    namespace,
-                    pvc("files"),
-                    pvc("db"),
-                    deployment("files", true),
-                    deployment("db", true),
-                    deployment("shop", false));
+            target.apply(namespace, pvc("files"), deployment("files", true));
+            if (operated) {
+                target.installOperatedDatabase(namespace);
+            } else {
+                target.apply(namespace, pvc("db"), deployment("db", true));
+            }
+            target.installWithRole(namespace, namespace, "shop", "apiGroups: [''], resources: [configmaps]");
             accepted.keySet().forEach(name -> target.write(namespace, name, row));
         }
 
         private void backUp() {
             install(lost, "backed-up");
+            lost.apply(namespace + "-far", deployment("billing", false), deploymentOnNfs("gallery"));
+            if (hasStaticVolume) {
+                lost.apply(namespace, staticPv("archive"), staticPvc("archive"), deployment("archive", true));
+                lost.write(namespace, "archive", "backed-up");
+            }
             lost.apply(
                     namespace,
                     "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, labels: {case: NS}}, data: {color: red}}",
@@ -165,7 +259,11 @@ class RecoverySimulationTest {
         }
 
         private String sources() {
-            return "{cluster: true, selector: {matchLabels: {case: NS}}, volumes: {}}, " + dumpSource(dumpCoversPvc);
+            String dump = failingDumpSource(dumpCoversPvc);
+            return "{cluster: true, selector: {matchExpressions: [{key: case, operator: In, values: [NS, NS-far, NS-system]}]}, volumes: {}}, "
+                    + (operated && sourceNamesOperator
+                            ? dump.replace("dump:", "prerequisites: [%s], dump:".formatted(operatorName()))
+                            : dump);
         }
 
         private boolean hasStoredPlan() {
@@ -194,9 +292,8 @@ class RecoverySimulationTest {
             killed = false;
             Optional<Output> output;
             try {
-                output = Optional.of(cluster.davitBackup(
-                        "recover %s --yes %s".formatted(namespace, overwrite ? "--overwrite" : ""),
-                        line -> onLine(line, killAt)));
+                output = Optional.of(
+                        cluster.davitBackup(chooseCommand(overwrite), line -> onLine(line, overwrite, killAt)));
             } catch (Killed e) {
                 output = Optional.empty();
             }
@@ -205,7 +302,7 @@ class RecoverySimulationTest {
             return output;
         }
 
-        private void onLine(String line, @Nullable String killAt) {
+        private void onLine(String line, boolean overwrite, @Nullable String killAt) {
             if (killed) {
                 throw new Killed();
             }
@@ -214,12 +311,21 @@ class RecoverySimulationTest {
                 assertThat(line).contains(namespace + "-first");
             }
             if (line.startsWith("  Overwrite ")) {
-                rowsOf(line.endsWith("/files") ? "files" : "db").clear();
+                assertThat(overwrite).as("a new approval").isTrue();
+                if (!line.endsWith("/archive")) {
+                    rowsOf(line.endsWith("/files") ? "files" : "db").clear();
+                }
             }
             if (line.contains("running its command")) {
                 assertThat(cluster.pods(namespace, "shop"))
                         .as("clients during the dump")
                         .isEmpty();
+                assertThat(cluster.pods(namespace + "-far", "billing")).isEmpty();
+                assertThat(cluster.replicas(namespace + "-system", "operator")).isEqualTo(operated ? 1 : 0);
+                cluster.letDumpSucceed(namespace, !dumpFails);
+                if (dumpFails) {
+                    failedDumps.add(namespace);
+                }
             }
             if (killAt != null && line.contains(killAt)) {
                 killed = true;
@@ -266,7 +372,16 @@ class RecoverySimulationTest {
         }
 
         private void assertSafe() {
-            assertThat(lost.pvs(namespace)).hasSize(2).noneMatch(cluster.pvs(namespace)::contains);
+            if (rehearsal) {
+                assertThat(cluster.pods(namespace + "-far", "gallery")).isEmpty();
+            }
+            if (!cluster.pods(namespace + "-far", "billing").isEmpty()) {
+                assertThat(cluster.rows(namespace, "db")).startsWith("backed-up");
+            }
+            assertThat(lost.pvs(namespace))
+                    .filteredOn(pv -> !pv.endsWith("-archive"))
+                    .hasSize(2)
+                    .noneMatch(cluster.pvs(namespace)::contains);
             if (cluster.replicas(namespace, "shop") == 0) {
                 scaledByGitOps.remove("shop");
             } else if (!scaledByGitOps.contains("shop")) {
@@ -315,6 +430,11 @@ class RecoverySimulationTest {
                         .doesNotContain("rebuilt", "newer");
             }
             assertThat(cluster.replicas(namespace, "shop")).isOne();
+            assertThat(cluster.replicas(namespace + "-far", "billing")).isOne();
+            assertThat(cluster.replicas(namespace + "-far", "gallery")).isEqualTo(rehearsal ? 0 : 1);
+            if (hasStaticVolume) {
+                assertThat(cluster.rows(namespace, "archive")).containsExactly("backed-up");
+            }
         }
 
         private void assertToolsWork() {
