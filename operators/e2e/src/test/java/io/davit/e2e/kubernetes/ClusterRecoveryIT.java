@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Follows the runbook from one cluster into a second. Of three databases, {@code shop} is lost with
- * its namespace, GitOps has rebuilt {@code billing} with another password, and {@code mail} has only a dump.
+ * its namespace, GitOps has rebuilt {@code billing}, and {@code mail} has an operator, clients and only a dump.
  */
 @Tag("e2e")
 class ClusterRecoveryIT {
@@ -31,6 +31,9 @@ class ClusterRecoveryIT {
     - {name: shop, namespace: shop, podSelector: {matchLabels: {app: postgres}}, command: [psql, -c, checkpoint]}
     - {name: billing, namespace: billing, podSelector: {matchLabels: {app: postgres}}, command: [psql, -c, checkpoint]}
 """;
+
+    private static final String CHECKSUM =
+            "select count(*), md5(string_agg(item, '' order by id)) from orders where id <= 20000";
 
     private final Node lost;
     private final Node replacement;
@@ -71,7 +74,11 @@ class ClusterRecoveryIT {
 
         start(replacement, "172.20.0.0/16");
         S3Server.startWithoutLocation(replacement, offsite.resolve("buckets"));
-        recover();
+        String listBucket = atOffsite("find buckets/backups -type f | sort");
+        String bucket = replacement.run(listBucket);
+        recoverAtTheFirstAttempt();
+        recoverAgainWithAnInterruptionAndAnotherPassword();
+        assertThat(replacement.run(listBucket)).isEqualTo(bucket);
         resumeBackups();
         assertThat(new IncidentCollector(replacement).collect()).isEmpty();
     }
@@ -93,12 +100,15 @@ class ClusterRecoveryIT {
             database.install();
             database.query(
                     "create table orders (id serial primary key, item text); insert into orders (item) select md5(random()::text) from generate_series(1, 20000)");
-            checksums.put(namespace, database.checksum());
+            checksums.put(namespace, database.query(CHECKSUM));
             lost.run(
                     "kubectl create rolebinding davit-edit --clusterrole=edit --serviceaccount=davit-backup:davit-backup -n "
                             + namespace);
         }
         lost.run("kubectl create secret generic db -n billing --from-literal password=old");
+        OperatedPostgres mail = new OperatedPostgres(lost, "mail");
+        mail.install();
+        mail.assertNoWriteIsLost();
         lost.apply(backup);
         lost.apply(
                 "{apiVersion: davit.io/v1, kind: BackupRun, metadata: {name: last}, spec: {backupRef: {name: nightly}}}");
@@ -106,17 +116,52 @@ class ClusterRecoveryIT {
         assertThat(status.path("progress").asString()).as("%s", status).isEqualTo("verified");
     }
 
-    private void recover() throws Exception {
+    private void recoverAtTheFirstAttempt() throws Exception {
+        rebuildBilling("old");
+        String plan = reviewPlan();
+        assertThat(plan)
+                .contains(
+                        "Restore volumes/shop/data-postgres-0",
+                        "Overwrite volumes/billing/data-postgres-0",
+                        "Start " + OperatedPostgres.OPERATOR,
+                        "Grant cluster-admin");
+
+        assertThat(replacement.run(printedCommand(plan)))
+                .contains("The recovery is complete")
+                .doesNotContain("ran before the dump")
+                .doesNotContainPattern("restored \\d+ of");
+        assertDataIsBack();
+    }
+
+    private void rebuildBilling(String password) throws Exception {
         PostgresApplication billing = new PostgresApplication(replacement, "billing");
         billing.install();
-        replacement.run("kubectl create secret generic db -n billing --from-literal password=generated");
+        replacement.run("kubectl create secret generic db -n billing --from-literal password=" + password);
         assertThat(billing.query("select to_regclass('orders')")).isEmpty();
-        String listBucket = atOffsite("find buckets/backups -type f | sort");
-        String bucket = replacement.run(listBucket);
-        assertThat(replacement.run(atOffsite(runbook.commandContaining("--dry-run"))))
-                .contains("Restore volumes/shop/data-postgres-0", "To overwrite, stop", "Grant cluster-admin");
+    }
 
-        String command = atOffsite(runbook.commandContaining("--overwrite"));
+    private String reviewPlan() throws Exception {
+        return replacement.run(atOffsite(runbook.commandContaining("--dry-run")));
+    }
+
+    private String printedCommand(String output) {
+        return atOffsite("./"
+                + output.substring(output.lastIndexOf("davit backup recover")).strip());
+    }
+
+    private void assertDataIsBack() throws Exception {
+        for (String namespace : NAMESPACES) {
+            assertThat(new PostgresApplication(replacement, namespace).query(CHECKSUM))
+                    .startsWith("20000|")
+                    .isEqualTo(checksums.get(namespace));
+        }
+        new OperatedPostgres(replacement, "mail").assertNoWriteIsLost();
+    }
+
+    private void recoverAgainWithAnInterruptionAndAnotherPassword() throws Exception {
+        replacement.run("kubectl delete namespace billing");
+        rebuildBilling("generated");
+        String command = printedCommand(reviewPlan());
         assertThat(
                         replacement.run(
                                 command
@@ -125,28 +170,20 @@ class ClusterRecoveryIT {
                         "Still stopped StatefulSet billing/postgres",
                         "Still running Restore",
                         "Run this command again");
-        assertThat(replacement.run(command + " && exit 1 || true"))
+        String continued = replacement.run(command + " && exit 1 || true");
+        assertThat(continued)
                 .contains("Continuing with", "Recovered commands/mail/orders", "Not recovered secrets/billing/db")
                 .doesNotContain(VolumeCluster.FALLBACK_WARNING);
-        replacement.run(
-                atOffsite(runbook.commandContaining("--conflicts Update").replace("/shop/", "/billing/")));
-        assertThat(replacement.run(command)).contains("The recovery is complete");
+        PostgresApplication billing = new PostgresApplication(replacement, "billing");
+        billing.query("insert into orders (item) values ('after the recovery')");
+        assertThat(replacement.run(printedCommand(continued))).contains("The recovery is complete");
 
-        for (String namespace : NAMESPACES) {
-            PostgresApplication database = new PostgresApplication(replacement, namespace);
-            assertThat(database.checksum()).startsWith("20000|").isEqualTo(checksums.get(namespace));
-            database.query("insert into orders (item) values ('after the recovery')");
-        }
-        replacement.run(command);
-        for (String namespace : NAMESPACES) {
-            assertThat(new PostgresApplication(replacement, namespace).checksum())
-                    .startsWith("20001|");
-        }
+        assertDataIsBack();
+        assertThat(billing.checksum()).startsWith("20001|");
         assertThat(replacement.run("kubectl get namespace shop --show-labels")).contains("enforce=restricted");
         assertThat(replacement.run("kubectl get clusterrolebindings,secrets,backuplocations -A"))
                 .doesNotContain("davit-recovery");
         assertThat(replacement.run("kubectl get pv")).doesNotContain(lostPvs.toArray(String[]::new));
-        assertThat(replacement.run(listBucket)).isEqualTo(bucket);
     }
 
     private void resumeBackups() throws Exception {
