@@ -358,17 +358,23 @@ spec:
                 description: Restores only a part of the stages, so that a later Restore can continue.
                 properties:
                   deferredData:
-                    description: Volumes and dumps that a later Restore brings back, such as volumes/shop/data or commands/shop/orders. They are not restored, and the workloads that need them fail.
+                    description: Volumes and dumps that a later Restore brings back, such as volumes/shop/data or commands/shop/orders. They are not restored, and the workloads that need them are held.
+                    items:
+                      pattern: '\S'
+                      type: string
+                    type: array
+                  prerequisites:
+                    description: What starts before the dumps, in addition to the prerequisites that their sources name and in the same format, such as deployments.apps/operators/postgres.
                     items:
                       pattern: '\S'
                       type: string
                     type: array
                   requireStoppedClients:
                     default: false
-                    description: If true, a dump fails while a Deployment or StatefulSet in its namespace, other than a database, has replicas.
+                    description: If true, a dump fails while a Deployment or StatefulSet in its namespace, other than a database or a prerequisite, has replicas.
                     type: boolean
                   stopAfter:
-                    description: The last stage to carry out. Volumes restores the configuration and the volumes, and starts no pod. Databases also starts the pods that dumps are restored into, but restores no dump. Workloads leaves out only quotas, APIServices, admission policies and webhooks. Defaults to all stages.
+                    description: The last stage to carry out. Volumes restores the configuration and the volumes, and starts no pod. Databases also starts the pods that dumps are restored into, and their prerequisites, but restores no dump. Workloads leaves out only quotas, APIServices, admission policies and webhooks. Defaults to all stages.
                     enum:
                     - Databases
                     - Volumes
@@ -404,7 +410,7 @@ spec:
                 items:
                   properties:
                     action:
-                      description: 'The outcome: Created, Updated, Recreated, Restored, Skipped or Failed.'
+                      description: 'The outcome: Created, Updated, Recreated, Restored, Skipped, Failed, or Held for an object that must wait for a volume or a dump.'
                       type: string
                     detail:
                       description: The fields that differ, or the reason for the outcome.
@@ -474,7 +480,7 @@ spec:
                 format: int64
                 type: integer
               failed:
-                description: The number of objects that could not be restored.
+                description: The number of objects that could not be restored, or are held.
                 format: int64
                 type: integer
               failure:

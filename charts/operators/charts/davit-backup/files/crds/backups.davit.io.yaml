@@ -537,6 +537,13 @@ spec:
                                 type: string
                               type: object
                           type: object
+                        prerequisites:
+                          description: 'What the database needs in order to start, such as its operator: deployments.apps/operators/postgres, namespaces/operators for everything in that namespace, or none. A restore starts nothing else before all dumps are in.'
+                          items:
+                            pattern: '\S'
+                            type: string
+                          maxItems: 64
+                          type: array
                         restore:
                           description: 'The command that reads the data from standard input during a restore, such as [pg_restore, -d, shop].'
                           items:
