@@ -1,20 +1,25 @@
 package io.davit.backup;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 @Tag("e2e")
 class AlertNamespaceTest {
 
-@ParameterizedTest
-@ValueSource(strings = {"namespace=\"shop\"", "namespace=\"davit\", exported_namespace=\"shop\""})
-void namesTheNamespaceOfTheBackupWhetherOrNotLabelsAreHonored(String labels, @TempDir Path directory) throws Exception {
-Files.writeString(directory.resolve("rules.yaml"), "groups:\n" + Files.readString(Path.of("src/main/chart/files/alerts/backup.yaml")));
+    @ParameterizedTest
+    @ValueSource(strings = {"namespace=\"shop\"", "namespace=\"davit\", exported_namespace=\"shop\""})
+    void namesTheNamespaceOfTheBackupWhetherOrNotLabelsAreHonored(String labels, @TempDir Path directory)
+            throws Exception {
+        Files.writeString(
+                directory.resolve("rules.yaml"),
+                "groups:\n" + Files.readString(Path.of("src/main/chart/files/alerts/backup.yaml")));
 
-AlertReplay.runPromtool(Files.writeString(directory.resolve("test.yaml"), """
+        AlertReplay.runPromtool(
+                Files.writeString(directory.resolve("test.yaml"), """
 rule_files: [rules.yaml]
 tests:
 - interval: 1m
@@ -29,5 +34,5 @@ tests:
         summary: Runs of the backup shop/nightly have disappeared or are damaged.
         description: kubectl describe backups.davit.io -n shop nightly shows how to acknowledge this.
 """.formatted(labels, labels.replace("=", ": "))));
-}
+    }
 }

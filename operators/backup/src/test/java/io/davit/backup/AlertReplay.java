@@ -75,13 +75,11 @@ final class AlertReplay {
                     .put("labels", "davit_backup_operator")
                     .put("value", 1);
         }
-        runPromtool(Files.write(directory.resolve("test.yaml"), Json.bytes(file))); }
+        runPromtool(Files.write(directory.resolve("test.yaml"), Json.bytes(file)));
+    }
 
-static void runPromtool(Path testFile) throws IOException, InterruptedException { Process promtool = new ProcessBuilder(
-                        "promtool",
-                        "test",
-                        "rules",
-                        testFile.toString())
+    static void runPromtool(Path testFile) throws IOException, InterruptedException {
+        Process promtool = new ProcessBuilder("promtool", "test", "rules", testFile.toString())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(promtool.getInputStream().readAllBytes(), UTF_8);

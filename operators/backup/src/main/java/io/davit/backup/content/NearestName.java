@@ -12,15 +12,16 @@ public final class NearestName {
 
     /** Returns a message such as {@code shpo matches nothing; the nearest match is shop}. */
     public static String describeMismatch(String name, Collection<String> known) {
-        return name + " matches nothing"
-                + suggest(name, known); }
+        return name + " matches nothing" + suggest(name, known);
+    }
 
-/** Returns the end of such a message; empty if nothing is known. */
-public static String suggest(String name, Collection<String> known) { return known.stream()
-                        .map(each -> Map.entry(distance(name, each), each))
-                        .min(Map.Entry.<Integer, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()))
-                        .map(nearest -> "; the nearest match is " + nearest.getValue())
-                        .orElse("");
+    /** Returns the end of such a message; empty if nothing is known. */
+    public static String suggest(String name, Collection<String> known) {
+        return known.stream()
+                .map(each -> Map.entry(distance(name, each), each))
+                .min(Map.Entry.<Integer, String>comparingByKey().thenComparing(Map.Entry.comparingByValue()))
+                .map(nearest -> "; the nearest match is " + nearest.getValue())
+                .orElse("");
     }
 
     /** An API group or a resource that was left out is no greater mistake than a wrong letter. */

@@ -329,8 +329,9 @@ public final class Recovery {
 
         void overwriteSecrets() {
             if (!plan.overwrittenSecrets().isEmpty()) {
-                statuses.add(
-                        runner.run(scope.toSpec().namespaces(List.of(), Map.of()).overwriteSecrets(plan.overwrittenSecrets()), listener::onStatus));
+                statuses.add(runner.run(
+                        scope.toSpec().namespaces(List.of(), Map.of()).overwriteSecrets(plan.overwrittenSecrets()),
+                        listener::onStatus));
             }
         }
 

@@ -62,7 +62,10 @@ public final class RecoveryScope {
         RunId id = run.run().id();
         Databases databases = Databases.of(run, given.prerequisites());
         RunNames names = RunNames.of(run, databases, api);
-        reject(Stream.concat(names.findMismatches(given.toSpec(id).build()).stream(), names.findMissingPrerequisites(given.prerequisites(), Set.of()).stream()).distinct()
+        reject(Stream.concat(
+                        names.findMismatches(given.toSpec(id).build()).stream(),
+                        names.findMissingPrerequisites(given.prerequisites(), Set.of()).stream())
+                .distinct()
                 .map(each -> each.describe(Advice.RECOVER_COMMAND))
                 .toList());
         RecoveryRequest request = record.request(id)
@@ -199,10 +202,15 @@ public final class RecoveryScope {
                 .forEach(each -> warnings.add(
                         "the Backup's prerequisite %s. Install it first, or name another with --prerequisite"
                                 .formatted(each.message())));
-        Set<String> requested = RunContents.requestedObjects(run, toSpec().build()).stream().flatMap(Prerequisites::namesOf).filter(named.names()::contains).collect(Collectors.toSet());
-named.names().stream().filter(name -> !requested.contains(name) && !matches(name).isEmpty() && !names.existsInCluster(name))
-.forEach(name -> warnings.add("the options leave out the prerequisite %s, which the cluster lacks".formatted(name)));
-for (Database database : awaited) {
+        Set<String> requested = RunContents.requestedObjects(run, toSpec().build()).stream()
+                .flatMap(Prerequisites::namesOf)
+                .filter(named.names()::contains)
+                .collect(Collectors.toSet());
+        named.names().stream()
+                .filter(name -> !requested.contains(name) && !matches(name).isEmpty() && !names.existsInCluster(name))
+                .forEach(name -> warnings.add(
+                        "the options leave out the prerequisite %s, which the cluster lacks".formatted(name)));
+        for (Database database : awaited) {
             database.owners().stream()
                     .filter(owner -> database.objects().contains(owner.toString()))
                     .flatMap(owner -> families.getOrDefault(owner, List.of()).stream())

@@ -363,7 +363,10 @@ final class DataRestorer {
 
     /** Returns data that could not be restored, and that the workloads of a target namespace wait for. */
     Optional<DataPath> findFirstFailedDataPath(String namespace) {
-        return Optional.ofNullable(firstFailureByNamespace.get(namespace)).or(() -> incompletePaths.stream().filter(path -> !path.isVolume()).findFirst());
+        return Optional.ofNullable(firstFailureByNamespace.get(namespace))
+                .or(() -> incompletePaths.stream()
+                        .filter(path -> !path.isVolume())
+                        .findFirst());
     }
 
     private void recordFailure(DataPath path, String cause) {

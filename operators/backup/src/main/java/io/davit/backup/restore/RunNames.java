@@ -136,9 +136,11 @@ public final class RunNames {
         return check.mismatches;
     }
 
-    public boolean existsInCluster(String object) { return cluster.exists(object); }
+    public boolean existsInCluster(String object) {
+        return cluster.exists(object);
+    }
 
-/** A new cluster may not have the backup operator's CRDs yet. */
+    /** A new cluster may not have the backup operator's CRDs yet. */
     private boolean isResource(String name) {
         return cluster.isServed(name)
                 || Set.of(DataPath.VOLUMES_KIND, DataPath.COMMANDS_KIND, "backups.davit.io", "backuplocations.davit.io")

@@ -1,9 +1,8 @@
 package io.davit.app.backup;
 
-import io.davit.backup.content.NearestName;
-import java.util.function.Function;
 import io.davit.app.cli.CommandException;
 import io.davit.backup.content.DataPath;
+import io.davit.backup.content.NearestName;
 import io.davit.backup.content.ObjectPath;
 import io.davit.repository.index.Entry;
 import io.davit.repository.restic.StoredVolume;
@@ -15,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -69,25 +69,36 @@ record FilteredRunReader(RunReader delegate, List<String> namespaces, List<Strin
         }
         String run = run().id().name();
         if (!missingNamespaces.isEmpty()) {
-            throw new CommandException(
-                    "run %s has nothing in namespace %s%s".formatted(run, String.join(", ", missingNamespaces), suggest(missingNamespaces, scope -> Stream.of(scope.namespace()))));
+            throw new CommandException("run %s has nothing in namespace %s%s"
+                    .formatted(
+                            run,
+                            String.join(", ", missingNamespaces),
+                            suggest(missingNamespaces, scope -> Stream.of(scope.namespace()))));
         }
         if (!missingObjects.isEmpty()) {
             throw new CommandException(
-                    "run %s has no %s%s: use the plural resource with its group, as in deployments.apps/shop/web%s".formatted(
+                    "run %s has no %s%s: use the plural resource with its group, as in deployments.apps/shop/web%s"
+                            .formatted(
                                     run,
                                     String.join(", ", missingObjects),
-                                    namespaces.isEmpty() ? "" : " in namespace " + String.join(", ", namespaces), suggest(missingObjects, scope -> scope.names().stream())));
+                                    namespaces.isEmpty() ? "" : " in namespace " + String.join(", ", namespaces),
+                                    suggest(missingObjects, scope -> scope.names().stream())));
         }
     }
 
     private String suggest(Set<String> missing, Function<EntryScope, Stream<String>> names) {
-try (Stream<Entry> entries = delegate.entries()) {
-return NearestName.suggest(missing.iterator().next(), entries.map(EntryScope::of).flatMap(names).filter(name -> !name.isEmpty() && !missing.contains(name)).distinct().toList());
-}
-}
+        try (Stream<Entry> entries = delegate.entries()) {
+            return NearestName.suggest(
+                    missing.iterator().next(),
+                    entries.map(EntryScope::of)
+                            .flatMap(names)
+                            .filter(name -> !name.isEmpty() && !missing.contains(name))
+                            .distinct()
+                            .toList());
+        }
+    }
 
-private boolean isInNamespaces(EntryScope owner) {
+    private boolean isInNamespaces(EntryScope owner) {
         return namespaces.isEmpty() || namespaces.contains(owner.namespace());
     }
 

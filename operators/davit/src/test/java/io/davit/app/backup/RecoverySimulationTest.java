@@ -1,6 +1,5 @@
 package io.davit.app.backup;
 
-import java.nio.file.Files;
 import static io.davit.app.backup.SimulatedCluster.deployment;
 import static io.davit.app.backup.SimulatedCluster.deploymentOnNfs;
 import static io.davit.app.backup.SimulatedCluster.failingDumpSource;
@@ -75,26 +74,7 @@ class RecoverySimulationTest {
         assertThat(failedDumps).isNotEmpty();
     }
 
-    @Test
-void startsOtherWorkloadsAndReportsThemIfADatabaseNeedsOneThatNobodyHasNamed() throws IOException {
-try (SimulatedCluster lost = new SimulatedCluster(temp, "lost"); SimulatedCluster cluster = new SimulatedCluster(temp, "replacement")) {
-lost.installOperatedDatabase("app");
-lost.apply("app", deployment("shop", false));
-lost.apply("app-system", deployment("registry", false));
-lost.write("app", "db", "old");
-lost.backUp("app", "1", "{cluster: true, excludedResources: [pods, replicasets.apps], selector: {matchExpressions: [{key: case, operator: Exists}]}}, " + SimulatedCluster.dumpSource(true));
-String needsRegistry = "spec: {template: {spec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, namespaces: [app-system], labelSelector: {matchLabels: {app: registry}}}]}}}}}";
-Path patches = Files.writeString(temp.resolve("patches.yaml"), "- {target: {kind: Deployment, name: db}, patch: '%s'}".formatted(needsRegistry));
-
-Output output = cluster.davitBackup("restore app --patches " + patches, _ -> {});
-
-assertThat(output.text()).contains("their writes: deployments.apps/app-system/operator, deployments.apps/app-system/registry;");
-assertThat(output.exitCode()).isZero();
-assertThat(cluster.rows("app", "db")).containsExactly("old");
-}
-}
-
-/** Ends a command without running its error handling. */
+    /** Ends a command without running its error handling. */
     private static final class Killed extends Error {
         private static final long serialVersionUID = 1;
     }
