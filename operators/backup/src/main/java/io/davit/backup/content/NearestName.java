@@ -1,9 +1,9 @@
 package io.davit.backup.content;
 
-import io.davit.operator.plan.EditDistance;
 import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /** Suggests what a name that matches nothing may have meant. */
 public final class NearestName {
@@ -25,9 +25,10 @@ public final class NearestName {
     }
 
     /** An API group or a resource that was left out is no greater mistake than a wrong letter. */
+    @SuppressWarnings("deprecation") // Its successor is in Commons Text, which nothing else needs.
     private static int distance(String name, String known) {
         return Stream.of(known, known.replaceFirst("^([^./]+)[^/]*", "$1"), known.substring(known.indexOf('/') + 1))
-                .mapToInt(form -> EditDistance.distance(name, form) + (form.equals(known) ? 0 : 1))
+                .mapToInt(form -> StringUtils.getLevenshteinDistance(name, form) + (form.equals(known) ? 0 : 1))
                 .min()
                 .orElseThrow();
     }
