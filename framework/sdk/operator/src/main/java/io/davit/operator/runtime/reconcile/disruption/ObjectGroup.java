@@ -3,6 +3,8 @@ package io.davit.operator.runtime.reconcile.disruption;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.informer.InformerCache;
@@ -15,6 +17,7 @@ import io.davit.operator.runtime.reconcile.step.Report;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,9 +138,17 @@ final class ObjectGroup implements MemberGroup {
 
     @Override
     public void validateRestart(Member member) {
-        if (cache.type() == Pod.class
+        boolean recreated = cache.type() == Pod.class;
+        if ((recreated || (Step.isWorkload(cache.type()) && member.is(Trait.OUTDATED)))
                 && query.desired().items().get(member.id().key()) instanceof DesiredMembers.Item each) {
-            form.applier().validateReplacement(each.basedOn(null));
+            try {
+                form.applier().validateReplacement(each.basedOn(null));
+            } catch (KubernetesClientException e) {
+                // A quota may deny the creation of a workload, and yet permit its update.
+                if (recreated || ApiClient.isInvalid(e)) {
+                    throw e;
+                }
+            }
         }
     }
 
