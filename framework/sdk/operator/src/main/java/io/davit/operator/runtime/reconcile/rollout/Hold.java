@@ -225,7 +225,7 @@ final class Hold {
             if (objects.objects().isEmpty() && step.resultShape().cardinality() == Cardinality.ONE) {
                 return new StepResult.Unavailable(NOT_CREATED);
             }
-            return changes.holdsEdit(applied.inputs())
+            return changes.holdsEdit(applied.inputs()) || hasUnfinishedEdit()
                     ? new StepResult.Objects(objects.objects(), objects.permit(), RolloutMessages.editWaits(owner))
                     : result;
         }
@@ -235,6 +235,11 @@ final class Hold {
                         : List.of();
         blocksMethods |= needsNewObject(result);
         return live.isEmpty() ? result : new StepResult.Objects(live, Permit.UPDATE);
+    }
+
+    /** An edit that was rejected or interrupted has no revision, and its remaining changes are among the held ones. */
+    private boolean hasUnfinishedEdit() {
+        return applied.revision().isEmpty() && !applied.inputs().release().isEmpty();
     }
 
     static boolean needsNewObject(@Nullable StepResult result) {
