@@ -10,6 +10,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.state.StateAnnotation;
@@ -39,8 +40,7 @@ public record CleanupCopies(ExternalPlan plan, ApiClient api, Events events, Sta
             copies.put(SPEC_KEY, contentToSave(stateStore.withoutStamps(resource)));
         }
         plan.cleanupCredentialSteps().forEach(step -> {
-            if (scope.resultOf(step.name()) instanceof StepResult.Objects result
-                    && !selectorMatchesFewerObjects(step, result.objects())) {
+            if (scope.resultOf(step.name()) instanceof StepResult.Objects result && mayReplaceCopies(step, result)) {
                 ArrayNode list = JsonNodeFactory.instance.arrayNode();
                 result.objects().forEach(object -> list.add(contentToSave(object)));
                 copies.put(step.name(), list);
@@ -54,6 +54,13 @@ public record CleanupCopies(ExternalPlan plan, ApiClient api, Events events, Sta
                 }
             }));
         }
+    }
+
+    /** A guess may name other objects than those with which the work was done. */
+    private boolean mayReplaceCopies(Step step, StepResult.Objects result) {
+        return (result.permit().allows(Permit.DELETE)
+                        || keysOf(result.objects()).containsAll(keysOf(withSavedCopies(step, List.of()))))
+                && !selectorMatchesFewerObjects(step, result.objects());
     }
 
     /** A selection does not report that an object is missing. It only yields fewer of them. */
