@@ -3,6 +3,7 @@ package io.davit.admin.audit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,7 +54,10 @@ record ClusterObject(AuditedResource resource, JsonNode json) {
 
     /** Returns a kubectl command for this object. The name is quoted, because role names may contain any character. */
     String kubectlCommand(String verb) {
-        return "kubectl " + verb + " " + resource.qualifiedName() + "/" + shellQuote(name()) + namespaceFlag();
+        // Flux reverts what the default field managers of kubectl write.
+        String manager = Set.of("annotate", "label", "patch").contains(verb) ? " --field-manager=davit-admin" : "";
+        return "kubectl " + verb + " " + resource.qualifiedName() + "/" + shellQuote(name()) + namespaceFlag()
+                + manager;
     }
 
     String namespaceFlag() {
