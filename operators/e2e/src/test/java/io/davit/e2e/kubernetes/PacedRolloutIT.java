@@ -132,8 +132,7 @@ class PacedRolloutIT {
         node.run("kubectl patch webpage page-03 --namespace shop --type merge --patch 'spec: {replicas: 2}'");
         String drained = podsByPage().get("page-04");
         node.run("kubectl label pod --namespace shop " + drained + " drained=true");
-        node.run(
-                "kubectl drain $(kubectl get nodes -o name) --pod-selector drained=true && kubectl uncordon $(kubectl get nodes -o name)");
+        node.run("kubectl drain node --pod-selector drained=true && kubectl uncordon node");
         killOperatorUntil(() -> {
             assertThat(node.get("deployment page-03 --namespace shop")
                             .at("/status/readyReplicas")
