@@ -3,6 +3,7 @@ package io.davit.test;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Operator;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.test.lifecycle.Coverage;
 import io.davit.test.lifecycle.Exploration;
 import io.davit.test.lifecycle.Explorer;
 import io.davit.test.lifecycle.Scenario;
@@ -30,7 +31,7 @@ import org.springframework.util.ClassUtils;
  * }</pre>
  *
  * <p>In a lifecycle, the owner edits and reverts the resource, also during a call of one of the operator's methods.
- * Methods fail or wait, pods fail, the operator crashes, and the resource is restored from a backup. After every write,
+ * Methods fail, wait or hang, pods fail, the operator crashes, and the resource is restored from a backup. After every write,
  * no PVC or Secret that the spec asks for may be deleted, no second member may be taken down, and {@code Ready} must
  * not be true falsely. When the faults stop, the resource must reach the state of a fresh installation of its spec.
  *
@@ -39,6 +40,7 @@ import org.springframework.util.ClassUtils;
  * <p>The system property {@code davit.lifecycles.seeds} selects the seeds, as in {@code 7,20-29,1000-}. {@code
  * davit.lifecycles.time} overrides the time of {@link #exploreFor}, {@code davit.lifecycles.max-failures} goes on after
  * a failure, and {@code davit.lifecycles.shrink-time} limits the time for shrinking each failure.
+ * {@code davit.lifecycles.journals} names a directory that gets a file for each seed, with every write and call.
  *
  * <p>The comparison covers only the resource's namespace. It leaves out the PVCs of StatefulSets and objects with
  * {@code keep = true}. A lifecycle need not converge after crashes have used up the attempts of a task.
@@ -120,7 +122,7 @@ public final class Lifecycles {
     public void exploreFor(Duration time) {
         Scenario scenario = new Scenario(findPlan(), given, specs, mistakes, disturbances, ignored);
         try (LifecycleTestbed testbed = new LifecycleTestbed(testClass, application, invariants)) {
-            Explorer explorer = new Explorer(testbed, scenario);
+            Explorer explorer = new Explorer(testbed, scenario, new Coverage());
             Exploration.run(
                     time,
                     Integer.MAX_VALUE,

@@ -67,8 +67,14 @@ final class SimulatedProcess implements AutoCloseable {
                 namespace,
                 FaultPlan.decidedBy(interceptor::beforeWrite),
                 new RunObserver() {});
-        this.clients =
-                config -> new LocalClientFactory(new SimulatedNetwork(simulation, faults), config).withoutRetries();
+        SimulatedNetwork network = new SimulatedNetwork(simulation, faults, request -> {
+            if (!request.method().equals("GET")
+                    && !request.path().contains("/leases")
+                    && !request.path().contains("/events")) {
+                interceptor.onSend(request.method() + " " + request.path());
+            }
+        });
+        this.clients = config -> new LocalClientFactory(network, config).withoutRetries();
         this.proxies = new OperatorProxies(call -> {
             if (faults.hasCrashed()) {
                 throw new NotLeadingException();

@@ -12,6 +12,8 @@ import io.davit.test.simulation.Simulation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
@@ -19,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +33,7 @@ import org.slf4j.LoggerFactory;
 final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
 
     private static final Logger LOG = LoggerFactory.getLogger(SimulatedSandbox.class);
-    private static final String NAMESPACE = "lifecycle-test";
+    private static final String NAMESPACE = Testbed.NAMESPACE;
 
     /** The simulated time in which the operator must come to rest. */
     private static final Duration MAX_SETTLING_TIME = Duration.ofMinutes(30);
@@ -46,7 +50,9 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
     private final TestRun testRun;
     private final Ending initialFakes;
     private final Thread testThread = Thread.currentThread();
+    private final AtomicInteger hungCallCount = new AtomicInteger();
     private volatile @Nullable SimulatedProcess process;
+    private volatile boolean leaseTaken;
 
     /** @param program null to run the application */
     SimulatedSandbox(
@@ -69,7 +75,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         cluster.start();
         application.permissions().requestLog().addNamespace(NAMESPACE);
         application.cluster().setDelegate(new HttpTestCluster(testRun, NAMESPACE));
-        TestNamespace.create(NAMESPACE, testRun.objectAccess().client());
+        TestNamespace.create(NAMESPACE, client());
         startOperator();
         if (!settle()) {
             DeniedRequests.assertNone(this);
@@ -107,7 +113,10 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
 
     private boolean waitsForTimer(Operators operators) {
         return operators.startupError().isPresent()
-                || operators.clusters().stream().anyMatch(it -> !it.isHealthy() || !reconcilesEverything(it));
+                || operators.clusters().stream()
+                        .anyMatch(it -> !it.isHealthy()
+                                || (!leaseTaken && !reconcilesEverything(it))
+                                || (hungCallCount.get() > 0 && it.activeWorkerCount() > 0));
     }
 
     private static boolean reconcilesEverything(OperatorCluster operator) {
@@ -117,7 +126,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
 
     /** Nothing can run, so an operator that is not idle is blocked in the application's own code. */
     private boolean waitsForOutside(Operators operators) {
-        return !operators.isIdle();
+        return hungCallCount.get() == 0 && !leaseTaken && !operators.isIdle();
     }
 
     /** Simulated time follows real time meanwhile, so that a call that never returns has its timeout. */
@@ -148,7 +157,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         if (program == null) {
             next.startApplication();
         } else {
-            next.start(program, Set.of(NAMESPACE));
+            next.start(program, Set.of(NAMESPACE, otherNamespace()));
         }
     }
 
@@ -159,19 +168,63 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         if (stopped != null) {
 
             stopped.close();
-            if (program != null) {
+            if (program != null && !leaseTaken) {
                 lease().delete(); // instead of waiting for it to expire after a crash
             }
         }
     }
 
     private Resource<Lease> lease() {
-        return testRun.objectAccess().client().leases().inNamespace(NAMESPACE).withName(SimulatedProcess.LEASE_NAME);
+        return client().leases().inNamespace(NAMESPACE).withName(SimulatedProcess.LEASE_NAME);
     }
 
     @Override
     public boolean isOperatorRunning() {
-        return process != null;
+        return process != null && !leaseTaken;
+    }
+
+    @Override
+    public void hang(CompletableFuture<?> end) throws InterruptedException {
+        hungCallCount.incrementAndGet();
+        try {
+            simulation.await(end, Duration.ofDays(365));
+        } finally {
+            hungCallCount.decrementAndGet();
+        }
+    }
+
+    @Override
+    public void takeLease() {
+        leaseTaken = true;
+        simulation.advance(SimulatedProcess.LEASE_TIMES.renewDeadline());
+        lease().delete();
+        client().resource(new LeaseBuilder()
+                        .withNewMetadata()
+                        .withNamespace(NAMESPACE)
+                        .withName(SimulatedProcess.LEASE_NAME)
+                        .endMetadata()
+                        .withNewSpec()
+                        .withHolderIdentity("another-replica")
+                        .withLeaseDurationSeconds(Integer.MAX_VALUE)
+                        .endSpec()
+                        .build())
+                .create();
+    }
+
+    @Override
+    public void returnLease() {
+        lease().delete();
+        leaseTaken = false;
+    }
+
+    @Override
+    public KubernetesClient client() {
+        return testRun.objectAccess().client();
+    }
+
+    @Override
+    public String otherNamespace() {
+        return "other-tenant";
     }
 
     @Override

@@ -38,6 +38,21 @@ sealed interface Action {
     /** Another controller annotates the resource, so that the operator's next update of it has a conflict. */
     record Stamp() implements Action {}
 
+    /** A machine gives the resource another label. */
+    record Relabel() implements Action {}
+
+    /** A GitOps controller applies the current manifest again. */
+    record Reapply() implements Action {}
+
+    /** A given Secret gets other data, as when a certificate is renewed. It gets the former data back in the end. */
+    record RenewSecret() implements Action {}
+
+    /** Someone copies a dependent with its labels, under another name. */
+    record CopyDependent(int choice) implements Action {}
+
+    /** The {@link Neighbors} move in. */
+    record AddNeighbors(int choice) implements Action {}
+
     /** Someone deletes a dependent that holds no data. */
     record DeleteDependent(int choice) implements Action {}
 
@@ -53,6 +68,7 @@ sealed interface Action {
     /** What can happen to a pod without the operator. */
     enum Damage {
         DELETED,
+        DRAINED,
         EVICTED_BY_KUBELET,
         UNHEALTHY,
         VOLUME_LOST
@@ -60,6 +76,12 @@ sealed interface Action {
 
     /** A method throws from now on: {@code Waiting}, or else an error. */
     record Outage(String method, boolean waits) implements Action {}
+
+    /** The calls of a method block from now on, until they are interrupted. */
+    record Hang(String method) implements Action {}
+
+    /** The process freezes for longer than its renew deadline, and another replica takes its Lease or its shards. */
+    record LoseLease() implements Action {}
 
     /** The call in progress throws: {@code Waiting}, or else an error. */
     record FailCall(boolean waits) implements Action {}

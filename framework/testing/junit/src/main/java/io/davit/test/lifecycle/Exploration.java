@@ -34,6 +34,11 @@ public final class Exploration {
 
     private Exploration() {}
 
+    /** Returns whether a system property selects other seeds or another time. */
+    public static boolean isCustomized() {
+        return System.getProperty(PREFIX + "seeds") != null || System.getProperty(PREFIX + "time") != null;
+    }
+
     /**
      * Runs the seeds from 1, and at least one.
      *

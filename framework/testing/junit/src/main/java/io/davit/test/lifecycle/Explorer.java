@@ -44,8 +44,10 @@ public final class Explorer {
     private final Testbed testbed;
     private final Scenario scenario;
     private final FreshInstallations fresh;
+    private final Coverage coverage;
 
-    public Explorer(Testbed testbed, Scenario scenario) {
+    public Explorer(Testbed testbed, Scenario scenario, Coverage coverage) {
+        this.coverage = coverage;
         this.testbed = testbed;
         this.scenario = scenario;
         this.fresh = new FreshInstallations(testbed, scenario);
@@ -55,6 +57,7 @@ public final class Explorer {
     public Optional<Failure> run(long seed) {
         Journal journal = new Journal();
         Optional<Failure> failure = run(LifecycleGenerator.generate(scenario, seed), journal);
+        coverage.count(journal);
         if (System.getProperty(JOURNALS_PROPERTY) instanceof String directory) {
             try {
                 Files.write(Files.createDirectories(Path.of(directory)).resolve(seed + ".txt"), journal.lines());
@@ -107,6 +110,7 @@ public final class Explorer {
         } finally {
             // A broken safety promise is usually the cause of whatever else has failed.
             SafetyChecker.check(journal, scenario, fresh::of);
+            GuaranteeChecker.check(journal, scenario);
         }
     }
 }

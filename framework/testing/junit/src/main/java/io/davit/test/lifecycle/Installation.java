@@ -1,5 +1,6 @@
 package io.davit.test.lifecycle;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.status.Problem;
@@ -46,13 +47,13 @@ final class Installation implements AutoCloseable {
     private static final int PATIENT_ROUNDS = 30;
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final List<String> UNFOLLOWED_KEYS =
-            List.of("/registry/events/", "/registry/leases/", "/registry/endpointslices/");
+    private static final List<String> UNFOLLOWED_KEYS = List.of("/registry/leases/", "/registry/endpointslices/");
 
     private final Scenario scenario;
     private final Journal journal;
     private final NamespaceState state;
     private final Testbed.Sandbox sandbox;
+    private final Neighbors neighbors;
     private final Subscription writes;
     private final ObjectNode manifest;
     private volatile boolean editUnseen;
@@ -66,11 +67,16 @@ final class Installation implements AutoCloseable {
                 .findFirst()
                 .ifPresent(release -> release.install().run());
         this.sandbox = testbed.open(seed, interceptor);
+        this.neighbors = new Neighbors(scenario, sandbox);
         this.writes = sandbox.store().watch("/registry/", sandbox.store().revision(), this::onChange);
     }
 
     Testbed.Sandbox sandbox() {
         return sandbox;
+    }
+
+    Neighbors neighbors() {
+        return neighbors;
     }
 
     NamespaceState state() {
@@ -229,20 +235,42 @@ final class Installation implements AutoCloseable {
 
     private void onChange(Change change) {
 
-        if (!change.key().contains("/" + sandbox.namespace() + "/")
+        if (Stream.of(sandbox.namespace(), sandbox.otherNamespace())
+                        .noneMatch(namespace -> change.key().contains("/" + namespace + "/"))
                 || UNFOLLOWED_KEYS.stream().anyMatch(change.key()::startsWith)) {
             return;
         }
         StoredObject after = parse(change.entry());
-        StoredObject before = after != null ? state.find(after.id()).orElse(null) : parse(change.previous());
-        Journal.Stored write = new Journal.Stored(before, after);
-        journal.add(write);
-        state.apply(write);
+        Journal.Stored write = new Journal.Stored(parse(change.previous()), after);
+        StoredObject object = write.object();
+        if (change.key().startsWith("/registry/events/")) {
+            onEvent(write);
+        } else if (neighbors.own(object.namespace(), object.name())) {
+            journal.add(new Journal.StoredNearby(write));
+            neighbors.apply(write);
+        } else {
+            journal.add(write);
+            state.apply(write);
+        }
+    }
+
+    private void onEvent(Journal.Stored write) {
+        JsonNode event = write.object().json();
+        String subject = event.at("/involvedObject/kind").asText() + " "
+                + event.at("/involvedObject/name").asText();
+        if (write.after() != null
+                && write.object().namespace().equals(sandbox.namespace())
+                && subject.equals(new StoredObject(manifest).id())) {
+            journal.add(new Journal.Reported(
+                    event.path("type").asText(),
+                    event.path("reason").asText(),
+                    event.path("message").asText()));
+        }
     }
 
     /** Returns what changes with progress. It omits most of the status, which a failed pull or a poll changes forever. */
     private List<Object> summarize() {
-        return state.all()
+        return Stream.concat(state.all(), neighbors.objects())
                 .<Object>map(it -> List.of(
                         it.uid(),
                         it.generation(),

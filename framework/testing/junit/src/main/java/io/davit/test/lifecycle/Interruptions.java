@@ -18,11 +18,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,8 @@ final class Interruptions implements Testbed.Interceptor {
     /** Held during requests, where a monitor would pin a virtual thread on Java 21. */
     private final Lock lock = new ReentrantLock();
 
+    private final Supplier<Installation> installation;
+    private final Map<String, CompletableFuture<Void>> hangsByMethod = new ConcurrentHashMap<>();
     private final Deque<Event> pending = new ConcurrentLinkedDeque<>();
     private final Map<String, Action.Outage> outagesByMethod = new ConcurrentHashMap<>();
 
@@ -61,7 +65,12 @@ final class Interruptions implements Testbed.Interceptor {
 
     /** @param performer carries out an action and describes it, unless it is impossible */
     Interruptions(
-            Scenario scenario, Journal journal, List<String> trace, Function<Action, Optional<String>> performer) {
+            Scenario scenario,
+            Journal journal,
+            List<String> trace,
+            Function<Action, Optional<String>> performer,
+            Supplier<Installation> installation) {
+        this.installation = installation;
         this.scenario = scenario;
         this.journal = journal;
         this.trace = trace;
@@ -82,6 +91,20 @@ final class Interruptions implements Testbed.Interceptor {
 
     void begin(Action.Outage outage) {
         outagesByMethod.put(outage.method(), outage);
+    }
+
+    /** Returns what ends it. */
+    Runnable begin(Action.Hang hang) {
+        CompletableFuture<Void> end = hangsByMethod.computeIfAbsent(hang.method(), any -> new CompletableFuture<>());
+        return () -> {
+            hangsByMethod.remove(hang.method());
+            end.complete(null);
+        };
+    }
+
+    @Override
+    public void onSend(String request) {
+        journal.add(new Journal.Sent(request));
     }
 
     void endOutage(String method) {
@@ -111,6 +134,7 @@ final class Interruptions implements Testbed.Interceptor {
             perform(event.action(), "before '" + write + "'");
         } else {
             trace.add("  " + new PlannedFault(fault, write, 1));
+            journal.add(new Journal.Performed(event.action()));
             if (!TRANSPARENT_FAULTS.contains(fault)) {
                 journal.add(new Journal.OutcomeUnknown());
             }
@@ -121,7 +145,14 @@ final class Interruptions implements Testbed.Interceptor {
     @Override
     public @Nullable Object call(MethodInvocation invocation) throws Throwable {
         Step method = scenario.findStep(invocation.getMethod().getName()).orElse(null);
-        if (method == null) {
+        if (method == null
+                || (invocation.getArguments()[0] instanceof HasMetadata resource
+                        && installation
+                                .get()
+                                .neighbors()
+                                .own(
+                                        resource.getMetadata().getNamespace(),
+                                        resource.getMetadata().getName()))) {
             return invocation.proceed();
         }
         Journal.Call call = describe(method, invocation.getArguments());
@@ -133,6 +164,9 @@ final class Interruptions implements Testbed.Interceptor {
                 interrupt(call);
             } finally {
                 lock.unlock();
+            }
+            if (hangsByMethod.get(method.name()) instanceof CompletableFuture<Void> end) {
+                installation.get().sandbox().hang(end);
             }
             Object result = invocation.proceed();
             outcome = Journal.Outcome.RETURNED;
@@ -172,6 +206,7 @@ final class Interruptions implements Testbed.Interceptor {
                 && isDue(nth)) {
             if (action instanceof Action.FailCall(boolean waits)) {
                 trace.add("  a call of " + description + (waits ? " throws Waiting" : " fails"));
+                journal.add(new Journal.Performed(action));
                 throw failure(waits);
             }
             perform(action, "during a call of " + description);

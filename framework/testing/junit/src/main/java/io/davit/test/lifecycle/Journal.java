@@ -48,6 +48,25 @@ final class Journal {
 
     record ReleaseInstalled() implements Fact {}
 
+    record LeaseHeld(boolean held) implements Fact {}
+
+    /** An action has happened. */
+    record Performed(Action action) implements Fact {
+        @Override
+        public String toString() {
+            return Coverage.nameOf(action);
+        }
+    }
+
+    /** The operator has started to send a write. */
+    record Sent(String request) implements Fact {}
+
+    /** An Event about the resource was created. */
+    record Reported(String type, String reason, String message) implements Fact {}
+
+    /** An object of the {@link Neighbors} was written. */
+    record StoredNearby(Stored write) implements Fact {}
+
     /** A crash or a lost response keeps the operator from knowing how far it has come. */
     record OutcomeUnknown() implements Fact {}
 

@@ -14,11 +14,11 @@ import java.util.List;
  */
 final class LifecycleGenerator {
 
-    private static final int MIN_EPISODES = 3;
-    private static final int MAX_EPISODES = 6;
+    private static final int MIN_EPISODES = 2;
+    private static final int MAX_EPISODES = 4;
     private static final int CHOICES = 60;
 
-    private static final List<Fault> FAULTS = List.of(
+    static final List<Fault> FAULTS = List.of(
             Fault.DEATH_BEFORE,
             Fault.DEATH_AFTER,
             Fault.CONFLICT,
@@ -33,11 +33,16 @@ final class LifecycleGenerator {
     private final Dice dice;
     private final Step focus;
     private final List<Event> events = new ArrayList<>();
+
+    /** The factor for the weights of what only a harsh scenario has. */
+    private final int harsh;
+
     private int spec;
 
     private LifecycleGenerator(Scenario scenario, long seed) {
         this.scenario = scenario;
         this.dice = new Dice(seed);
+        this.harsh = scenario.harsh() ? 1 : 0;
         this.focus = anyMethod();
         this.spec = dice.below(scenario.specs().size());
     }
@@ -48,21 +53,66 @@ final class LifecycleGenerator {
 
     private Lifecycle generate(long seed) {
         int firstSpec = spec;
-        if (dice.percent(20)) {
-            addInterruptions(); // of the installation
+        // The seeds take turns with the faults of the installation, so that a few of them have all.
+        if (dice.percent(80)) {
+            events.add(new Event(
+                    new Action.Inject(FAULTS.get(Math.floorMod(seed, FAULTS.size()))),
+                    new Event.BeforeWrite(dice.percent(70) ? 1 : 2 + dice.below(6))));
+        } else {
+            addInterruptions();
+        }
+        if (dice.percent(20 * harsh)) {
+            events.add(Event.whenIdle(new Action.AddNeighbors(dice.below(CHOICES))));
         }
         events.add(Event.whenIdle(new Action.Wait(Duration.ofSeconds(5))));
+        addOpening(seed);
         for (int episodes = MIN_EPISODES + dice.below(MAX_EPISODES - MIN_EPISODES + 1); episodes > 0; episodes--) {
             addEpisode(episodes == 1);
         }
         return new Lifecycle(seed, firstSpec, List.copyOf(events));
     }
 
+    /** The seeds take turns with what chance would seldom bring about. */
+    private void addOpening(long seed) {
+        switch (Math.floorMod(seed, 4)) {
+            case 0 ->
+                addSecondThoughts(scenario.plan().steps(Role.GUARD).findFirst().orElse(focus));
+            case 1 -> {
+                scenario.plan().steps(Role.TASK).findFirst().ifPresent(task -> addTrouble(outage(task)));
+                if (!scenario.mistakes().isEmpty()) {
+                    events.add(Event.whenIdle(
+                            new Action.Mistake(scenario.mistakes().getLast())));
+                }
+            }
+            case 2 -> {
+                List<Action> rare = List.of(
+                        new Action.Replace(), new Action.Recreate(), new Action.Pause(), new Action.StopOperator());
+                events.add(Event.whenIdle(rare.get(Math.floorMod(seed / 4, rare.size()))));
+            }
+            default ->
+                events.add(Event.whenIdle(
+                        scenario.disturbances().isEmpty() || seed % 8 == 3
+                                ? new Action.DamagePod(Action.Damage.UNHEALTHY, dice.below(CHOICES))
+                                : new Action.Disturb(dice.oneOf(scenario.disturbances()))));
+        }
+    }
+
+    /** A method declines while the change that it was called for is taken back. */
+    private void addSecondThoughts(Step method) {
+        events.add(Event.whenIdle(new Action.Edit((spec + 1) % scenario.specs().size())));
+        events.add(new Event(new Action.Revert(), new Event.DuringCall(method.name(), 1)));
+        events.add(new Event(new Action.FailCall(true), new Event.DuringCall(method.name(), 1)));
+        events.add(Event.whenIdle(new Action.Wait(Duration.ofSeconds(5))));
+    }
+
     private void addEpisode(boolean last) {
         if (dice.percent(50)) {
             addTrouble(trouble());
         }
-        events.add(Event.whenIdle(last && dice.percent(10) ? new Action.Delete() : change()));
+        if (dice.percent(30)) {
+            events.add(Event.whenIdle(routine()));
+        }
+        events.add(Event.whenIdle(last && dice.percent(15) ? new Action.Delete() : change()));
         if (dice.percent(60)) {
             addInterruptions();
         }
@@ -88,9 +138,21 @@ final class LifecycleGenerator {
     private Action trouble() {
         return dice.<Action>choice()
                 .add(12, () -> outage(method()))
+                .addAny(
+                        3,
+                        scenario.plan().steps().stream()
+                                .filter(step -> step.role() == Role.TASK
+                                        || step.timeout().isPresent())
+                                .toList(),
+                        step -> new Action.Hang(step.name()))
+                .add(harsh, Action.LoseLease::new)
                 .add(2, Action.StopOperator::new)
                 .add(1, Action.Pause::new)
-                .add(2, () -> new Action.DamagePod(Action.Damage.UNHEALTHY, dice.below(CHOICES)))
+                .add(
+                        6,
+                        () -> new Action.DamagePod(
+                                dice.percent(70) ? Action.Damage.UNHEALTHY : Action.Damage.DRAINED,
+                                dice.below(CHOICES)))
                 .addAny(3, scenario.disturbances(), Action.Disturb::new)
                 .roll();
     }
@@ -100,22 +162,40 @@ final class LifecycleGenerator {
         return new Action.Outage(method.name(), method.role() == Role.TASK || dice.percent(60));
     }
 
+    /** What machines do all day. */
+    private Action routine() {
+        return dice.<Action>choice()
+                .add(2, Action.Relabel::new)
+                .add(2, Action.Reapply::new)
+                .add(3 * harsh, Action.RenewSecret::new)
+                .add(2 * harsh, () -> new Action.CopyDependent(dice.below(CHOICES)))
+                .roll();
+    }
+
     private Action change() {
         int members = scenario.plan().has(Role.GUARD) ? 1 : 0;
         return dice.<Action>choice()
                 .add(16, this::edit)
                 .addAny(9, scenario.mistakes(), Action.Mistake::new)
                 .add(2, Action.Revert::new)
-                .add(1, Action.Replace::new)
-                .add(1, Action.Recreate::new)
+                .add(3, Action.Replace::new)
+                .add(3, Action.Recreate::new)
                 .add(5, () -> new Action.Restore(dice.percent(50)))
-                .add(1, () -> new Action.DeleteDependent(dice.below(CHOICES)))
+                .add(3, () -> new Action.DeleteDependent(dice.below(CHOICES)))
                 .add(5 * members, () -> new Action.RequestDisruption(dice.percent(70), dice.below(CHOICES)))
                 .addAny(3, scenario.taskAnnotations(), Action.RequestTask::new)
-                .add(4, () -> new Action.DamagePod(dice.oneOf(List.of(Action.Damage.values())), dice.below(CHOICES)))
+                .add(
+                        10,
+                        () -> new Action.DamagePod(
+                                dice.oneOf(List.of(
+                                        Action.Damage.DELETED,
+                                        Action.Damage.EVICTED_BY_KUBELET,
+                                        Action.Damage.VOLUME_LOST,
+                                        Action.Damage.VOLUME_LOST)),
+                                dice.below(CHOICES)))
                 .add(2, Action.RestartOperator::new)
                 .add(
-                        5 * scenario.releases().size(),
+                        3 * scenario.releases().size(),
                         () -> new Action.InstallRelease(
                                 dice.below(scenario.releases().size())))
                 .roll();
@@ -140,7 +220,16 @@ final class LifecycleGenerator {
 
     private void addInterruptedCall(Step method) {
         int nth = dice.percent(75) ? 1 : 2 + dice.below(3);
-        events.add(new Event(concurrentWrite(), new Event.DuringCall(method.name(), nth)));
+        Action action = dice.<Action>choice()
+                .add(12, this::concurrentWrite)
+                .add(harsh, Action.LoseLease::new)
+                .add(
+                        (method.role() == Role.GUARD ? 5 : 1) * harsh,
+                        () -> new Action.DamagePod(
+                                dice.percent(50) ? Action.Damage.DRAINED : Action.Damage.EVICTED_BY_KUBELET,
+                                dice.below(CHOICES)))
+                .roll();
+        events.add(new Event(action, new Event.DuringCall(method.name(), nth)));
         if (dice.percent(55)) {
             boolean waits = method.role() == Role.TASK || dice.percent(70);
             events.add(new Event(new Action.FailCall(waits), new Event.DuringCall(method.name(), 1)));

@@ -3,9 +3,12 @@ package io.davit.test.lifecycle;
 import io.davit.operator.plan.Role;
 import io.davit.test.ending.ExpectedEnding;
 import io.davit.test.lifecycle.Violation.Promise;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** One run of a lifecycle: its events happen, the faults stop, the resource must converge, and then it is deleted. */
 final class LifecycleRun implements AutoCloseable {
@@ -28,10 +31,14 @@ final class LifecycleRun implements AutoCloseable {
         this.lifecycle = lifecycle;
         this.journal = journal;
         this.trace = trace;
-        this.interruptions = new Interruptions(scenario, journal, trace, this::perform);
+        this.interruptions = new Interruptions(scenario, journal, trace, this::perform, this::installation);
         this.installation = new Installation(testbed, scenario, lifecycle.seed(), journal, interruptions);
         this.owner = new Owner(scenario, installation, journal, lifecycle.firstSpec());
         this.surroundings = new Surroundings(scenario, installation, journal, owner, interruptions);
+    }
+
+    private Installation installation() {
+        return installation;
     }
 
     /** Lets the events happen. */
@@ -76,6 +83,7 @@ final class LifecycleRun implements AutoCloseable {
                         : rejectedEditCheck.filter(any -> RejectedEditCheck.tolerates(action));
         Optional<String> description = surroundings.perform(action);
         if (description.isPresent()) {
+            journal.add(new Journal.Performed(action));
             rejectedEditCheck = check;
         }
         return description;
@@ -122,6 +130,9 @@ final class LifecycleRun implements AutoCloseable {
             owner.correctMistake().ifPresent(trace::add);
             surroundings.withdrawObsoleteRequests().ifPresent(trace::add);
         }
+        if (journal.facts().contains(new Journal.ReleaseInstalled())) {
+            installation.neighbors().removeTenant();
+        }
         return owner.spec();
     }
 
@@ -132,6 +143,9 @@ final class LifecycleRun implements AutoCloseable {
             if (installation.isReady()) {
                 journal.add(new Journal.Converged());
                 surroundings.addInvariants();
+                if (scenario.harsh()) {
+                    checkRestart();
+                }
             }
             if (scenario.plan().needsFinalizer()) {
                 surroundings.delete();
@@ -143,11 +157,12 @@ final class LifecycleRun implements AutoCloseable {
         if (scenario.plan().has(Role.CLEANUP)) {
             installation.require(Promise.FINALIZES, () -> lines(leftovers.differences(installation.comparableFakes())));
         }
+        installation.require(Promise.ISOLATES, installation.neighbors()::findTrouble);
         surroundings.checkInvariants();
     }
 
     private Optional<String> findDivergence(ExpectedEnding expected) {
-        if (hasFailedTask()) {
+        if (installation.resource().filter(StoredObject::hasFailedTask).isPresent()) {
             return Optional.empty();
         }
         return installation.isAtRest()
@@ -155,14 +170,21 @@ final class LifecycleRun implements AutoCloseable {
                 : Optional.of(installation.describeUnrest());
     }
 
-    /** Crashes can use up the attempts of a task, whose outcome is then final. */
-    private boolean hasFailedTask() {
-        return installation.resource().stream()
-                .flatMap(StoredObject::conditions)
-                .anyMatch(each -> each.path("type").asText().endsWith("Succeeded")
-                        && each.path("status").asText().equals("False")
-                        && List.of("OperatorRestarted", "BackoffLimitExceeded", "DeadlineExceeded")
-                                .contains(each.path("reason").asText()));
+    /** The journal shows what else a restart must not do. */
+    private void checkRestart() {
+        Supplier<List<String>> versions = () -> installation
+                .state()
+                .all()
+                .filter(it -> installation.state().originOf(it).isPresent() && !it.hasFinished() && !it.is(Job.class))
+                .map(it -> it.id() + " with the UID " + it.uid() + " and the generation " + it.generation())
+                .toList();
+        List<String> changed = new ArrayList<>(versions.get());
+        surroundings.perform(new Action.RestartOperator()).ifPresent(trace::add);
+        installation.awaitIdle();
+        changed.removeAll(versions.get());
+        if (!changed.isEmpty()) {
+            throw new Violation(Promise.RESTARTS_SAFELY, changed.getFirst() + " has changed");
+        }
     }
 
     private static Optional<String> lines(List<String> differences) {

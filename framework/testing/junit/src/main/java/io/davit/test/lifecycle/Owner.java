@@ -70,6 +70,15 @@ final class Owner {
         return "the owner runs kubectl replace";
     }
 
+    String reapply() {
+        installation
+                .request(new StoredObject(manifestOf(current)))
+                .fieldManager("gitops")
+                .forceConflicts()
+                .serverSideApply();
+        return "a GitOps controller applies the same manifest";
+    }
+
     private Optional<String> change(Version next, String verb) {
         if (next.equals(current)) {
             return Optional.empty();
@@ -104,7 +113,7 @@ final class Owner {
         return manifest;
     }
 
-    private static void merge(ObjectNode target, ObjectNode patch) {
+    static void merge(ObjectNode target, ObjectNode patch) {
         patch.forEachEntry((name, value) -> {
             if (target.get(name) instanceof ObjectNode inner && value instanceof ObjectNode fields) {
                 merge(inner, fields);

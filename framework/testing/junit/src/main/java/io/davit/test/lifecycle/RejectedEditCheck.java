@@ -35,6 +35,7 @@ final class RejectedEditCheck {
     static boolean tolerates(Action action) {
         return switch (action) {
             case Action.DamagePod damage -> damage.damage() != Action.Damage.VOLUME_LOST;
+            case Action.RenewSecret ignored -> false;
             case Action.Edit ignored -> false;
             case Action.Mistake ignored -> false;
             case Action.Revert ignored -> false;

@@ -93,6 +93,7 @@ final class SafetyChecker {
             case Journal.Call call -> onCall(call.method());
             case Journal.CallEnded(Journal.Call call, Journal.Outcome outcome) -> onCallEnded(call, outcome);
             case Journal.Converged ignored -> checkJoins();
+            default -> {}
         }
     }
 
@@ -246,6 +247,7 @@ final class SafetyChecker {
         } else if (call.method().role() == Role.JOIN && outcome == Journal.Outcome.RETURNED) {
             mustJoin.remove(call.member());
         } else if (call.method().role() == Role.GUARD && mayHaveActed) {
+            knownToBeDown.addAll(down); // the operator looks again after the guard
             onGuardActed(call);
         }
     }

@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param mistakes merge patches, each of which keeps any of those manifests from becoming ready
  * @param ignored the kinds, the fields of fakes and the paths that may differ from a fresh installation
  * @param releases those that an administrator may install, starting with the one that every lifecycle begins and ends with
+ * @param harsh whether the operator also copes with what few fakes do: other resources, renewed Secrets, a lost Lease, and
+ *     several failed pods at once
  */
 public record Scenario(
         OperatorPlan plan,
@@ -23,7 +25,8 @@ public record Scenario(
         List<ObjectNode> mistakes,
         List<Disturbance> disturbances,
         List<String> ignored,
-        List<Release> releases) {
+        List<Release> releases,
+        boolean harsh) {
 
     /** Trouble in a system outside the cluster, which lasts until it is ended. */
     public record Disturbance(String description, Runnable begin, Runnable end) {}
@@ -45,7 +48,7 @@ public record Scenario(
             List<ObjectNode> mistakes,
             List<Disturbance> disturbances,
             List<String> ignored) {
-        this(plan, given, specs, mistakes, disturbances, ignored, List.of());
+        this(plan, given, specs, mistakes, disturbances, ignored, List.of(), false);
     }
 
     boolean hasReadyCondition() {

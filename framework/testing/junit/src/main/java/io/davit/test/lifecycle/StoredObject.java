@@ -50,6 +50,10 @@ record StoredObject(JsonNode json) {
         return kind() + " " + name();
     }
 
+    String namespace() {
+        return json.at("/metadata/namespace").asText();
+    }
+
     String uid() {
         return json.at("/metadata/uid").asText();
     }
@@ -95,6 +99,15 @@ record StoredObject(JsonNode json) {
                                         status.path("desiredNumberScheduled"), "updatedNumberScheduled", "numberReady");
                     default -> observed && hasReadyCondition();
                 };
+    }
+
+    /** Crashes can use up the attempts of a task, whose outcome is then final. */
+    boolean hasFailedTask() {
+        return conditions()
+                .anyMatch(each -> each.path("type").asText().endsWith("Succeeded")
+                        && each.path("status").asText().equals("False")
+                        && List.of("OperatorRestarted", "BackoffLimitExceeded", "DeadlineExceeded")
+                                .contains(each.path("reason").asText()));
     }
 
     /** Returns whether a pod has ended for good. */

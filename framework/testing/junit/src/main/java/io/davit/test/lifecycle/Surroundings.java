@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -67,7 +68,7 @@ final class Surroundings {
 
     /** Returns whether the operator can be expected to reconcile. */
     boolean operatorActs() {
-        return operatorRuns
+        return installation.sandbox().isOperatorRunning()
                 && installation
                         .resource()
                         .filter(it -> !it.annotations().has(PAUSED))
@@ -101,6 +102,20 @@ final class Surroundings {
             case Action.Recreate() -> recreate();
             case Action.Restore(boolean withStatus) -> Optional.of(restore(withStatus));
             case Action.Stamp() -> annotate("another controller", "example.com/stamp", nextRequest());
+            case Action.Relabel() -> Optional.of(relabel());
+            case Action.Reapply() -> Optional.of(owner.reapply());
+            case Action.RenewSecret() -> renewSecret();
+            case Action.CopyDependent(int choice) ->
+                choose(
+                                state.all()
+                                        .filter(it -> (it.is(Secret.class) || it.is(ConfigMap.class))
+                                                && state.methodOf(it).isPresent()),
+                                choice)
+                        .flatMap(installation.neighbors()::copy);
+            case Action.AddNeighbors(int choice) ->
+                Optional.of(installation.neighbors().moveIn(choice));
+            case Action.Hang hang -> scenario.findStep(hang.method()).map(method -> begin(hang));
+            case Action.LoseLease() -> Optional.of(loseLease());
             case Action.DeleteDependent(int choice) -> deleteDependent(choice);
             case Action.RequestDisruption(boolean replace, int choice) -> requestDisruption(replace, choice);
             case Action.RequestTask(String annotation) -> annotate("an administrator", annotation, nextRequest());
@@ -200,6 +215,49 @@ final class Surroundings {
         return "the resource is restored from a backup " + (withStatus ? "with" : "without") + " its status";
     }
 
+    private String relabel() {
+        installation
+                .resourceClient()
+                .patch(MERGE, "{\"metadata\": {\"labels\": {\"example.com/chart\": \"" + nextRequest() + "\"}}}");
+        return "a machine relabels the resource";
+    }
+
+    private Optional<String> renewSecret() {
+        return scenario.given().stream()
+                .map(StoredObject::new)
+                .filter(it -> it.is(Secret.class))
+                .findFirst()
+                .map(secret -> {
+                    installation
+                            .clientOf(secret)
+                            .patch(MERGE, "{\"stringData\": {\"serial\": \"" + nextRequest() + "\"}}");
+                    remedies.put(
+                            secret.id(),
+                            () -> installation.clientOf(secret).patch(MERGE, "{\"data\": {\"serial\": null}}"));
+                    return secret.id() + " is renewed";
+                });
+    }
+
+    private String loseLease() {
+        journal.add(new Journal.OutcomeUnknown());
+        journal.add(new Journal.LeaseHeld(false));
+        installation.sandbox().takeLease();
+        remedies.put(Action.LoseLease.class, () -> {
+            journal.add(new Journal.LeaseHeld(true));
+            installation.sandbox().returnLease();
+        });
+        return "the operator loses its Lease";
+    }
+
+    private void setCordoned(String node, boolean cordoned) {
+        installation
+                .sandbox()
+                .client()
+                .nodes()
+                .withName(node)
+                .patch(MERGE, "{\"spec\": {\"unschedulable\": " + cordoned + "}}");
+    }
+
     private Optional<String> deleteDependent(int choice) {
         Stream<StoredObject> dependents = state.all()
                 .filter(it -> it.is(ConfigMap.class) || it.is(Service.class) || it.is(PodDisruptionBudget.class))
@@ -239,21 +297,23 @@ final class Surroundings {
         return description;
     }
 
-    /** One pod fails at a time, as replicated systems assume. */
+    /** One pod fails at a time, as replicated systems assume, unless the scenario is harsh. */
     private Optional<String> damagePod(Action.Damage damage, int choice) {
         if (damage == Action.Damage.UNHEALTHY) {
             // The probes of a young pod would fail only later, when the operator may be restarting another one.
             installation.advanceClock(Duration.ofMinutes(1));
         }
-        boolean recovered = lastDamagedPod.isEmpty()
+        boolean recovered = scenario.harsh()
+                || lastDamagedPod.isEmpty()
                 || installation.isReady()
                 || state.find(lastDamagedPod).filter(StoredObject::isReady).isPresent();
         Stream<StoredObject> pods = state.all(Pod.class)
                 .filter(pod -> recovered && pod.isReady() && canSuffer(pod, damage))
-                .filter(pod -> state.all(Pod.class)
-                        .filter(other ->
-                                !other.hasFinished() && state.originOf(other).equals(state.originOf(pod)))
-                        .allMatch(StoredObject::isReady));
+                .filter(pod -> scenario.harsh()
+                        || state.all(Pod.class)
+                                .filter(other -> !other.hasFinished()
+                                        && state.originOf(other).equals(state.originOf(pod)))
+                                .allMatch(StoredObject::isReady));
         return choose(pods, choice).map(pod -> {
             lastDamagedPod = pod.id();
             journal.add(new Journal.Deleting(pod.uid()));
@@ -267,7 +327,7 @@ final class Surroundings {
             return false;
         }
         return switch (damage) {
-            case DELETED -> true;
+            case DELETED, DRAINED -> true;
             case EVICTED_BY_KUBELET ->
                 state.methodOf(pod).isEmpty()
                         || scenario.plan().isGuarded(origin)
@@ -282,7 +342,14 @@ final class Surroundings {
         return switch (damage) {
             case DELETED -> {
                 deleteObject(pod);
-                yield "a drain deletes " + pod.id();
+                yield "someone deletes " + pod.id();
+            }
+            case DRAINED -> {
+                String node = pod.json().at("/spec/nodeName").asText();
+                setCordoned(node, true);
+                remedies.put("Node " + node, () -> setCordoned(node, false));
+                deleteObject(pod);
+                yield "a drain cordons " + node + " and deletes " + pod.id();
             }
             case EVICTED_BY_KUBELET -> {
                 installation.clientOf(pod).subresource("status").patch(MERGE, EVICTED_STATUS);
@@ -297,11 +364,18 @@ final class Surroundings {
                 pod.claimNames()
                         .forEach(name ->
                                 state.find("PersistentVolumeClaim " + name).ifPresent(this::deleteObject));
+                // A scheduler that has not seen the deletion would give the old volume to the next pod.
+                installation.awaitIdle();
                 journal.add(new Journal.VolumeLost(pod.id()));
                 deleteObject(pod);
                 yield pod.id() + " loses its volume";
             }
         };
+    }
+
+    private String begin(Action.Hang hang) {
+        remedies.put(hang, interruptions.begin(hang));
+        return hang.method() + " hangs from now on";
     }
 
     private String begin(Action.Outage outage) {
@@ -349,8 +423,9 @@ final class Surroundings {
         if (remedies.isEmpty()) {
             return Optional.empty();
         }
-        remedies.values().forEach(Runnable::run);
+        List<Runnable> all = List.copyOf(remedies.values());
         remedies.clear();
+        all.forEach(Runnable::run);
         return Optional.of("the trouble ends");
     }
 

@@ -10,10 +10,12 @@ import io.davit.test.fault.Fault;
 import io.davit.test.fault.Write;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
@@ -22,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** Runs the application in a cluster whose threads, time and random numbers a seed controls. */
 public interface Testbed {
 
-    /** Starts a process of the application in a new namespace, and resets the fakes. One is open at a time. */
+    /** The namespace of the resource in every sandbox. */
+    String NAMESPACE = "lifecycle-test";
+
+    /** Starts a process of the application in an empty namespace, and resets the fakes. One is open at a time. */
     Sandbox open(long seed, Interceptor interceptor);
 
     /** Returns a testbed whose processes run one operator without Spring, and nothing outside the simulation. */
@@ -43,6 +48,9 @@ public interface Testbed {
         @Nullable
         Fault beforeWrite(Write write);
 
+        /** Called when the operator starts to send a write, other than of its Lease or an Event. */
+        default void onSend(String request) {}
+
         /** Makes a call of one of the operator's methods. */
         @Nullable
         Object call(MethodInvocation invocation) throws Throwable;
@@ -52,6 +60,12 @@ public interface Testbed {
     interface Sandbox extends AutoCloseable {
 
         String namespace();
+
+        /** Returns a second namespace, which does not exist yet. Only a {@link Program} watches it. */
+        String otherNamespace();
+
+        /** Returns an administrator's client. */
+        KubernetesClient client();
 
         /** Returns an administrator's client for a kind in the namespace. */
         NonNamespaceOperation<
@@ -74,7 +88,16 @@ public interface Testbed {
         /** Gives the threads that the application has started itself some real time. Returns false if it cannot have any. */
         boolean awaitOtherThreads();
 
+        /** Returns whether the operator runs, and has not lost its Lease. */
         boolean isOperatorRunning();
+
+        /** Blocks a call of the operator until the future completes. */
+        void hang(CompletableFuture<?> end) throws InterruptedException;
+
+        /** Lets the renew deadline of a {@link Program} pass, and gives its Lease to another replica. */
+        void takeLease();
+
+        void returnLease();
 
         void stopOperator();
 

@@ -8,17 +8,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Derives an operator from a seed: a random graph of methods, of which up to three have a guard. It avoids only the
+ * Derives an operator from a seed: a random graph of methods, of which some have a guard. It avoids only the
  * designs that cannot converge under any runtime, such as a guard that waits for its own members to be ready.
  */
 final class BlueprintGenerator {
+
+    /** So many consecutive seeds have every form among them. */
+    static final int CYCLE = 8;
+
+    private final int turn;
+
+    /** The operators of the first cycle are small, because every change runs them. */
+    private final boolean small;
 
     private final Dice dice;
     private final List<Method> methods = new ArrayList<>();
 
     private BlueprintGenerator(long seed) {
+        this.small = seed < CYCLE;
+        this.turn = Math.floorMod(seed, CYCLE);
         this.dice = new Dice(~seed); // not the numbers of the lifecycle with this seed
     }
 
@@ -28,13 +39,27 @@ final class BlueprintGenerator {
 
     private Blueprint generate() {
         List<Form> forms = new ArrayList<>();
-        for (int count = 3 + dice.below(4); count > 0; count--) {
+        for (int count = small ? 1 : 1 + dice.below(4); count > 0; count--) {
             forms.add(nextForm(forms));
         }
-        for (int tiers = dice.oneOf(List.of(0, 1, 1, 1, 1, 2, 2, 2, 2, 3)); tiers > 0; tiers--) {
+        for (Form form : Form.values()) {
+            if (hasTurn(form) && form == Form.PARTIAL) {
+                forms.addAll(List.of(Form.REFERENCE, form));
+            } else if (hasTurn(form) && form.weight > 0) {
+                forms.add(dice.below(forms.size() + 1), form);
+            }
+        }
+        int tierCount = small ? 1 : dice.oneOf(List.of(0, 1, 1, 1, 1, 2, 2, 2, 2, 3));
+        for (int tiers = tierCount; tiers > 0; tiers--) {
             Form guarded = dice.oneOf(List.of(
                     Form.STATEFUL_SET, Form.STATEFUL_SET, Form.STATEFUL_SET, Form.PODS, Form.PODS, Form.DEPLOYMENTS));
             forms.add(dice.below(forms.size() + 1), guarded);
+        }
+        Stream.of(Form.values())
+                .filter(form -> form.isGuarded() && hasTurn(form) && !forms.contains(form))
+                .forEach(forms::addFirst);
+        if (hasTurn(Form.MEMBER_TASK) && !forms.contains(Form.STATEFUL_SET)) {
+            forms.add(forms.indexOf(Form.MEMBER_TASK), Form.STATEFUL_SET);
         }
         forms.forEach(this::addProducer);
         for (Method method : List.copyOf(methods)) {
@@ -44,18 +69,22 @@ final class BlueprintGenerator {
         addOptional(15, Form.CONDITION, inputs(Form.CONDITION, producers()));
         addOptional(20, Form.CHECK, List.of());
         addOptional(15, Form.DEFAULTS, List.of());
-        int replicas = dice.percent(25) ? 3 : 2;
-        if (dice.percent(30)) {
+        int replicas = !small && dice.percent(25) ? 3 : 2;
+        if (dice.percent(20) || hasTurn(Form.OBSERVATION)) {
             addOptionalChain();
         }
         boolean needsConditions =
-                methods.stream().anyMatch(it -> it.form() == Form.TASK || it.form() == Form.CONDITION);
+                methods.stream().anyMatch(it -> it.form().role == Role.TASK || it.form() == Form.CONDITION);
         String attribute = dice.<String>choice()
                 .add(8, () -> "")
                 .add(1, () -> "orderedTeardown = true")
                 .add(needsConditions ? 0 : 2, () -> "standardConditions = false")
                 .roll();
         return new Blueprint(attribute, List.copyOf(methods), replicas);
+    }
+
+    private boolean hasTurn(Form form) {
+        return form.ordinal() % CYCLE == turn;
     }
 
     /** Adds methods that each take the previous one as an {@code Optional}, so that a failure can pass for an absence. */
@@ -112,7 +141,7 @@ final class BlueprintGenerator {
             parameters.add(new Parameter("ExternalIdentity", "identity"));
         } else if (form == Form.DECISION && dice.percent(20)) {
             parameters.add(new Parameter("Progress<String>", "progress"));
-        } else if (form == Form.TASK && dice.percent(20)) {
+        } else if (form.role == Role.TASK && dice.percent(20)) {
             parameters.add(new Parameter("TaskContext<Void>", "context"));
         }
         if (dice.percent(10)) {
@@ -133,12 +162,14 @@ final class BlueprintGenerator {
             case REFERENCE, OPTIONAL_REFERENCE -> sometimes(15, "required = true");
             case ACCOUNT -> sometimes(50, "verifies = true");
             case DECISION, ACTION -> List.of("keep = true");
-            case TASK ->
-                dice.oneOf(List.of(
-                        List.of(),
-                        List.of("on = \"spec.version\""),
-                        List.of("on = \"spec.version\""),
-                        List.of("on = \"example.com/" + name + '"')));
+            case TASK, MEMBER_TASK ->
+                hasTurn(Form.TASK)
+                        ? List.of("on = \"example.com/" + name + '"')
+                        : dice.oneOf(List.of(
+                                List.of(),
+                                List.of("on = \"spec.version\""),
+                                List.of("on = \"spec.version\""),
+                                List.of("on = \"example.com/" + name + '"')));
             default -> List.of();
         };
     }
@@ -163,7 +194,7 @@ final class BlueprintGenerator {
     private String declaration(Form consumer, Method source) {
         Form form = source.form();
         String type = form.resultType();
-        if (form == Form.TASK && dice.percent(10)) {
+        if (form.role == Role.TASK && dice.percent(10)) {
             return "TaskState<Void>";
         }
         boolean mustBeOptional = form.cardinality == Cardinality.OPTIONAL
@@ -194,7 +225,7 @@ final class BlueprintGenerator {
                 addMemberMethod(Form.JOIN, method);
             }
         }
-        if (form == Form.STATEFUL_SET && dice.percent(30)) {
+        if (form == Form.STATEFUL_SET && (dice.percent(30) || hasTurn(form))) {
             methods.add(new Method(method.name() + "budget", Form.BUDGET, List.of(), "", List.of()));
         }
         if (form == Form.ACCOUNT) {
@@ -203,7 +234,7 @@ final class BlueprintGenerator {
             methods.add(new Method(nextName(Form.CLEANUP), Form.CLEANUP, List.of(), method.name(), parameters));
         }
         if (form == Form.OBSERVATION || form == Form.DEPLOYMENT) {
-            addOptional(30, Form.READINESS, List.of(new Parameter(form.type, method.name())));
+            addOptional(hasTurn(form) ? 100 : 30, Form.READINESS, List.of(new Parameter(form.type, method.name())));
         }
     }
 
@@ -222,15 +253,17 @@ final class BlueprintGenerator {
     }
 
     private boolean waitsForReadiness(Method method) {
-        return method.parameters().stream()
-                .anyMatch(parameter -> parameter.requiresReady()
-                        || methods.stream()
-                                .filter(source -> source.name().equals(parameter.name()) && !source.equals(method))
-                                .anyMatch(this::waitsForReadiness));
+        return method.form() == Form.MEMBER_TASK
+                || method.parameters().stream()
+                        .anyMatch(parameter -> parameter.requiresReady()
+                                || methods.stream()
+                                        .filter(source ->
+                                                source.name().equals(parameter.name()) && !source.equals(method))
+                                        .anyMatch(this::waitsForReadiness));
     }
 
     private void addOptional(int chance, Form form, List<Parameter> parameters) {
-        if (dice.percent(chance)) {
+        if (dice.percent(chance) || hasTurn(form)) {
             methods.add(new Method(nextName(form), form, List.of(), "", parameters));
         }
     }

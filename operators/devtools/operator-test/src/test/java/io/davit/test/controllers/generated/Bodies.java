@@ -10,6 +10,7 @@ import io.davit.operator.Waiting;
 import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.status.Readiness;
 import io.davit.test.lifecycle.Scenario;
+import io.davit.test.lifecycle.Testbed;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -58,6 +59,7 @@ import org.springframework.beans.DirectFieldAccessor;
 public final class Bodies {
 
     static final String GIVEN_SECRET = "given";
+    static final String RESOURCE_NAME = "a";
 
     /**
      * A release changes every object, and renames some ConfigMaps.
@@ -84,7 +86,7 @@ public final class Bodies {
     Object newOperator(Class<?> type, Platform processPlatform) {
         platform = processPlatform;
         Object operator = BeanUtils.instantiateClass(type);
-        new DirectFieldAccessor(operator).setPropertyValue("bodies", this);
+        new DirectFieldAccessor(operator).setPropertyValues(Map.of("bodies", this, "release", release.name()));
         return operator;
     }
 
@@ -143,7 +145,7 @@ public final class Bodies {
         return new SecretBuilder()
                 .withNewMetadata()
                 .withName(GIVEN_SECRET)
-                .addToAnnotations("example.com/" + call.method(), call.value())
+                .addToAnnotations("example.com/" + call.name(), call.value())
                 .endMetadata()
                 .build();
     }
@@ -234,7 +236,11 @@ public final class Bodies {
     }
 
     public String account(Call call) {
-        accounts.put(idempotencyKey(call), call.method());
+        // Those of the neighbors would differ from a fresh installation.
+        if (Resources.name(call.sample()).equals(RESOURCE_NAME)
+                && call.sample().getMetadata().getNamespace().equals(Testbed.NAMESPACE)) {
+            accounts.put(idempotencyKey(call), call.method());
+        }
         return call.value();
     }
 
@@ -278,6 +284,17 @@ public final class Bodies {
 
     public Sample.Spec defaults(Call call) {
         return call.spec();
+    }
+
+    /** Waits while a workload among the arguments has no ready pod. */
+    public void useMember(Call call) {
+        boolean down = Stream.concat(
+                        call.all(StatefulSet.class).map(it -> it.getStatus().getReadyReplicas()),
+                        call.all(Deployment.class).map(it -> it.getStatus().getReadyReplicas()))
+                .anyMatch(ready -> ready == null || ready == 0);
+        if (down) {
+            throw new Waiting("NoMember", "no member is ready");
+        }
     }
 
     public void nothing(Call call) {}

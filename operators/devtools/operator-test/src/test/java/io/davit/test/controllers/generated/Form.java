@@ -41,7 +41,8 @@ enum Form {
     ACCOUNT(Role.EXTERNAL, 2, "String", "account"),
     DECISION(Role.EXTERNAL, 3, "String", "value"),
     ACTION(Role.EXTERNAL, 2, "void", "nothing"),
-    TASK(Role.TASK, 6, "void", "nothing"),
+    TASK(Role.TASK, 4, "void", "nothing"),
+    MEMBER_TASK(Role.TASK, 2, "void", "useMember"),
 
     GUARD(Role.GUARD, 0, "void", "guard"),
     JOIN(Role.JOIN, 0, "void", "nothing"),

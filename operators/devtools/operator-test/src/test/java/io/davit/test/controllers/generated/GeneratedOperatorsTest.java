@@ -1,5 +1,7 @@
 package io.davit.test.controllers.generated;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Check;
@@ -11,6 +13,7 @@ import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
 import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import io.davit.test.OperatorTest;
 import io.davit.test.fault.ExplorationBudget;
+import io.davit.test.lifecycle.Coverage;
 import io.davit.test.lifecycle.Exploration;
 import io.davit.test.lifecycle.Explorer;
 import io.davit.test.lifecycle.Scenario;
@@ -28,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.logging.LogLevel;
@@ -45,12 +50,12 @@ import org.springframework.context.annotation.Import;
 class GeneratedOperatorsTest {
 
     /** Consecutive seeds share an operator, and with it the fresh installations that they are compared with. */
-    private static final int SEEDS_PER_OPERATOR = 5;
+    private static final int SEEDS_PER_OPERATOR = 4;
 
-    /** The time ends the test earlier on a slow machine. */
-    private static final int SEEDS = 11;
+    static final int SEEDS = SEEDS_PER_OPERATOR * BlueprintGenerator.CYCLE;
 
-    private static final Duration TIME = Duration.ofSeconds(120);
+    private static final Duration TIME = Duration.ofHours(1);
+    private static final Logger LOG = LoggerFactory.getLogger(GeneratedOperatorsTest.class);
 
     private static final String RUNTIME_LOGGER = "io.davit.operator";
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -82,6 +87,7 @@ class GeneratedOperatorsTest {
     LoggingSystem logging;
 
     private final OperatorCompiler compiler = new OperatorCompiler();
+    private final Coverage coverage = new Coverage();
     private @Nullable Subject current;
 
     private boolean pacedRollouts;
@@ -103,23 +109,29 @@ class GeneratedOperatorsTest {
 
         Bodies.install(Bodies.Release.FIRST);
         compiler.close();
+        LOG.info("What has occurred: {}", coverage);
     }
 
     @Test
     void keepTheirPromisesInEveryLifecycle(Testbed testbed) {
+        Stream.of(Form.values()).forEach(form -> coverage.expect("Form " + form));
         Exploration.run(TIME, SEEDS, (seed, shrinking) -> {
-            Blueprint blueprint = BlueprintGenerator.generate(seed / SEEDS_PER_OPERATOR);
+            Blueprint blueprint = BlueprintGenerator.generate((seed - 1) / SEEDS_PER_OPERATOR);
+            blueprint.methods().forEach(method -> coverage.count("Form " + method.form()));
             Subject subject =
                     current != null && current.blueprint().equals(blueprint) ? current : load(testbed, blueprint);
             current = subject;
-            pacedRollouts = seed % SEEDS_PER_OPERATOR != 0;
-            sharded = seed % 3 == 0;
+            pacedRollouts = seed % 3 != 0;
+            sharded = seed % 5 == 0;
             return subject.explorer()
                     .run(seed)
                     .map(failure -> shrink(testbed, new Failure(subject, failure), shrinking.get()))
                     .map(it -> it.failure() + "\nOperator:\n"
                             + it.subject().blueprint().toJava());
         });
+        if (!Exploration.isCustomized()) {
+            assertThat(coverage.missing()).as("what has never occurred").isEmpty();
+        }
     }
 
     private Failure shrink(Testbed testbed, Failure failure, ExplorationBudget budget) {
@@ -151,18 +163,23 @@ class GeneratedOperatorsTest {
         Scenario scenario = new Scenario(
                 OperatorPlan.of(type),
                 List.of(manifest("v1", "Secret", Bodies.GIVEN_SECRET, "stringData", Map.of("value", "given"))),
-                List.of(spec(size, "1", true), spec(size - 1, "1", false), spec(size, "2", true)),
+                List.of(
+                        spec(size, "1", true),
+                        spec(size - 1, "1", false),
+                        spec(size, "2", true),
+                        spec(size - 1, "2", true)),
                 blueprint.mistakes(),
                 List.of(new Scenario.Disturbance(
                         "the system is degraded", () -> bodies.setDegraded(true), () -> bodies.setDegraded(false))),
                 List.of(),
-                releases(blueprint));
+                releases(blueprint),
+                true);
         Testbed withoutSpring = testbed.running(() -> new Testbed.Program(
                 scenario.plan(),
                 platform -> bodies.newOperator(type, platform),
                 new Pacing(1, pacedRollouts, Pacing.DEFAULT.minReadyTime(), Pacing.DEFAULT.progressDeadline()),
                 sharded));
-        return new Subject(blueprint, new Explorer(withoutSpring, scenario));
+        return new Subject(blueprint, new Explorer(withoutSpring, scenario, coverage));
     }
 
     private static List<Scenario.Release> releases(Blueprint blueprint) {
@@ -181,7 +198,7 @@ class GeneratedOperatorsTest {
                 .put("replicas", replicas)
                 .put("version", version)
                 .put("extra", extra);
-        return manifest(HasMetadata.getApiVersion(Sample.class), "Sample", "a", "spec", spec);
+        return manifest(HasMetadata.getApiVersion(Sample.class), "Sample", Bodies.RESOURCE_NAME, "spec", spec);
     }
 
     private static ObjectNode manifest(String apiVersion, String kind, String name, String field, Object content) {

@@ -1,0 +1,85 @@
+package io.davit.test.lifecycle;
+
+import io.davit.test.fault.Fault;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Counts what has really happened in lifecycles, as opposed to what was planned. */
+public final class Coverage {
+
+    /** The decisions of the planners, as far as the calls and the Events of the operator show them. */
+    private static final List<String> DECISIONS = List.of(
+            "GUARD RETURNED for a restart",
+            "GUARD RETURNED for a removal",
+            "GUARD WAITING for a restart",
+            "GUARD WAITING for a removal",
+            "JOIN RETURNED",
+            "TASK RETURNED",
+            "TASK WAITING",
+            "EXTERNAL RETURNED",
+            "CLEANUP RETURNED",
+            "CHECK STALLED",
+            "Event Deleted");
+
+    private final Map<String, Integer> counts = new TreeMap<>();
+
+    /** Expects every action, fault and decision. */
+    public Coverage() {
+        Stream.of(Action.class.getPermittedSubclasses())
+                .filter(type -> type != Action.Inject.class && type != Action.DamagePod.class)
+                .forEach(type -> expect(type.getSimpleName()));
+        LifecycleGenerator.FAULTS.forEach(fault -> expect(nameOf(new Action.Inject(fault))));
+        Stream.of(Action.Damage.values()).forEach(damage -> expect(nameOf(new Action.DamagePod(damage, 0))));
+        DECISIONS.forEach(this::expect);
+    }
+
+    public void expect(String name) {
+        counts.putIfAbsent(name, 0);
+    }
+
+    public void count(String name) {
+        counts.merge(name, 1, Integer::sum);
+    }
+
+    /** Returns what is expected and has never occurred. */
+    public List<String> missing() {
+        return counts.entrySet().stream()
+                .filter(count -> count.getValue() == 0)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    void count(Journal journal) {
+        for (Journal.Fact fact : journal.facts()) {
+            switch (fact) {
+                case Journal.Performed(Action action) -> count(nameOf(action));
+                case Journal.Reported event -> count("Event " + event.reason());
+                case Journal.CallEnded(Journal.Call call, Journal.Outcome outcome) ->
+                    count(call.method().role() + " " + outcome + purposeOf(call));
+                default -> {}
+            }
+        }
+    }
+
+    private static String purposeOf(Journal.Call call) {
+        if (call.disruption() == null) {
+            return "";
+        }
+        return call.disruption().isRemoval() ? " for a removal" : " for a restart";
+    }
+
+    static String nameOf(Action action) {
+        return switch (action) {
+            case Action.Inject(Fault fault) -> "Inject " + fault;
+            case Action.DamagePod pod -> "DamagePod " + pod.damage();
+            default -> action.getClass().getSimpleName();
+        };
+    }
+
+    @Override
+    public String toString() {
+        return counts.toString();
+    }
+}

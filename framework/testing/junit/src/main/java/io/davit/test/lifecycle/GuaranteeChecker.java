@@ -1,0 +1,163 @@
+package io.davit.test.lifecycle;
+
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.test.lifecycle.Violation.Promise;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Replays a journal, and checks those guarantees of the runtime that hold whatever the spec asks for. */
+final class GuaranteeChecker {
+
+    /** The methods that stay failed until they are called again. */
+    private static final Set<Role> ALWAYS_NEEDED = Set.of(Role.DESIRED, Role.RELATED, Role.DERIVED);
+
+    private final Scenario scenario;
+    private final NamespaceState state;
+    private final Set<String> deletedByTest = new HashSet<>();
+    private final Set<String> permittedRemovals = new HashSet<>();
+    private final Set<String> permittedRestarts = new HashSet<>();
+    private final Set<String> failedMethods = new TreeSet<>();
+    private final List<StoredObject> recentDeletions = new ArrayList<>();
+    private final List<Journal.Reported> events = new ArrayList<>();
+    private boolean leaseHeld = true;
+    private boolean converged;
+
+    /** Whether a fault may have cut off a reconciliation, or dropped its Events, since the operator was last idle. */
+    private boolean interrupted;
+
+    private GuaranteeChecker(Scenario scenario) {
+        this.scenario = scenario;
+        this.state = new NamespaceState(scenario.plan());
+    }
+
+    /** @throws Violation for the first promise that is broken */
+    static void check(Journal journal, Scenario scenario) {
+        journal.facts().forEach(new GuaranteeChecker(scenario)::accept);
+    }
+
+    private void accept(Journal.Fact fact) {
+        switch (fact) {
+            case Journal.Stored write -> onWrite(write);
+            case Journal.StoredNearby(Journal.Stored write) -> Neighbors.check(write);
+            case Journal.Deleting(String uid) -> deletedByTest.add(uid);
+
+            case Journal.Reported event -> events.add(event);
+            case Journal.LeaseHeld(boolean held) -> leaseHeld = held;
+            case Journal.Sent(String request) ->
+                require(leaseHeld, Promise.NEEDS_LEASE, "the operator sent " + request);
+            case Journal.Call call -> onCall(call.method());
+            case Journal.CallEnded(Journal.Call call, Journal.Outcome outcome) -> onCallEnded(call, outcome);
+            case Journal.OutcomeUnknown ignored -> interrupted = true;
+            case Journal.Performed(Action.Inject ignored) -> failedMethods.clear();
+            case Journal.Idle ignored -> onIdle();
+            case Journal.Converged ignored -> converged = true;
+            default -> {}
+        }
+    }
+
+    private void onCall(Step method) {
+        require(leaseHeld || !method.role().hasSideEffects(), Promise.NEEDS_LEASE, method.name() + " was called");
+        require(!converged || method.role() != Role.TASK, Promise.RESTARTS_SAFELY, method.name() + " was called again");
+    }
+
+    private void onCallEnded(Journal.Call call, Journal.Outcome outcome) {
+        Step method = call.method();
+        if (method.role() == Role.GUARD && outcome == Journal.Outcome.RETURNED) {
+            boolean restart = call.disruption() != null && !call.disruption().isRemoval();
+            (restart ? permittedRestarts : permittedRemovals).add(call.member());
+        }
+        if (outcome == Journal.Outcome.FAILED && ALWAYS_NEEDED.contains(method.role())) {
+            failedMethods.add(method.name());
+        } else {
+            failedMethods.remove(method.name());
+        }
+    }
+
+    private void onWrite(Journal.Stored write) {
+        StoredObject object = write.object();
+        if (write.beginsDeletion() && !deletedByTest.contains(object.uid())) {
+            require(
+                    scenario.given().stream()
+                                    .noneMatch(given ->
+                                            new StoredObject(given).id().equals(object.id()))
+                            || state.methodOf(object).isPresent(),
+                    Promise.NEEDS_OWNERSHIP,
+                    object.id() + " was deleted");
+            if (resource().isPresent()) {
+                onDeletion(Objects.requireNonNull(write.before()));
+            }
+        }
+        state.apply(write);
+    }
+
+    private void onDeletion(StoredObject object) {
+        if (state.groupOf(object).isPresent()) {
+            // A StatefulSet may create a pod again in the middle of its removal, and the consent covers that pod too.
+            boolean permitted = permittedRestarts.remove(object.id()) || permittedRemovals.contains(object.id());
+            require(permitted || !object.isReady(), Promise.ASKS_GUARD, object.id() + " was deleted");
+        } else if (state.methodOf(object).isPresent() && !object.is(Job.class)) { // a Job may expire by itself
+            require(!converged, Promise.RESTARTS_SAFELY, object.id() + " was deleted");
+            recentDeletions.add(object);
+            if (object.is(PersistentVolumeClaim.class)) {
+                checkUnused(object);
+            }
+        }
+    }
+
+    /** The volumes of a member go with it, once its guard has agreed. */
+    private void checkUnused(StoredObject claim) {
+        state.all(Pod.class)
+                .filter(pod -> pod.claimNames().contains(claim.name()) && !pod.isTerminating() && !pod.hasFinished())
+                .forEach(pod -> require(
+                        permittedRemovals.contains(pod.id()),
+                        Promise.KEEPS_USED_CLAIMS,
+                        claim.id() + " was deleted while " + pod.id() + " used it"));
+    }
+
+    private void onIdle() {
+        if (!interrupted && leaseHeld && resource().orElse(null) instanceof StoredObject resource) {
+            for (StoredObject deleted : recentDeletions) {
+                require(
+                        events.stream()
+                                .anyMatch(event -> event.message().contains(deleted.name())
+                                        && event.message().contains("because")),
+                        Promise.REPORTS_DELETIONS,
+                        "there is none for " + deleted.id());
+            }
+            if (scenario.hasReadyCondition() && !failedMethods.isEmpty()) {
+                require(
+                        !resource.isReady(),
+                        Promise.REPORTS_FAILURES,
+                        "the resource is ready, although " + failedMethods + " failed");
+                require(
+                        events.stream().anyMatch(event -> event.type().equals("Warning")),
+                        Promise.REPORTS_FAILURES,
+                        "there is no Event, although " + failedMethods + " failed");
+            }
+        }
+        recentDeletions.clear();
+        failedMethods.clear();
+        interrupted = false;
+    }
+
+    private Optional<StoredObject> resource() {
+        return state.all(scenario.plan().resource())
+                .filter(it -> !it.isTerminating())
+                .findFirst();
+    }
+
+    private static void require(boolean holds, Promise promise, String detail) {
+        if (!holds) {
+            throw new Violation(promise, detail);
+        }
+    }
+}
