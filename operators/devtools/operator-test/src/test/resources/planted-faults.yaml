@@ -1,0 +1,93 @@
+# One-line faults of the runtime, for PlantedFaultsTest. The correct text must occur once in its file.
+- name: second-member-down
+  file: reconcile/disruption/DisruptionPlanner
+  correct: "if (other.health() != Health.READY) {"
+  faulty: "if (other.health() == Health.MISSING) {"
+- name: task-not-spared
+  file: reconcile/disruption/DisruptionPlanner
+  correct: "!begun && circumstances.busy()"
+  faulty: "begun && circumstances.busy()"
+- name: new-volume-keeps-membership
+  file: reconcile/disruption/DisruptionPlanner
+  correct: "hasNewVolume(entry, member) ? entry.withPhase(firstPhase(member)) : entry"
+  faulty: "entry"
+- name: deferral-lost-on-conflict
+  file: reconcile/disruption/Procedure
+  correct: "effects.storeDeferral(deferred);"
+  faulty: "effects.store(deferred);"
+- name: deferred-removal-has-begun
+  file: reconcile/disruption/Procedure
+  correct: "verdict.type() == Verdict.Type.DEFERRED && !begun"
+  faulty: "verdict.type() == Verdict.Type.DEFERRED && begun"
+- name: guard-skipped-for-restarts
+  file: reconcile/disruption/Procedure
+  correct: "offer.bypass() ? Verdict.PERMITTED"
+  faulty: "offer.bypass() || offer.type() == Offer.Type.RESTART ? Verdict.PERMITTED"
+- name: ready-before-removal
+  file: reconcile/disruption/Procedure
+  correct: "upToDate == desired && leaving == 0"
+  faulty: "upToDate == desired"
+- name: failed-pod-not-repaired
+  file: reconcile/disruption/Procedure
+  correct: "|| member.health() == Member.Health.FAILED"
+  faulty: ""
+- name: replacement-never-consumed
+  file: reconcile/disruption/Procedure
+  correct: ".consume(Request.REPLACE, member)"
+  faulty: ""
+- name: prune-on-a-guess
+  file: reconcile/dependent/DeletionPlanner
+  correct: "&& result.permit().allows(Permit.DELETE)"
+  faulty: ""
+- name: prune-other-component
+  file: reconcile/dependent/DeletionPlanner
+  correct: "&& hasComponentOf(step, object))\n"
+  faulty: ")\n"
+- name: keep-ignored
+  file: reconcile/dependent/DeletionPlanner
+  correct: "!metadata.isRetained(object, settings)"
+  faulty: "true"
+- name: deletion-without-event
+  file: reconcile/dependent/Pruner
+  correct: "log.deleted(resource, deletion.object(), deletion.cause());"
+  faulty: "log.remember(deletion.object());"
+- name: unknown-passes-for-empty
+  file: reconcile/step/ArgumentResolver
+  correct: "previous.isEmpty() ? Permit.UPDATE : Permit.DELETE"
+  faulty: "Permit.DELETE"
+- name: guessed-reference-is-absent
+  file: reconcile/step/ArgumentResolver
+  correct: "Resolved.of(Optional.empty(), absent.permit())"
+  faulty: "Resolved.known(Optional.empty())"
+- name: rejected-edit-stops-failover
+  file: reconcile/step/Fallback
+  correct: "return LIVE_OBJECTS;"
+  faulty: "return WAIT;"
+- name: cleanup-skipped
+  file: reconcile/finalization/Finalization
+  correct: "cleanup.run(resource.get(), state, tasks, now)"
+  faulty: "Report.EMPTY"
+- name: finished-task-repeats
+  file: reconcile/task/TaskTransitions
+  correct: "&& !facts.request().equals(record.run().request())"
+  faulty: ""
+- name: write-without-lease
+  file: leaderelection/LeaderWriteInterceptor
+  correct: "!request.method().equals(\"GET\")"
+  faulty: "request.method().equals(\"POST\")"
+- name: dirty-key-dropped
+  file: workqueue/WorkQueue
+  correct: "dirtyKeys.add(key);"
+  faulty: ""
+- name: relist-misses-deletions
+  file: informer/Reflector
+  correct: "absent.forEach(this::remove);"
+  faulty: ""
+- name: held-update-is-applied
+  file: reconcile/rollout/Hold
+  correct: "it -> keep(step, updateLiveFields(step, desired.object(), it))"
+  faulty: "it -> desired"
+- name: stale-permission
+  file: reconcile/disruption/ClusterEffects
+  correct: "allMatch(group -> haveOthersKeptTheirHealth(group, offer.member()))"
+  faulty: "allMatch(group -> true)"
