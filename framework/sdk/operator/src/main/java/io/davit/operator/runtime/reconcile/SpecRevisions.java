@@ -5,7 +5,6 @@ import io.davit.operator.Resources;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Digest;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.Scheme;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
@@ -30,7 +29,7 @@ record SpecRevisions(ApiClient api, OwnershipMetadata ownership) {
     Optional<HasMetadata> load(HasMetadata resource) {
         return latest(list(resource))
                 .map(revision -> api.valueTree(revision.getData()))
-                .flatMap(data -> Scheme.of(api.mapper()).inVersionOf(resource.getClass(), (ObjectNode) data))
+                .flatMap(data -> api.scheme().inVersionOf(resource.getClass(), (ObjectNode) data))
                 .map(data -> api.value(data, resource.getClass()));
     }
 
