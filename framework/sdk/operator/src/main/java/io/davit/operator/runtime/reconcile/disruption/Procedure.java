@@ -47,8 +47,11 @@ public final class Procedure {
     /** Reports a problem until all members are up to date. */
     public Report run(Circumstances circumstances) {
         Roster synced = DisruptionPlanner.synchronize(roster, members);
-        Report progress = findProgress(synced, members).map(Report::of).orElse(Report.EMPTY);
         DisruptionPlanner planner = new DisruptionPlanner(synced, members);
+        Report progress = findProgress(synced, members)
+                .or(() -> findUnrecovered(synced))
+                .map(Report::of)
+                .orElse(Report.EMPTY);
         DisruptionPlanner.Plan plan = planner.plan(circumstances);
         List<Member> repairs =
                 members.stream().filter(member -> needsRepair(synced, member)).toList();
@@ -119,6 +122,15 @@ public final class Procedure {
                         Problem.PROGRESSING,
                         upToDate + " of " + desired + " members are up to date"
                                 + (leaving == 0 ? "" : ", " + leaving + " to remove")));
+    }
+
+    /** The status of a StatefulSet may still count the pod that was evicted. */
+    private Optional<Problem> findUnrecovered(Roster synced) {
+        return Optional.ofNullable(synced.last())
+                .map(Roster.LastDisruption::member)
+                .filter(id ->
+                        members.stream().anyMatch(each -> each.id().equals(id) && each.health() == Member.Health.DOWN))
+                .map(id -> problem(Problem.PROGRESSING, "waits for " + id.name() + " to come back"));
     }
 
     private static boolean needsRepair(Roster roster, Member member) {
