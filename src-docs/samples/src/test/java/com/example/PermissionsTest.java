@@ -101,6 +101,9 @@ class PermissionsTest {
         cluster.advance(Duration.ofMinutes(5));
         cluster.awaitIdle();
 
+        // An Event is repeated.
+        cluster.apply(RESOURCES.formatted(cluster.namespace()).replace("file:/nothing", "file:/still-nothing"));
+
         // Finished runs go.
         Job run = cluster.list(Job.class).getFirst();
         cluster.simulateReady(Job.class, name(run));
