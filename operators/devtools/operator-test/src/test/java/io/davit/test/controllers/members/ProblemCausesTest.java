@@ -157,6 +157,11 @@ class ProblemCausesTest extends QuorumTests {
     @ValueSource(strings = {"compacted", "pods"})
     void memberWithABadImageSuggestsARevertAndNeverABypass(String operator) {
         cluster.awaitReady(apply(operator, 2, "db:1"));
+        // The revision to revert to can be recorded just after the resource has become ready.
+        cluster.await(
+                Quorum.class,
+                "a",
+                it -> it.getMetadata().getAnnotations().toString().contains("settled"));
         Quorum quorum = apply(operator, 2, BAD_IMAGE);
         advanceUntilMessage(quorum, "ImagePullBackOff");
 
