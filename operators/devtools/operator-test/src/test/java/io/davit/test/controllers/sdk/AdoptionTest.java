@@ -129,6 +129,8 @@ class AdoptionTest {
         Deployment before = cluster.get(Deployment.class, "anna");
         patch(client, before, "kubectl-annotate", "{'metadata':{'annotations':{'team':'blue'}}}");
         patchStatus(client, ferry, "ferryreconciler", "{'status':{'remark':'written with Update'}}");
+        // A reconciliation that is under way would go on with the resource's former labels.
+        cluster.awaitIdle();
 
         handOverToOperator(client, ferry);
 
