@@ -74,6 +74,12 @@ final class LifecycleGenerator {
 
     /** The seeds take turns with what chance would seldom bring about. */
     private void addOpening(long seed) {
+        if (scenario.harsh() && seed % 16 == 0) {
+            events.add(Event.whenIdle(new Action.LoseLease()));
+            if (scenario.plan().has(Role.GUARD)) {
+                events.add(Event.whenIdle(new Action.RequestDisruption(true, 0)));
+            }
+        }
         switch (Math.floorMod(seed, 4)) {
             case 0 ->
                 addSecondThoughts(scenario.plan().steps(Role.GUARD).findFirst().orElse(focus));
