@@ -13,7 +13,7 @@ final class DatabaseStartup {
 
     private static final Duration PREREQUISITE_TIMEOUT = Duration.ofMinutes(5);
 
-    /** How long a database may take to start before it is taken to need a workload that nobody has named. */
+    /** How long a database may take to start before it is taken to need a workload that the user has not named. */
     private static final Duration UNAIDED_TIMEOUT = Duration.ofMinutes(2);
 
     private final ClusterClient api;

@@ -71,7 +71,7 @@ public final class Databases {
                 .collect(Collectors.toCollection(TreeSet::new)));
     }
 
-    /** Returns what stands in for the prerequisites that nobody has named: its owners, and whoever may manage them. */
+    /** Returns what stands in for the prerequisites that the user has not named: its owners, and whoever may manage them. */
     public List<String> presumedPrerequisites(Database database) {
         return !database.lacksPrerequisites()
                 ? List.of()

@@ -16,7 +16,7 @@ enum RestoreStage {
     /** What the databases need in order to start, such as their operators. */
     PREREQUISITES,
     DUMPS,
-    /** The dumps of databases whose prerequisites nobody has named, so that other workloads may have to start first. */
+    /** The dumps of databases whose prerequisites the user has not named, so that other workloads may have to start first. */
     LATE_DUMPS,
     /** The other workloads, Jobs and custom resources. */
     WORKLOADS,

@@ -42,7 +42,7 @@ public record AutoscalerState(
     }
 
     /**
-     * Returns the state for the next evaluation. Work may have come and gone while nobody looked, so after a gap the
+     * Returns the state for the next evaluation. Work may have come and gone unobserved, so after a gap the
      * cooldown period restarts, and the stabilization window has not advanced.
      *
      * @param lastEvaluation the last one by this process, or the epoch if there is none
