@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The runs that release b3a1efd1 has repaired stay whole. The runs that supplied the lost data no longer exist. */
 class ReleasedRepairTest {
@@ -27,8 +28,9 @@ class ReleasedRepairTest {
     private final InMemoryBlobStore store = new InMemoryBlobStore();
 
     @BeforeEach
-    void copyFixture() {
-        BlobStore fixture = new FileBlobStore(Path.of("src/test/resources/releases/b3a1efd1/repository"));
+    void copyFixture(@TempDir Path temp) {
+        BlobStore fixture =
+                new FileBlobStore(RepositoryFixture.extract(Path.of("src/test/resources/releases/b3a1efd1"), temp));
         fixture.list("").forEach(file -> store.create(file.name(), fixture.readAllBytes(file.name())));
     }
 

@@ -7,6 +7,7 @@ import io.davit.app.server.RunningServer;
 import io.davit.app.server.ServerAddresses;
 import io.davit.locations.location.DefaultLocation;
 import io.davit.repository.Repository;
+import io.davit.repository.RepositoryFixture;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.storage.compaction.CompactionSchedule;
@@ -138,7 +139,8 @@ class DisasterRecoveryDrillTest {
     private void assertRestoresFromReadOnlyLocation(Cluster cluster) throws IOException {
         Path fixture = Path.of("../backup-support/repository/src/test/resources/releases/1271ef77");
         Path archive = temp.resolve("backups/namespaces/default/archive");
-        FileSystemUtils.copyRecursively(fixture.resolve("repository"), archive);
+        Path original = RepositoryFixture.extract(fixture, temp.resolve("fixture"));
+        FileSystemUtils.copyRecursively(original, archive);
         cluster.client
                 .resource("""
                 apiVersion: v1
@@ -163,8 +165,7 @@ class DisasterRecoveryDrillTest {
         cluster.create(BACKUP_KIND, "denied", "{source: default, retention: 1, locationRef: {name: archive}}");
         cluster.create("BackupRun", "denied", "{backupRef: {name: denied}}");
         cluster.awaitStatus("BackupRun", "denied", "failed: BackupLocation archive is read-only");
-        assertThat(new FileBlobStore(archive).list(""))
-                .isEqualTo(new FileBlobStore(fixture.resolve("repository")).list(""));
+        assertThat(new FileBlobStore(archive).list("")).isEqualTo(new FileBlobStore(original).list(""));
     }
 
     private List<String> listRunNames(Cluster cluster) throws IOException {

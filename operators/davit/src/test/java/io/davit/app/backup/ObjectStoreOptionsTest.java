@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
+import io.davit.repository.RepositoryFixture;
 import io.davit.repository.blobstore.AzureBlobStore;
 import io.davit.repository.blobstore.AzureCredentials;
 import io.davit.repository.blobstore.Azurite;
@@ -108,8 +109,8 @@ class ObjectStoreOptionsTest {
         assertThat(output.toString()).contains(message).doesNotContain("hidden");
     }
 
-    private static void uploadFixture(BlobStore target) {
-        BlobStore source = new FileBlobStore(FIXTURE.resolve("repository"));
+    private void uploadFixture(BlobStore target) {
+        BlobStore source = new FileBlobStore(RepositoryFixture.extract(FIXTURE, directory.resolve("fixture")));
         source.list("").forEach(file -> target.create(file.name(), source.readAllBytes(file.name())));
     }
 

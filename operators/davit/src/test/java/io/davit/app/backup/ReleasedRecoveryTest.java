@@ -12,6 +12,7 @@ import io.davit.await.Await;
 import io.davit.kubelet.KubeletController;
 import io.davit.locations.command.PodContainer;
 import io.davit.locations.command.RunningCommand;
+import io.davit.repository.RepositoryFixture;
 import io.davit.scheduler.autoscaler.ScaleDownDelays;
 import io.davit.storage.Store;
 import io.davit.storage.compaction.CompactionSchedule;
@@ -122,7 +123,7 @@ class ReleasedRecoveryTest {
                     "backup",
                     "recover",
                     "--yes",
-                    "--location=" + FIXTURE.resolve("repository"),
+                    "--location=" + RepositoryFixture.extract(FIXTURE, temp.resolve("fixture")),
                     "--key-file=" + FIXTURE.resolve("backup.key"),
                     "--kubeconfig=" + server.kubeconfig()));
             arguments.addAll(List.of(flags));

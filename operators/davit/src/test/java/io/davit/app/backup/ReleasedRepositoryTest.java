@@ -14,6 +14,7 @@ import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
 import io.davit.repository.Repository;
+import io.davit.repository.RepositoryFixture;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
@@ -43,7 +44,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine;
 
 /** The commands read a repository that release 1271ef77 wrote, from a directory and from S3. */
@@ -58,8 +58,8 @@ class ReleasedRepositoryTest {
     Path temp;
 
     @BeforeEach
-    void copyFixture() throws IOException {
-        FileSystemUtils.copyRecursively(FIXTURE, temp);
+    void copyFixture() {
+        RepositoryFixture.extract(FIXTURE, temp);
     }
 
     @Test

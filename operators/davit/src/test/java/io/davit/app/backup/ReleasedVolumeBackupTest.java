@@ -3,6 +3,7 @@ package io.davit.app.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
+import io.davit.repository.RepositoryFixture;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.util.FileSystemUtils;
 
 /** The commands read released volume backups whose runs share data: tar archives, and since 24e07d52 restic repositories. */
 @ParameterizedClass
@@ -35,8 +35,8 @@ class ReleasedVolumeBackupTest {
     Path temp;
 
     @BeforeEach
-    void copyFixture() throws IOException {
-        FileSystemUtils.copyRecursively(FIXTURES.resolve(release), temp);
+    void copyFixture() {
+        RepositoryFixture.extract(FIXTURES.resolve(release), temp);
     }
 
     @ParameterizedTest

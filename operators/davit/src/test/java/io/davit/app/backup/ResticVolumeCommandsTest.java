@@ -3,6 +3,7 @@ package io.davit.app.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
+import io.davit.repository.RepositoryFixture;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.util.FileSystemUtils;
 
 /** The commands read two runs of a volume that restic 0.18.1 wrote, without that program. */
 class ResticVolumeCommandsTest {
@@ -29,8 +29,8 @@ class ResticVolumeCommandsTest {
     private Path outputDirectory;
 
     @BeforeEach
-    void copyFixture() throws IOException {
-        FileSystemUtils.copyRecursively(FIXTURE, temp);
+    void copyFixture() {
+        RepositoryFixture.extract(FIXTURE, temp);
         outputDirectory = temp.resolve("files");
     }
 
