@@ -35,7 +35,9 @@ public final class AdmissionKinds {
                         .categories("api-extensions")
                         .columns(AdmissionColumns::forWebhooks)
                         .requiresResourceVersion()
-                        .metadataChecks(1, 1, 0)
+                        .immutabilityChecks(1)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(0)
                         .withStrategy(new WebhookConfigurationStrategy(true)),
                 BuiltInKind.of(
                                 "admissionregistration.k8s.io/v1",
@@ -61,7 +63,9 @@ public final class AdmissionKinds {
                         .categories("api-extensions")
                         .columns(AdmissionColumns::forWebhooks)
                         .requiresResourceVersion()
-                        .metadataChecks(1, 1, 0)
+                        .immutabilityChecks(1)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(0)
                         .withStrategy(new WebhookConfigurationStrategy(false)));
     }
 }

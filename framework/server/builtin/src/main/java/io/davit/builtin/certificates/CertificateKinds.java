@@ -17,7 +17,8 @@ public final class CertificateKinds {
                         .subresource("status")
                         .selectableFields("spec.signerName")
                         .columns(CertificateColumns::forSigningRequests)
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new CertificateRequestStrategy(Clock.systemUTC())));
     }
 }

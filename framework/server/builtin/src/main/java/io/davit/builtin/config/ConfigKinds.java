@@ -14,13 +14,15 @@ public final class ConfigKinds {
                         .namespaced()
                         .shortNames("cm")
                         .columns(ConfigColumns::forConfigMaps)
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new ConfigMapStrategy()),
                 BuiltInKind.of("v1", "Secret", "secrets")
                         .namespaced()
                         .selectableFields("type")
                         .columns(ConfigColumns::forSecrets)
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new SecretStrategy()));
     }
 }

@@ -14,7 +14,7 @@ public final class CoordinationKinds {
                 .columns(LeaseColumns::forLeases)
                 .allowCreateOnUpdate()
                 .requiresResourceVersion()
-                .metadataChecks(2, 0, 0)
+                .finalizerChecks(0)
                 .withStrategy(new LeaseStrategy()));
     }
 }

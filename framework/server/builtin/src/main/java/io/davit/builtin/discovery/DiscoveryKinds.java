@@ -15,13 +15,15 @@ public final class DiscoveryKinds {
                         .shortNames("ep")
                         .columns(EndpointColumns::forEndpoints)
                         .allowCreateOnUpdate()
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .deprecated("v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice")
                         .withStrategy(new EndpointsStrategy()),
                 BuiltInKind.of("discovery.k8s.io/v1", "EndpointSlice", "endpointslices")
                         .namespaced()
                         .columns(EndpointColumns::forEndpointSlices)
-                        .metadataChecks(1, 1, 1)
+                        .immutabilityChecks(1)
+                        .fullMetadataChecks(1)
                         .withStrategy(new EndpointSliceStrategy()));
     }
 }

@@ -28,7 +28,8 @@ public final class EventKinds {
                                 "type")
                         .columns(EventColumns::forEvents)
                         .allowCreateOnUpdate()
-                        .metadataChecks(1, 0, 0)
+                        .immutabilityChecks(1)
+                        .finalizerChecks(0)
                         .metadataTiming(MetadataChecks.Timing.WHEN_VALID)
                         .withStrategy(new EventStrategy(false)),
                 BuiltInKind.of("events.k8s.io/v1", "Event", "events")

@@ -13,7 +13,8 @@ public final class FlowControlKinds {
                 BuiltInKind.of("flowcontrol.apiserver.k8s.io/v1", "FlowSchema", "flowschemas")
                         .subresource("status")
                         .columns(FlowControlColumns::forFlowSchemas)
-                        .metadataChecks(1, 1, 1)
+                        .immutabilityChecks(1)
+                        .fullMetadataChecks(1)
                         .withStrategy(new FlowSchemaStrategy()),
                 BuiltInKind.of(
                                 "flowcontrol.apiserver.k8s.io/v1",
@@ -21,7 +22,8 @@ public final class FlowControlKinds {
                                 "prioritylevelconfigurations")
                         .subresource("status")
                         .columns(FlowControlColumns::forPriorityLevels)
-                        .metadataChecks(1, 1, 1)
+                        .immutabilityChecks(1)
+                        .fullMetadataChecks(1)
                         .withStrategy(new PriorityLevelStrategy()));
     }
 }

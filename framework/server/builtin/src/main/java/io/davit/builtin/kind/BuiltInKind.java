@@ -50,7 +50,10 @@ public record BuiltInKind(
         private final ResourceDefinition.Builder definition;
         private GroupVersionResource storageVersion;
         private Converter converter = Converter.IDENTITY;
-        private MetadataChecks metadataChecks = MetadataChecks.DEFAULT;
+        private MetadataChecks.Timing metadataTiming = MetadataChecks.DEFAULT.timing();
+        private int immutabilityCheckCount = MetadataChecks.DEFAULT.immutabilityCheckCount();
+        private int fullCheckCount = MetadataChecks.DEFAULT.fullCheckCount();
+        private int finalizerCheckCount = MetadataChecks.DEFAULT.finalizerCheckCount();
         private final Map<String, String> fields = new LinkedHashMap<>();
 
         private KindBuilder(GroupVersionKind kind, String resource) {
@@ -150,20 +153,27 @@ public record BuiltInKind(
             return this;
         }
 
-        /** Sets how many times an update's metadata is validated. See {@link MetadataChecks}. */
-        public KindBuilder metadataChecks(int immutabilityChecks, int fullChecks, int finalizerChecks) {
-            metadataChecks =
-                    new MetadataChecks(metadataChecks.timing(), immutabilityChecks, fullChecks, finalizerChecks);
+        /** Sets {@link MetadataChecks#immutabilityCheckCount()}. */
+        public KindBuilder immutabilityChecks(int count) {
+            immutabilityCheckCount = count;
+            return this;
+        }
+
+        /** Sets {@link MetadataChecks#fullCheckCount()}. */
+        public KindBuilder fullMetadataChecks(int count) {
+            fullCheckCount = count;
+            return this;
+        }
+
+        /** Sets {@link MetadataChecks#finalizerCheckCount()}. */
+        public KindBuilder finalizerChecks(int count) {
+            finalizerCheckCount = count;
             return this;
         }
 
         /** Sets when the metadata of a new object is validated. */
         public KindBuilder metadataTiming(MetadataChecks.Timing timing) {
-            metadataChecks = new MetadataChecks(
-                    timing,
-                    metadataChecks.immutabilityCheckCount(),
-                    metadataChecks.fullCheckCount(),
-                    metadataChecks.finalizerCheckCount());
+            metadataTiming = timing;
             return this;
         }
 
@@ -203,7 +213,10 @@ public record BuiltInKind(
             if (!fields.isEmpty()) {
                 TypeTable.get().registerKind(kind, fields);
             }
-            return definition.metadataChecks(metadataChecks).build();
+            return definition
+                    .metadataChecks(new MetadataChecks(
+                            metadataTiming, immutabilityCheckCount, fullCheckCount, finalizerCheckCount))
+                    .build();
         }
     }
 }

@@ -14,7 +14,8 @@ public final class LimitKinds {
                         .namespaced()
                         .shortNames("limits")
                         .allowCreateOnUpdate()
-                        .metadataChecks(1, 1, 1)
+                        .immutabilityChecks(1)
+                        .fullMetadataChecks(1)
                         .withStrategy(new LimitRangeStrategy()),
                 BuiltInKind.of("v1", "ResourceQuota", "resourcequotas")
                         .namespaced()

@@ -20,7 +20,8 @@ public final class NamespaceKinds {
                         .columns(NamespaceColumns::forNamespaces)
                         .returnsDeletedObject()
                         .documentsDeleteAsStatus()
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new NamespaceStrategy()),
                 BuiltInKind.of("v1", "ServiceAccount", "serviceaccounts")
                         .namespaced()
@@ -28,7 +29,8 @@ public final class NamespaceKinds {
                         .subresource("token", "authentication.k8s.io/v1", "TokenRequest", "create")
                         .columns(TablePrinters::agePrinter)
                         .returnsDeletedObject()
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new ServiceAccountStrategy()));
     }
 }

@@ -12,14 +12,16 @@ public final class NetworkingKinds {
         return List.of(
                 BuiltInKind.of("networking.k8s.io/v1", "IngressClass", "ingressclasses")
                         .columns(NetworkingColumns::forIngressClasses)
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new IngressClassStrategy()),
                 BuiltInKind.of("networking.k8s.io/v1", "Ingress", "ingresses")
                         .namespaced()
                         .shortNames("ing")
                         .subresource("status")
                         .columns(NetworkingColumns::forIngresses)
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new IngressStrategy()),
                 BuiltInKind.of("networking.k8s.io/v1", "IPAddress", "ipaddresses")
                         .shortNames("ip")

@@ -16,12 +16,14 @@ public final class NodeKinds {
                         .subresource("status")
                         .selectableFields("spec.unschedulable=false")
                         .columns(NodeColumns::forNodes)
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new NodeStrategy()),
                 BuiltInKind.of("node.k8s.io/v1", "RuntimeClass", "runtimeclasses")
                         .columns(NodeColumns::forRuntimeClasses)
                         .requiresResourceVersion()
-                        .metadataChecks(2, 1, 0)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(0)
                         .withStrategy(new RuntimeClassStrategy()));
     }
 }

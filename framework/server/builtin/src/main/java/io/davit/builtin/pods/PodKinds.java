@@ -42,7 +42,8 @@ public final class PodKinds {
                                 "status.nominatedNodeName")
                         .columns(PodColumns::forPods)
                         .returnsDeletedObject()
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new PodStrategy(Clock.systemUTC())),
                 BuiltInKind.of("v1", "PodTemplate", "podtemplates")
                         .namespaced()

@@ -16,7 +16,8 @@ public final class PolicyKinds {
                         .subresource("status")
                         .columns(PolicyColumns::forDisruptionBudgets)
                         .requiresResourceVersion()
-                        .metadataChecks(1, 0, 0)
+                        .immutabilityChecks(1)
+                        .finalizerChecks(0)
                         .withStrategy(new DisruptionBudgetStrategy()),
                 BuiltInKind.of("scheduling.k8s.io/v1", "PriorityClass", "priorityclasses")
                         .shortNames("pc")

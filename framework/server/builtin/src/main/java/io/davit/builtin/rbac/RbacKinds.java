@@ -13,22 +13,26 @@ public final class RbacKinds {
                 BuiltInKind.of("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "clusterrolebindings")
                         .columns(RoleBindingColumns::forBindings)
                         .allowCreateOnUpdate()
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new RoleBindingStrategy(false)),
                 BuiltInKind.of("rbac.authorization.k8s.io/v1", "ClusterRole", "clusterroles")
                         .allowCreateOnUpdate()
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new RoleStrategy(false)),
                 BuiltInKind.of("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings")
                         .namespaced()
                         .columns(RoleBindingColumns::forBindings)
                         .allowCreateOnUpdate()
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new RoleBindingStrategy(true)),
                 BuiltInKind.of("rbac.authorization.k8s.io/v1", "Role", "roles")
                         .namespaced()
                         .allowCreateOnUpdate()
-                        .metadataChecks(2, 1, 2)
+                        .fullMetadataChecks(1)
+                        .finalizerChecks(2)
                         .withStrategy(new RoleStrategy(true)));
     }
 }

@@ -12,7 +12,8 @@ public final class RevisionKinds {
         return List.of(BuiltInKind.of("apps/v1", "ControllerRevision", "controllerrevisions")
                 .namespaced()
                 .columns(RevisionColumns::forControllerRevisions)
-                .metadataChecks(2, 1, 2)
+                .fullMetadataChecks(1)
+                .finalizerChecks(2)
                 .withStrategy(new ControllerRevisionStrategy()));
     }
 }
