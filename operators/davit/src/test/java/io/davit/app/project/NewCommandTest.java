@@ -69,7 +69,7 @@ class NewCommandTest {
         assertThat(out.toString()).contains("cd " + shop, "./mvnw test", "./mvnw spring-boot:run");
         assertThat(shop.resolve("mvnw")).isExecutable();
         assertThat(shop.resolve(".mvn/find-jdk.sh")).exists();
-        assertThat(shop.resolve(".gitignore")).content().contains("target/");
+        assertThat(shop.resolve(".gitignore")).content().contains("target/", "/.davit/*");
         assertThat(shop.resolve("src/main/java/org/acme/shop/shoppages/WebPage.java"))
                 .content()
                 .contains("package org.acme.shop.shoppages;", "@Group(\"shop.acme.org\")");

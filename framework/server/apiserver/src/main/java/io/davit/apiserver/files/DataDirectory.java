@@ -26,9 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataDirectory implements AutoCloseable {
 
-    /** Includes {@code backup.key}, which disaster recovery restores before the first start. */
+    /**
+     * Includes {@code backup.key}, which disaster recovery restores before the first start, and {@code repository},
+     * where {@code davit new} puts a project's libraries.
+     */
     private static final Set<String> IGNORED_ENTRIES =
-            Set.of("lock", "lost+found", "kubeconfig", "pki.new", "backup.key");
+            Set.of("lock", "lost+found", "kubeconfig", "pki.new", "backup.key", "repository");
 
     private final Path path;
     private final FileChannel lockFile;

@@ -54,6 +54,15 @@ class DataDirectoryTest {
     }
 
     @Test
+    void acceptsTheLibrariesOfANewProject() throws IOException {
+        Path libraries = Files.createDirectories(tempDir.resolve("repository/io/davit"));
+
+        DataDirectory.open(tempDir, "--data").close();
+
+        assertThat(libraries).isDirectory();
+    }
+
+    @Test
     void rejectsNonEmptyDirectoryWithoutDavitData() throws IOException {
         Files.writeString(tempDir.resolve("thesis.txt"), "Chapter 1");
 
