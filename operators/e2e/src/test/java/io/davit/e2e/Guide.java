@@ -3,16 +3,18 @@ package io.davit.e2e;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The code blocks of a page of the guide. */
 public record Guide(String page, String markdown) {
 
-    private static final Pattern CODE_BLOCK_PATTERN = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```");
+    private static final Pattern CODE_BLOCK_PATTERN =
+            Pattern.compile("(?ms)(?:^<!-- ([^\n]*) -->\n\n)?^```(\\w*)\n(.*?)^```");
 
-    /** A fenced code block. */
-    public record CodeBlock(String language, String markdown) {}
+    /** A fenced code block, with the HTML comment before it, or an empty string. */
+    public record CodeBlock(String comment, String language, String markdown) {}
 
     public static Guide readPage(String page) throws IOException {
         return new Guide(
@@ -49,7 +51,7 @@ public record Guide(String page, String markdown) {
         return CODE_BLOCK_PATTERN
                 .matcher(markdown)
                 .results()
-                .map(block -> new CodeBlock(block.group(1), block.group(2)))
+                .map(block -> new CodeBlock(Objects.toString(block.group(1), ""), block.group(2), block.group(3)))
                 .toList();
     }
 

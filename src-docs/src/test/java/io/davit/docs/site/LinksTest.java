@@ -1,14 +1,12 @@
 package io.davit.docs.site;
 
+import static io.davit.docs.site.MarkdownFiles.REPOSITORY_ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Links in every Markdown file of the checkout. External links are not requested. */
 class LinksTest {
 
-    private static final Path REPOSITORY_ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Path GUIDE_DIRECTORY = Path.of("guide");
     private static final Map<Path, MarkdownPage> PAGE_CACHE = new ConcurrentHashMap<>();
 
     @Test
     void linksResolveToFilesAndHeadings() throws IOException {
-        List<Path> files = markdownFiles();
+        List<Path> files = MarkdownFiles.findAll();
 
         assertThat(files)
                 .contains(
@@ -98,28 +95,5 @@ class LinksTest {
         Path target = parts[0].isEmpty() ? file : file.resolveSibling(parts[0]);
         return Files.exists(target)
                 && (parts.length == 1 || loadPage(target).anchors().contains(parts[1]));
-    }
-
-    private static List<Path> markdownFiles() throws IOException {
-        List<Path> files = new ArrayList<>();
-        Files.walkFileTree(REPOSITORY_ROOT, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
-                String name = String.valueOf(directory.getFileName());
-                boolean built = name.startsWith(".") || name.equals("target") || name.equals("node_modules");
-                return built && !directory.equals(REPOSITORY_ROOT)
-                        ? FileVisitResult.SKIP_SUBTREE
-                        : FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (file.toString().endsWith(".md")) {
-                    files.add(file);
-                }
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return files;
     }
 }

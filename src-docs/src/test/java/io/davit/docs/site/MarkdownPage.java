@@ -48,6 +48,15 @@ record MarkdownPage(List<String> links, Set<String> anchors) {
         return new MarkdownPage(links, anchors);
     }
 
+    /** Returns the nodes of one type in a file, in order. */
+    static <T extends Node> Stream<T> nodes(Path file, Class<T> type) {
+        return nodes(parse(file), type);
+    }
+
+    static <T extends Node> Stream<T> nodes(Node parent, Class<T> type) {
+        return descendants(parent).filter(type::isInstance).map(type::cast);
+    }
+
     private static Node parse(Path file) {
         try {
             return PARSER.parse(Files.readString(file));
@@ -57,16 +66,20 @@ record MarkdownPage(List<String> links, Set<String> anchors) {
     }
 
     private static String toAnchor(Heading heading) {
-        return descendants(heading)
+        return textOf(heading)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                .replace(' ', '-');
+    }
+
+    static String textOf(Node parent) {
+        return descendants(parent)
                 .map(node -> switch (node) {
                     case Text text -> text.getLiteral();
                     case Code code -> code.getLiteral();
                     default -> "";
                 })
-                .collect(Collectors.joining())
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                .replace(' ', '-');
+                .collect(Collectors.joining());
     }
 
     private static Stream<Node> descendants(Node node) {

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the section "Try it" of each product's overview. A command must succeed unless its comment is {@code fails} or
- * {@code keeps running}. A text block is the output of the previous command, with {@code …} for omissions.
+ * Runs the section "Try it" of each product's overview. A command must succeed, unless a comment before its block says
+ * otherwise. A text block is the output of the previous command, with {@code …} for omissions.
  */
 @Tag("e2e")
 class TrialsIT {
@@ -64,18 +64,24 @@ class TrialsIT {
             if (block.language().equals("text")) {
                 assertThat(output).contains(block.markdown().strip().split("\\s*…\\s*", -1));
             } else {
-                for (MatchResult command :
-                        COMMAND_PATTERN.matcher(block.markdown()).results().toList()) {
-                    output = run(terminal, command.group());
+                List<String> commands = COMMAND_PATTERN
+                        .matcher(block.markdown())
+                        .results()
+                        .map(MatchResult::group)
+                        .toList();
+                for (String command : commands.subList(0, commands.size() - 1)) {
+                    terminal.run(command);
                 }
+                output = switch (block.comment()) {
+                    case "The last command keeps running." -> start(terminal, commands.getLast());
+                    case "The last command fails." -> terminal.run("! " + commands.getLast());
+                    default -> terminal.run(commands.getLast());
+                };
             }
         }
     }
 
-    private String run(Terminal terminal, String command) throws Exception {
-        if (!command.endsWith("# keeps running")) {
-            return terminal.run(command.contains("# fails") ? "! " + command : command);
-        }
+    private String start(Terminal terminal, String command) throws Exception {
         RunningCommand process = terminal.start(command.replace("./davit up", "./davit up --port 0"));
         runningCommands.add(process);
         boolean isCluster = runningCommands.size() == 1;
