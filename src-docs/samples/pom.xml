@@ -93,7 +93,8 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>simulated-nodes</groups>
+              <!-- Setting groups here would override -Dgroups. -->
+              <excludedGroups>${excludedGroups},!simulated-nodes</excludedGroups>
               <systemPropertyVariables>
                 <davit.test.nodes>1</davit.test.nodes>
                 <davit.test.timeout>60s</davit.test.timeout>
