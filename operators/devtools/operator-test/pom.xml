@@ -12,6 +12,11 @@
   <name>Davit operator test</name>
   <description>The dependencies of @OperatorTest: an in-process API server, and controllers such as the garbage collector.</description>
 
+  <properties>
+    <!-- The remaining modules wait for this one, and its simulations use only one core. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>
