@@ -439,6 +439,44 @@
         <excludedGroups>e2e &amp; !main-job</excludedGroups>
       </properties>
     </profile>
+    <!-- For ./davit. Unlike maven.test.skip, this avoids most downloads for tests, and keeps the test jars that modules depend on. -->
+    <profile>
+      <id>without-tests</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- With deploy: signed artifacts with sources and Javadoc, as a repository in target/repository. -->
     <profile>
       <id>release</id>

@@ -260,19 +260,6 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>io.davit.gradle.plugin</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.davit</groupId>
       <artifactId>davit-development</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -466,11 +453,6 @@
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.davit</groupId>
-                  <artifactId>io.davit.gradle.plugin</artifactId>
-                  <version>${project.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.davit</groupId>
                   <artifactId>davit-development</artifactId>
                   <version>${project.version}</version>
                 </artifactItem>
@@ -531,4 +513,54 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Embeds the Gradle plugin for davit new. ./davit omits it until it is needed, because Gradle's API is a large download. -->
+    <profile>
+      <id>gradle-plugin</id>
+      <activation>
+        <property>
+          <name>davit.gradle</name>
+          <value>!false</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.davit</groupId>
+          <artifactId>io.davit.gradle.plugin</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>project-libraries</id>
+                <configuration>
+                  <artifactItems combine.children="append">
+                    <artifactItem>
+                      <groupId>io.davit</groupId>
+                      <artifactId>io.davit.gradle.plugin</artifactId>
+                      <version>${project.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

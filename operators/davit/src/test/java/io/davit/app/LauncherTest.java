@@ -35,17 +35,30 @@ class LauncherTest {
                 echo '[ERROR] cannot find symbol'
                 """);
 
-        assertThat(runAndReadStderr())
+        assertThat(runAndReadStderr("version"))
                 .containsSubsequence(
                         "davit: [1/40] Davit model", "davit: [2/40] Davit schema", "[ERROR] cannot find symbol")
                 .hasSize(5);
     }
 
     @Test
+    void buildsTheGradlePluginOnlyOnceAProjectNeedsIt() throws Exception {
+        stubMaven("printf '%s\\n' \"$@\" | grep gradle");
+
+        assertThat(runAndReadStderr("new", "shop")).contains("-Ddavit.gradle=false");
+        assertThat(runAndReadStderr("new", "shop", "--gradle")).contains("-Ddavit.gradle=true");
+
+        Path libraries = Files.createDirectories(checkout.resolve("operators/davit/target/classes/libraries"));
+        Files.createFile(libraries.resolve("io.davit.gradle.plugin.jar"));
+
+        assertThat(runAndReadStderr("up")).contains("-Ddavit.gradle=true");
+    }
+
+    @Test
     void showsWhyMavenDidNotStart() throws Exception {
         stubMaven("echo 'Maven is missing' >&2");
 
-        assertThat(runAndReadStderr()).contains("Maven is missing");
+        assertThat(runAndReadStderr("version")).contains("Maven is missing");
     }
 
     @Test
@@ -53,7 +66,7 @@ class LauncherTest {
         // A file is in the way, because permissions do not stop root.
         Files.createFile(checkout.resolve("operators"));
 
-        assertThat(runAndReadStderr().getFirst()).endsWith("operators/davit/target is not writable.");
+        assertThat(runAndReadStderr("version").getFirst()).endsWith("operators/davit/target is not writable.");
     }
 
     @Test
@@ -75,8 +88,9 @@ class LauncherTest {
         assertThat(wrapper.toFile().setExecutable(true)).isTrue();
     }
 
-    private List<String> runAndReadStderr() throws Exception {
-        ProcessBuilder launcher = new ProcessBuilder(checkout.resolve("davit").toString(), "version");
+    private List<String> runAndReadStderr(String... arguments) throws Exception {
+        ProcessBuilder launcher = new ProcessBuilder(checkout.resolve("davit").toString());
+        launcher.command().addAll(List.of(arguments));
         launcher.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = launcher.start();
         List<String> lines = process.errorReader(StandardCharsets.UTF_8).lines().toList();

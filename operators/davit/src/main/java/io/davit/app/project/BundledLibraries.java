@@ -49,8 +49,10 @@ final class BundledLibraries {
             "davit-development",
             "davit-operator-test",
             "davit-image",
-            "davit-maven-plugin",
-            "io.davit.gradle.plugin");
+            "davit-maven-plugin");
+
+    /** The launcher script builds it only once a Gradle project needs it. */
+    private static final String GRADLE_PLUGIN = "io.davit.gradle.plugin";
 
     private final String version;
     private final String timestamp;
@@ -72,11 +74,14 @@ final class BundledLibraries {
                 .map(version -> new BundledLibraries(version, now));
     }
 
-    void writeTo(Path repository) throws IOException {
+    void writeTo(Path repository, boolean requiresGradlePlugin) throws IOException {
         writeArtifact(repository, "davit", read(requireResource("/libraries/parent/pom.xml")), null);
         writeArtifact(repository, "davit-bom", read(requireResource("/libraries/bom/pom.xml")), null);
         for (String library : ROOT_ARTIFACT_IDS) {
             writeWithDependencies(repository, library);
+        }
+        if (requiresGradlePlugin || findEmbeddedJar(GRADLE_PLUGIN) != null) {
+            writeWithDependencies(repository, GRADLE_PLUGIN);
         }
     }
 
@@ -85,7 +90,7 @@ final class BundledLibraries {
             return;
         }
         String path = "META-INF/maven/io.davit/" + artifact + "/pom.xml";
-        URL embedded = BundledLibraries.class.getResource("/libraries/" + artifact + ".jar");
+        URL embedded = findEmbeddedJar(artifact);
         byte[] jar = read(embedded != null ? embedded : enclosingJarUrl(requireResource("/" + path)));
         byte[] pom = readJarEntry(jar, path);
         writeArtifact(repository, artifact, pom, jar);
@@ -140,6 +145,10 @@ final class BundledLibraries {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private static @Nullable URL findEmbeddedJar(String artifact) {
+        return BundledLibraries.class.getResource("/libraries/" + artifact + ".jar");
     }
 
     private static URL requireResource(String path) throws IOException {

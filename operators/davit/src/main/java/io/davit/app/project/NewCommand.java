@@ -114,7 +114,7 @@ public final class NewCommand implements Callable<Integer> {
                                 String.valueOf(crdFile.getFileName()).replaceFirst("(\\.(ya?ml|json))?$", ".yaml")));
             }
             if (libraries.isPresent()) {
-                libraries.get().writeTo(target.resolve(".davit/repository"));
+                libraries.get().writeTo(target.resolve(".davit/repository"), gradle);
             }
         } catch (IOException e) {
             throw new CommandException("cannot write the project: " + DataDirectory.describeError(e), e);
