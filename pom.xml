@@ -477,6 +477,31 @@
         </plugins>
       </build>
     </profile>
+    <!-- For ./davit test affected: tests the modules that differ from gib.referenceBranch, and those that depend on them. -->
+    <profile>
+      <id>affected</id>
+      <properties>
+        <excludedGroups>e2e</excludedGroups>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>io.github.gitflow-incremental-builder</groupId>
+            <artifactId>gitflow-incremental-builder</artifactId>
+            <version>4.7.0</version>
+            <extensions>true</extensions>
+            <configuration>
+              <buildAll>true</buildAll>
+              <buildAllIfNoChanges>true</buildAllIfNoChanges>
+              <!-- Any other file outside the modules, such as a chart, affects all of them. -->
+              <excludePathsMatching>[A-Z]+\.md|(\.ci|\.github|operators/distribution|operators/e2e)/.*</excludePathsMatching>
+              <!-- The other modules run only the tests that read the guide or the whole checkout. -->
+              <argsForUpstreamModules>test=io/davit/docs/**/*Test,GuidePoliciesTest,AuditCommandTest#guide* surefire.failIfNoSpecifiedTests=false</argsForUpstreamModules>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- With deploy: signed artifacts with sources and Javadoc, as a repository in target/repository. -->
     <profile>
       <id>release</id>

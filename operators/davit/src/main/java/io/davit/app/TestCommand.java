@@ -20,7 +20,8 @@ final class TestCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "PRODUCT",
-            description = "sdk, control-plane, backup, autoscaling or policies. Skips the linters.")
+            description =
+                    "sdk, control-plane, backup, autoscaling or policies. Skips the linters. Alternatively, affected lints and tests what your changes affect.")
     String product = "";
 
     @Option(names = "--e2e", description = "After PRODUCT, adds its e2e tests.")
