@@ -7,7 +7,7 @@ on:
   workflow_call:
     inputs:
       full:
-        description: Runs all stages.
+        description: Runs all stages, side by side.
         type: boolean
 
 permissions:
@@ -15,6 +15,10 @@ permissions:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: ${{ fromJSON(inputs.full && '["lint", "verify", "upgrades", "e2e", "packages", "release", "etcd", "bench"]' || '["default"]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     container:
@@ -27,10 +31,43 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup
+      - name: Cache Maven's downloads
+        if: ${{ !inputs.full }}
+        uses: actions/cache@v4
+        with:
+          path: |
+            ~/.m2/repository
+            ~/.m2/wrapper
+          key: maven-${{ hashFiles('**/pom.xml', '.mvn/wrapper/*') }}
+          restore-keys: maven-
+      # A single stage would save an incomplete cache.
+      - name: Restore Maven's downloads
+        if: inputs.full
+        uses: actions/cache/restore@v4
+        with:
+          path: |
+            ~/.m2/repository
+            ~/.m2/wrapper
+          key: maven-${{ hashFiles('**/pom.xml', '.mvn/wrapper/*') }}
+          restore-keys: maven-
+      - name: Cache the programs of .ci/install
+        uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/davit-ci/*
+            !~/.cache/davit-ci/releases
+          key: programs-${{ inputs.full && 'all' || 'main-jobs' }}-${{ hashFiles('.ci/install', 'operators/e2e/pom.xml') }}
+      - name: Cache the build of the newest release
+        if: ${{ !inputs.full }}
+        uses: actions/cache@v4
+        with:
+          path: ~/.cache/davit-ci/releases
+          key: release-${{ hashFiles('.ci/releases', '.ci/upgrades') }}
       - name: Load the kernel module that Services need
         run: apt-get update -qq && apt-get install -y -qq kmod && modprobe br_netfilter
-      - run: .ci/run ${{ inputs.full && '--full' || '' }}
+      - run: .ci/run ${{ inputs.full && format('--full {0}', matrix.stage) || '' }}
       - uses: actions/upload-artifact@v4
+        if: matrix.stage == 'default' || matrix.stage == 'verify'
         with:
           name: jar
           path: operators/distribution/target/dist/davit-*.jar
@@ -39,7 +76,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.stage }}
           path: target/ci-reports
 
   k3s:
@@ -53,6 +90,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+          cache: maven
       - run: sudo modprobe br_netfilter
       - run: >-
           ./mvnw -Dquick package -pl framework/bom,src-docs/samples -am -Ddavit.test.k3s=rancher/k3s:v1.35.1-k3s1
