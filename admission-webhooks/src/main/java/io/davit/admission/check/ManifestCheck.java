@@ -3,7 +3,6 @@ package io.davit.admission.check;
 import io.davit.admission.check.DryRunApiServer.Resource;
 import io.davit.admission.check.DryRunApiServer.Response;
 import io.davit.admission.cluster.ServedResource;
-import io.davit.admission.image.ImageVerifier;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
@@ -210,8 +209,7 @@ public final class ManifestCheck implements AutoCloseable {
     }
 
     private Finding toFinding(String policy, Result.Violation violation, EvaluationContext evaluation) {
-        if (violation.message().contains(ImageVerifier.OFFLINE_MESSAGE)
-                && evaluation.policies().imagePolicyNames().contains(policy)) {
+        if (violation.cause() == Result.Cause.SKIPPED_VERIFICATION) {
             return Finding.partlyChecked(violation.message());
         }
         if (!isSelfContained && evaluation.policiesAboutUsers().contains(policy)) {

@@ -11,9 +11,6 @@ import tools.jackson.databind.JsonNode;
 /** Verifies the signatures of images. */
 public interface ImageVerifier {
 
-    /** The reason with which verification fails outside the webhook service. */
-    String OFFLINE_MESSAGE = "only the webhook service verifies signatures";
-
     /** Starts to verify an image of a pod. */
     CompletableFuture<Verification> verify(
             ImageReference image, List<Signer> signers, String namespace, JsonNode podSpec);
@@ -29,7 +26,7 @@ public interface ImageVerifier {
     }
 
     static ImageVerifier offline() {
-        return failing(_ -> OFFLINE_MESSAGE);
+        return (_, _, _, _) -> CompletableFuture.completedFuture(new Verification.Skipped());
     }
 
     /** Returns a verifier that contacts no registry, and fails every image. */

@@ -8,6 +8,9 @@ public sealed interface Verification {
     /** A trusted signer signed the digest. */
     record Verified(String digest) implements Verification {}
 
+    /** Nothing was verified, because only the webhook service contacts registries. */
+    record Skipped() implements Verification {}
+
     /**
      * The image has no trusted signature, or none could be read.
      *

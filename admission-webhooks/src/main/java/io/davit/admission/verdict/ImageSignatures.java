@@ -38,6 +38,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
     private static final String VERIFY_IMAGES_FIELD = "verifyImages";
     private static final String FAILURES_VARIABLE = "unverifiedImages";
     private static final String DIGEST_PATCH_VARIABLE = "imagePins";
+    private static final String SKIPPED_REASON = "only the webhook service verifies signatures";
 
     /**
      * Replaces the field with a validation and an annotation, which the API server's own validation accepts.
@@ -73,7 +74,7 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         spec.putArray("variables")
                 .addObject()
                 .put("name", FAILURES_VARIABLE)
-                .put("expression", Json.quote(ImageVerifier.OFFLINE_MESSAGE));
+                .put("expression", Json.quote(SKIPPED_REASON));
         spec.putArray("validations")
                 .addObject()
                 .put("expression", "variables." + FAILURES_VARIABLE + " == ''")
@@ -140,23 +141,45 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
 
     /** Returns the request with variables that verify its images on first use. */
     PolicyRequest withVariables(PolicyRequest request) {
-        ReviewedRequest origin = ForwardingRequest.unwrap(request);
-        SingletonSupplier<Map<PodImage, Verification>> results =
-                SingletonSupplier.of(() -> verifyChanged(request, _ -> true));
-        // The tag could move before the node pulls it. The pods of a template are pinned when they are created.
-        boolean needsDigests = rule.pinsDigests()
-                && origin.isFromApiServer()
-                && origin.requestVersion().equals(Workload.POD_VERSION);
-        return new ForwardingRequest(request) {
-            @Override
-            public @Nullable Object variable(String name) {
-                return switch (name) {
-                    case FAILURES_VARIABLE -> describeFailures(results.obtain(), needsDigests);
-                    case DIGEST_PATCH_VARIABLE -> buildDigestPatch(request);
-                    default -> null;
-                };
-            }
-        };
+        return new VerifyingRequest(request);
+    }
+
+    /** A request that remembers the verifications of its images. */
+    final class VerifyingRequest extends ForwardingRequest {
+
+        private final PolicyRequest request;
+        private final SingletonSupplier<Map<PodImage, Verification>> results;
+
+        private VerifyingRequest(PolicyRequest request) {
+            super(request);
+            this.request = request;
+            this.results = SingletonSupplier.of(() -> verifyChanged(request, _ -> true));
+        }
+
+        @Override
+        public @Nullable Object variable(String name) {
+            return switch (name) {
+                case FAILURES_VARIABLE -> describeFailures(results.obtain(), needsDigests());
+                case DIGEST_PATCH_VARIABLE -> buildDigestPatch(request);
+                default -> null;
+            };
+        }
+
+        /** The tag could move before the node pulls it. The pods of a template are pinned when they are created. */
+        private boolean needsDigests() {
+            ReviewedRequest origin = unwrap(request);
+            return rule.pinsDigests()
+                    && origin.isFromApiServer()
+                    && origin.requestVersion().equals(Workload.POD_VERSION);
+        }
+
+        /** Returns the violation with another cause if it results only from skipped verifications. */
+        Result.Violation classify(Result.Violation violation) {
+            return violation.validation().isPresent()
+                            && results.obtain().values().stream().allMatch(Verification.Skipped.class::isInstance)
+                    ? violation.withCause(Result.Cause.SKIPPED_VERIFICATION)
+                    : violation;
+        }
     }
 
     private static String describeFailures(Map<PodImage, Verification> results, boolean needsDigests) {
@@ -164,6 +187,8 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         results.forEach((each, result) -> {
             if (result instanceof Verification.Failed failed) {
                 failures.add("image " + each.image() + " is not verified: " + failed.reason());
+            } else if (result instanceof Verification.Skipped) {
+                failures.add("image " + each.image() + " is not verified: " + SKIPPED_REASON);
             } else if (needsDigests && !each.hasDigest()) {
                 failures.add("image " + each.image() + " is signed, but was not pinned to its digest; try again");
             }
@@ -200,6 +225,8 @@ record ImageSignatures(ImageRule rule, ImageVerifier verifier) {
         verifyChanged(request, each -> !each.hasDigest()).forEach((each, result) -> {
             switch (result) {
                 case Verification.Verified(String digest) -> pin(each, digest, patch);
+                case Verification.Skipped _ ->
+                    each.findPinnedDigest(stored).ifPresent(digest -> pin(each, digest, patch));
                 case Verification.Failed failed ->
                     each.findPinnedDigest(stored)
                             .filter(digest -> failed.digest() == null || digest.equals(failed.digest()))

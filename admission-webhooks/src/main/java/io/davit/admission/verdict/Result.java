@@ -39,6 +39,10 @@ public record Result(
             return new Violation(Action.Warn, message, reason, cause, validation);
         }
 
+        Violation withCause(Cause other) {
+            return new Violation(action, message, reason, other, validation);
+        }
+
         Violation withNote(String note) {
             return new Violation(action, message + "; " + note, reason, cause, validation);
         }
@@ -49,7 +53,9 @@ public record Result(
         /** The policy's verdict on the request, or an error in the policy. */
         POLICY,
         /** The policy reads objects that were evicted from the cache, so its verdict is unknown. */
-        EVICTED_OBJECTS
+        EVICTED_OBJECTS,
+        /** The policy verifies images, and was evaluated outside the webhook service, so its verdict is unknown. */
+        SKIPPED_VERIFICATION
     }
 
     /** The outcome, as labeled in metrics. */

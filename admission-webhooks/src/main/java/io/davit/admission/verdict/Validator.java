@@ -91,8 +91,9 @@ sealed interface Validator {
         @Override
         public @Nullable ResultBeforeExceptions evaluate(PolicyRequest request, ParamResolver resolver) {
             ParamResolver reads = resolver.forNewEvaluation();
+            PolicyRequest prepared = prepare(request, reads);
             ValidationResults results =
-                    ValidationResults.evaluateWithLazyMessages(List.of(boundPolicy), prepare(request, reads), reads);
+                    ValidationResults.evaluateWithLazyMessages(List.of(boundPolicy), prepared, reads);
             if (results.rejections().isEmpty()
                     && results.warnings().isEmpty()
                     && results.annotations().isEmpty()) {
@@ -103,6 +104,9 @@ sealed interface Validator {
             results.warnings().forEach(each -> violations.add(toViolation(Action.Warn, each, reads.evictedReads())));
             results.auditFailures()
                     .forEach(each -> violations.add(toViolation(Action.Audit, each, reads.evictedReads())));
+            if (prepared instanceof ImageSignatures.VerifyingRequest images) {
+                violations.replaceAll(images::classify);
+            }
             Map<String, String> annotations = new LinkedHashMap<>();
             results.annotations().forEach(each -> annotations.put(each.key(), each.value()));
             annotations.remove(ValidationResults.VALIDATION_FAILURE_ANNOTATION);

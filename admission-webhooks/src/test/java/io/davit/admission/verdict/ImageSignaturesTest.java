@@ -137,6 +137,12 @@ class ImageSignaturesTest {
             assertThat(check.check(List.of(policy(IMAGE_RULE_YAML)), List.of(podManifest(podSpecYaml("nginx")))))
                     .singleElement()
                     .matches(each -> each.isUnchecked() && !each.isRejected());
+            assertThat(check.check(
+                            List.of(policy(IMAGE_RULE_YAML)),
+                            List.of(podManifest(podSpecYaml("only the webhook service verifies signatures")))))
+                    .as("an invalid reference is rejected, whatever it says")
+                    .singleElement()
+                    .matches(each -> each.isRejected());
         }
         assertThatThrownBy(() -> PolicyExport.export(
                         PolicyResources.expand(List.of(policy(IMAGE_RULE_YAML)), Action.Deny),
