@@ -30,6 +30,8 @@ record UncoveredDifferences(VersionSchema source, VersionSchema target, List<Fie
                         forward.changedTypes(),
                         forward.unsetRequiredFields(),
                         backward.unsetRequiredFields(),
+                        forward.fieldsInUnkeyedLists(),
+                        backward.fieldsInUnkeyedLists(),
                         forward.possibleRenames(backward, conversion.droppedPaths()))
                 .flatMap(differences -> differences)
                 .toList();
@@ -58,6 +60,28 @@ record UncoveredDifferences(VersionSchema source, VersionSchema target, List<Fie
                 .map(path ->
                         "%s is required in %s, but %s has no value for it; declare rename(…), or give it a @Default"
                                 .formatted(path, source.name(), target.name()));
+    }
+
+    private Stream<String> fieldsInUnkeyedLists() {
+        return unmatchedPaths()
+                .filter(path -> !VersionSchema.isWithin(path, "status"))
+                .flatMap(path -> Stream.iterate(
+                                field(path).parent(),
+                                each -> !each.isEmpty(),
+                                each -> field(each).parent())
+                        .filter(this::isUnkeyedList)
+                        .map(list ->
+                                "only %s has %s, and no key identifies its element after an edit in %s; give %s @ListKeys, or add the field to %3$s"
+                                        .formatted(source.name(), path, target.name(), list)));
+    }
+
+    /** Only a key that both versions have identifies an element. By convention, it is the name. */
+    private boolean isUnkeyedList(String path) {
+        List<String> declared = field(path).schema().getXKubernetesListMapKeys();
+        return field(path).type().equals("array")
+                && (declared.isEmpty() ? Stream.of("name") : declared.stream())
+                        .map(key -> path + "[*]." + key)
+                        .noneMatch(key -> source.fields().containsKey(key) && !isUnmatched(key));
     }
 
     private Stream<String> possibleRenames(UncoveredDifferences backward, List<String> droppedPaths) {

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.operator.Conversion;
 import io.davit.operator.FieldConversion;
+import io.davit.operator.ListKeys;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +62,38 @@ class RoundTripTest {
         assertThatThrownBy(RoundTrip.of(COMPLETE)::verify)
                 .hasMessageStartingWith("v1 cannot be converted to v2: spec.limit")
                 .hasCauseInstanceOf(NumberFormatException.class);
+    }
+
+    record OldRoute(String host) {}
+
+    record Route(String host, Integer weight) {}
+
+    @Group("example.org")
+    @Version("v1")
+    @Kind("Router")
+    public static class OldRouter extends CustomResource<OldRouter.Spec, Void> {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(List<OldRoute> rules, List<OldRoute> mirrors) {}
+    }
+
+    @Group("example.org")
+    @Version(value = "v2", storage = false)
+    @Kind("Router")
+    public static class Router extends CustomResource<Router.Spec, Void> {
+        private static final long serialVersionUID = 1;
+
+        public record Spec(
+                List<Route> routes, @ListKeys("host") List<Route> mirrors, List<Route> fallbacks) {}
+    }
+
+    @Test
+    void asksForTheKeysOfAListWhoseElementsHaveAFieldInOnlyOneVersion() {
+        assertThatThrownBy(
+                        RoundTrip.of(FieldConversion.between(OldRouter.class, Router.class)
+                                .rename("spec.rules", "spec.routes"))::verify)
+                .hasMessageContainingAll("only v2 has spec.routes[*].weight", "give spec.routes @ListKeys")
+                .hasMessageNotContainingAny("mirrors", "fallbacks");
     }
 
     static class Forgetful implements Conversion<V1, V2> {

@@ -16,11 +16,20 @@ import java.util.Optional;
  * @param message names the field and the cause, but not the value
  * @param placeholders the default of each affected field, or null, by its JSON pointer. Setting one of them to another
  *     value corrects the resource.
+ * @param unmatchedValues the only copies of values whose list elements cannot be identified, by their former paths. A
+ *     record that has any stays until a user removes it.
  */
-public record UnconvertedValue(String from, String to, String message, ObjectNode placeholders) {
+public record UnconvertedValue(
+        String from, String to, String message, ObjectNode placeholders, ObjectNode unmatchedValues) {
     public static final String ANNOTATION = "conversion.davit.io/failures";
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    public static UnconvertedValue ofUnmatched(String from, String to, ObjectNode values) {
+        String message = "%s: its list was edited in %s, which lacks this field, and no key identifies its element"
+                .formatted(values.fieldNames().next(), from);
+        return new UnconvertedValue(from, to, message, values.objectNode(), values);
+    }
 
     /** Returns the records of a resource. Anyone can write an annotation, so a malformed one is ignored. */
     public static List<UnconvertedValue> readAll(JsonNode resource) {
@@ -35,7 +44,10 @@ public record UnconvertedValue(String from, String to, String message, ObjectNod
                             each.path("from").asText(),
                             each.path("to").asText(),
                             each.path("message").asText(),
-                            (ObjectNode) each.path("placeholders")))
+                            (ObjectNode) each.path("placeholders"),
+                            each.get("unmatchedValues") instanceof ObjectNode values
+                                    ? values
+                                    : MAPPER.createObjectNode()))
                     .toList();
         } catch (JsonProcessingException e) {
             return List.of();
@@ -51,8 +63,15 @@ public record UnconvertedValue(String from, String to, String message, ObjectNod
         return readAll(resource).stream()
                 .filter(each -> each.affects(resource))
                 .findFirst()
-                .map(each -> "%s; write a valid value in either version, or remove the annotation %s to do without it"
-                        .formatted(each.message(), ANNOTATION));
+                .map(each -> each.message() + "; " + each.remedy());
+    }
+
+    private String remedy() {
+        return unmatchedValues.isEmpty()
+                ? "write a valid value in either version, or remove the annotation %s to do without it"
+                        .formatted(ANNOTATION)
+                : "using %s, write the list again, and remove the annotation %s, which has the former values"
+                        .formatted(to, ANNOTATION);
     }
 
     public boolean affects(JsonNode resource) {

@@ -26,18 +26,25 @@ record ConversionStep(FieldType source, FieldType target, Mapping forward, Mappi
 
     ObjectNode apply(ObjectNode resource, BiConsumer<String, Exception> failureListener) {
         List<Mapping.Failure> failures = new ArrayList<>();
-        ObjectNode result = Restoration.apply(
+        Restoration.Result restoration = Restoration.apply(
                 forward.apply(resource, failures::add),
                 target,
                 HasMetadata.getVersion(targetClass()),
                 each -> forward.apply(convertBack(each), ignored -> {}));
+        ObjectNode result = restoration.resource();
         failures.forEach(failure -> failureListener.accept(failure.field(), failure.cause()));
 
         ObjectNode annotations = JsonTrees.annotations(result);
         RoundTripLosses.find(resource, convertBack(result), source)
                 .forEach(loss ->
                         annotations.put(loss.annotationName(HasMetadata.getVersion(sourceClass())), loss.serialize()));
-        List<UnconvertedValue> unconverted = findUnconvertedValues(resource, result, failures);
+        List<UnconvertedValue> unconverted = new ArrayList<>(findUnconvertedValues(resource, result, failures));
+        if (!restoration.unmatchedValues().isEmpty()) {
+            unconverted.addFirst(UnconvertedValue.ofUnmatched(
+                    HasMetadata.getVersion(sourceClass()),
+                    HasMetadata.getVersion(targetClass()),
+                    restoration.unmatchedValues()));
+        }
         annotations.remove(UnconvertedValue.ANNOTATION);
         if (!unconverted.isEmpty()) {
             annotations.put(UnconvertedValue.ANNOTATION, UnconvertedValue.serialize(unconverted));
@@ -59,7 +66,9 @@ record ConversionStep(FieldType source, FieldType target, Mapping forward, Mappi
         values.removeIf(each -> !each.from().equals(from) && !each.affects(resource));
         boolean allRestored = JsonTrees.fieldNames(JsonTrees.annotations(result)).stream()
                 .noneMatch(name -> name.startsWith(PreservedValue.annotationPrefix(to)));
-        if (allRestored && values.removeIf(each -> each.from().equals(to))) {
+        if (allRestored
+                && values.removeIf(
+                        each -> each.from().equals(to) && each.unmatchedValues().isEmpty())) {
             return values; // the resource was incomplete only in the source version
         }
         for (Mapping.Failure failure : failures) {
@@ -75,7 +84,7 @@ record ConversionStep(FieldType source, FieldType target, Mapping forward, Mappi
                                 from,
                                 to,
                                 failure.cause().getClass().getSimpleName());
-                values.add(new UnconvertedValue(from, to, message, placeholders));
+                values.add(new UnconvertedValue(from, to, message, placeholders, result.objectNode()));
             }
         }
         return values.stream()

@@ -58,7 +58,7 @@ record FieldPattern(List<String> segments, FieldType type) {
 
     private void extract(JsonNode node, int depth, List<String> indexes, Map<List<String>, JsonNode> values) {
         String segment = segments.get(depth);
-        if (segment.equals(FieldType.EACH)) {
+        if (segment.equals(FieldType.EACH) && depth < segments.size() - 1) {
             BiConsumer<String, JsonNode> descend = (index, element) -> extract(
                     element,
                     depth + 1,

@@ -17,15 +17,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies the elements of a list, so that they are found again after a client of another version has changed it.
  *
- * <p>A selector has the element's {@code key} if all elements have distinct ones. Otherwise it finds an element that is
- * unchanged, or the only one that has changed.
+ * <p>A selector has the element's {@code key} if all elements have distinct ones. Otherwise it finds only an unchanged
+ * element, because an edited one cannot be told from its replacement.
  */
 final class ListIndex {
     static final String KEY = "key";
     static final String INDEX = "index";
 
+    /** What has become of an element. */
+    sealed interface Match {
+        record Found(int index) implements Match {}
+
+        record Removed() implements Match {}
+
+        record Unknown() implements Match {}
+    }
+
     private final List<JsonNode> keys;
-    private final Map<Long, Integer> indexesByKey = new HashMap<>();
+    private final Map<Long, List<Integer>> indexesByKey = new HashMap<>();
     private final long[] digests;
     private final Map<Long, List<Integer>> indexesByDigest = new HashMap<>();
     private final long checksum;
@@ -39,7 +48,9 @@ final class ListIndex {
                     .computeIfAbsent(digests[i], digest -> new ArrayList<>())
                     .add(i);
             if (!keys.get(i).isMissingNode()) {
-                indexesByKey.putIfAbsent(Digest.compute(keys.get(i)), i);
+                indexesByKey
+                        .computeIfAbsent(Digest.compute(keys.get(i)), key -> new ArrayList<>())
+                        .add(i);
             }
         }
     }
@@ -66,25 +77,27 @@ final class ListIndex {
                 ? selector.set(KEY, keys.get(index))
                 : selector.put("digest", digests[index])
                         .put("occurrence", Collections.binarySearch(indexesWith(digests[index]), index))
+                        .put("occurrences", indexesWith(digests[index]).size())
                         .put("others", checksum - digests[index]);
     }
 
-    /** Returns the index of the selected element, or -1 if the list no longer has it. */
-    int find(JsonNode selector) {
-        if (selector.has(KEY)) {
-            return indexesByKey.getOrDefault(Digest.compute(selector.get(KEY)), -1);
+    Match find(JsonNode selector) {
+        boolean hasKey = selector.has(KEY);
+        List<Integer> matching = hasKey
+                ? indexesByKey.getOrDefault(Digest.compute(selector.get(KEY)), List.of())
+                : indexesWith(selector.path("digest").asLong());
+        if (matching.isEmpty()) {
+            boolean isRemoved = hasKey
+                    || digests.length == 0
+                    || checksum == selector.path("others").asLong();
+            return isRemoved ? new Match.Removed() : new Match.Unknown();
         }
-        int index = selector.path(INDEX).asInt();
-        List<Integer> equal = indexesWith(selector.path("digest").asLong());
         int occurrence = selector.path("occurrence").asInt();
-        if (occurrence >= 0 && occurrence < equal.size()) {
-            return equal.get(occurrence);
-        }
-        return index >= 0
-                        && index < digests.length
-                        && checksum - digests[index] == selector.path("others").asLong()
-                ? index
-                : -1;
+        return matching.size() == selector.path("occurrences").asInt(1)
+                        && occurrence >= 0
+                        && occurrence < matching.size()
+                ? new Match.Found(matching.get(occurrence))
+                : new Match.Unknown();
     }
 
     private List<Integer> indexesWith(long digest) {

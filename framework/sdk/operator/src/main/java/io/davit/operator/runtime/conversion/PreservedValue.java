@@ -4,12 +4,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.Digest;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A value that a conversion to another version and back would lose or respell.
@@ -65,6 +67,37 @@ record PreservedValue(List<JsonNode> path, JsonNode value, JsonNode replaces, in
         path.forEach(step -> identity.add(
                 step.isObject() ? step.get(step.has(ListIndex.KEY) ? ListIndex.KEY : ListIndex.INDEX) : step));
         return annotationPrefix(version) + Long.toHexString(Digest.compute(identity));
+    }
+
+    /** Returns the path that the value had, such as {@code spec.ports[0].zone}. */
+    String describePath() {
+        return path.stream()
+                .map(step -> step.isTextual()
+                        ? "." + step.asText()
+                        : "[" + step.path(ListIndex.INDEX).asInt() + "]")
+                .collect(Collectors.joining())
+                .substring(1);
+    }
+
+    /** Returns the {@link FieldPattern} segments of the value's field in every element. */
+    List<String> fieldSegments() {
+        return path.reversed().stream()
+                .dropWhile(step -> !step.isTextual())
+                .map(step -> step.isTextual() ? step.asText() : FieldType.EACH)
+                .toList()
+                .reversed();
+    }
+
+    /** Returns whether the API server would not supply the value again as a default. */
+    boolean differsFromDefault(FieldType resource) {
+        JsonNode defaulted = MissingNode.getInstance();
+        FieldType field = resource;
+        for (JsonNode step : path) {
+            field = field == null ? null : field.child(step.asText());
+            defaulted = defaulted.path(step.asText());
+            defaulted = field == null ? defaulted : field.withDefaults(defaulted);
+        }
+        return !value.isMissingNode() && !value.isNull() && !JsonTrees.same(value, defaulted);
     }
 
     String serialize() {

@@ -4,10 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.plan.VersionSchema;
+import io.davit.operator.runtime.conversion.ListIndex.Match;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -36,6 +40,9 @@ final class Restoration {
      */
     private record Candidate(String annotation, PreservedValue preserved, List<JsonNode> location, boolean orphaned) {}
 
+    /** @param unmatchedValues the values whose list elements cannot be identified anymore, by their former paths */
+    record Result(ObjectNode resource, ObjectNode unmatchedValues) {}
+
     private Restoration(ObjectNode converted, FieldType type, UnaryOperator<ObjectNode> roundTrip) {
         this.converted = converted;
         this.type = type;
@@ -44,17 +51,18 @@ final class Restoration {
     }
 
     /** Returns the resource with the values. The annotation of a rejected value stays, as it may be the only copy. */
-    static ObjectNode apply(ObjectNode converted, FieldType type, String version, UnaryOperator<ObjectNode> roundTrip) {
+    static Result apply(ObjectNode converted, FieldType type, String version, UnaryOperator<ObjectNode> roundTrip) {
         return new Restoration(converted, type, roundTrip).run(PreservedValue.annotationPrefix(version));
     }
 
-    private ObjectNode run(String prefix) {
+    private Result run(String prefix) {
         ObjectNode annotations = JsonTrees.annotations(converted);
         List<Candidate> candidates = new ArrayList<>();
+        List<PreservedValue> unmatched = new ArrayList<>();
         for (String name : JsonTrees.fieldNames(annotations)) {
             if (name.startsWith(prefix)) {
                 PreservedValue.parse(annotations.remove(name).asText())
-                        .flatMap(value -> locate(name, value))
+                        .flatMap(value -> locate(name, value, unmatched::add))
                         .ifPresent(candidates::add);
             }
         }
@@ -65,11 +73,43 @@ final class Restoration {
                         rejected.annotation(), rejected.preserved().serialize()));
         restore(candidates.stream().filter(Candidate::orphaned).toList(), removedWithItsParent -> {});
         JsonTrees.setAnnotations(restored, annotations);
-        return restored;
+        return new Result(restored, unmatchedValues(unmatched));
     }
 
-    /** Returns nothing if a client has since changed the field, or removed its list element. */
-    private Optional<Candidate> locate(String annotation, PreservedValue preserved) {
+    /** Leaves out what is written again anyway: the status, defaults, and the fields that the client could see. */
+    private ObjectNode unmatchedValues(List<PreservedValue> unmatched) {
+        Map<List<String>, Boolean> visibleFields = new HashMap<>();
+        ObjectNode values = converted.objectNode();
+        unmatched.stream()
+                .filter(each -> !VersionSchema.isWithin(each.describePath(), "status") && each.differsFromDefault(type))
+                .filter(each -> !visibleFields.computeIfAbsent(each.fieldSegments(), this::isVisibleInOtherVersion))
+                .sorted(PreservedValue.LIST_ORDER)
+                .forEach(each -> values.set(each.describePath(), each.value()));
+        return values;
+    }
+
+    private boolean isVisibleInOtherVersion(List<String> field) {
+        if (verifications++ >= MAX_VERIFICATIONS) {
+            return false;
+        }
+        ObjectNode without = converted.deepCopy();
+        new FieldPattern(field, type).extractFrom(without);
+        return !looksUnchangedInOtherVersion(without);
+    }
+
+    private boolean looksUnchangedInOtherVersion(ObjectNode edited) {
+        ObjectNode visible = JsonTrees.content(roundTrip.apply(edited));
+        return JsonTrees.same(visible, JsonTrees.content(converted))
+                || JsonTrees.same(visible, JsonTrees.content(roundTrip.apply(converted)));
+    }
+
+    /**
+     * Returns nothing if a client has since changed the field, or its list element is not found.
+     *
+     * @param unmatched receives the value if that element may still exist
+     */
+    private Optional<Candidate> locate(
+            String annotation, PreservedValue preserved, Consumer<PreservedValue> unmatched) {
         List<JsonNode> location = new ArrayList<>();
         JsonNode node = converted;
         FieldType field = type;
@@ -85,8 +125,11 @@ final class Restoration {
                 location.add(step);
                 node = node.path(step.asText());
             } else {
-                int index = node.isArray() ? indexOf(node, field).find(step) : -1;
-                if (index < 0) {
+                Match match = node.isArray() ? indexOf(node, field).find(step) : new Match.Removed();
+                if (match instanceof Match.Unknown) {
+                    unmatched.accept(preserved);
+                }
+                if (!(match instanceof Match.Found(int index))) {
                     return Optional.empty();
                 }
                 location.add(JsonNodeFactory.instance.numberNode(index));
@@ -112,9 +155,7 @@ final class Restoration {
         ObjectNode attempt = restored.deepCopy();
         candidates.forEach(
                 each -> write(attempt, each.location(), each.preserved().value().deepCopy()));
-        ObjectNode visible = JsonTrees.content(roundTrip.apply(attempt));
-        if (JsonTrees.same(visible, JsonTrees.content(converted))
-                || JsonTrees.same(visible, JsonTrees.content(roundTrip.apply(converted)))) {
+        if (looksUnchangedInOtherVersion(attempt)) {
             restored = attempt;
         } else if (candidates.size() == 1) {
             candidates.forEach(rejected);

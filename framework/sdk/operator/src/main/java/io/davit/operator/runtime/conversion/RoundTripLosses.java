@@ -50,7 +50,9 @@ final class RoundTripLosses {
     private static boolean haveCorrespondingElements(JsonNode original, JsonNode result) {
         return result.isArray()
                 && original.size() == result.size()
-                && original.valueStream().allMatch(JsonNode::isObject);
+                && original.valueStream()
+                        .allMatch(
+                                element -> element.isObject() || element.path(0).isContainerNode());
     }
 
     private void descend(

@@ -30,9 +30,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConversionsTest {
-    record OldPort(String name, Integer port) {}
+    record OldPort(String name, Integer port, String opens) {}
 
-    record Port(String name, Integer number, String zone) {}
+    record Port(
+            String name,
+            Integer number,
+            String zone,
+            Time opens,
+            @Default("1") Integer weight) {}
 
     record Scale(Integer replicas, Integer surge) {}
 
@@ -89,6 +94,7 @@ class ConversionsTest {
             .rename("spec.size", "spec.scale.replicas")
             .rename("spec.ports", "spec.endpoints")
             .rename("spec.ports[*].port", "spec.endpoints[*].number")
+            .convert("spec.ports[*].opens", "spec.endpoints[*].opens", Time::parse, Time::format)
             .convert("spec.at", Time::parse, Time::format);
 
     private Conversions conversions = new Conversions(
@@ -142,7 +148,8 @@ class ConversionsTest {
             {endpoints: [{name: 'a', zone: 'x'}]}              | {ports: [{name: 'b'}, {name: 'a', port: 1}]} | {endpoints: [{name: 'b'}, {name: 'a', number: 1, zone: 'x'}]}
             {endpoints: [{name: 'a', zone: 'x'}]}              | {ports: [{name: 'b'}]}          | {endpoints: [{name: 'b'}]}
             {endpoints: [{number: 1, zone: 'x'}, {number: 2}]} | {ports: [{port: 2}, {port: 1}]} | {endpoints: [{number: 2}, {number: 1, zone: 'x'}]}
-            {endpoints: [{number: 1, zone: 'x'}, {number: 2}]} | {ports: [{port: 3}, {port: 2}]} | {endpoints: [{number: 3, zone: 'x'}, {number: 2}]}
+            {endpoints: [{number: 1, zone: 'x'}, {number: 2}]} | {ports: []}                     | {endpoints: []}
+            {endpoints: [{number: 1, weight: 1}]}              | {ports: [{port: 2}]}            | {endpoints: [{number: 2}]}
             {endpoints: [{number: 1, zone: 'x'}, {number: 2}]} | {ports: [{port: 2}]}            | {endpoints: [{number: 2}]}
             {admin: {name: 'a', zone: 'x'}, zone: 'y'}         | {}                              | {zone: 'y'}
             {scale: {replicas: 1, surge: 2}}                   | {}                              | {scale: {surge: 2}}
@@ -152,6 +159,41 @@ class ConversionsTest {
         ObjectNode old = to("v1", note("v2", original)).set("spec", json(edited));
 
         assertThat(to("v2", old)).isEqualTo(note("v2", expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            [{number: 1, zone: 'x'}, {number: 2, zone: 'y'}] | [{port: 3}, {port: 4}]              | x,y
+            [{number: 1, zone: 'x'}, {number: 2}]            | [{port: 3}, {port: 2}]              | x
+            [{number: 1, zone: 'x'}, {number: 1, zone: 'y'}] | [{port: 1}]                         | x,y
+            [{name: 'a', zone: 'x'}]                         | [{name: 'a', port: 1}, {name: 'a'}] | x
+            """)
+    void keepsAndReportsValuesWhoseElementsCannotBeIdentified(String original, String edited, String values) {
+        ObjectNode old =
+                to("v1", note("v2", "{endpoints: " + original + "}")).set("spec", json("{ports: " + edited + "}"));
+
+        ObjectNode converted = to("v2", old);
+
+        assertThat(converted.get("spec").findValues("zone")).isEmpty();
+        assertThat(UnconvertedValue.readAll(converted).getFirst().unmatchedValues())
+                .map(JsonNode::asText)
+                .containsExactly(values.split(",", -1));
+        assertThat(UnconvertedValue.findProblem(converted).orElseThrow())
+                .startsWith("spec.endpoints[0].zone: its list was edited in v1");
+        assertThat(UnconvertedValue.findProblem(to("v1", converted))).isEmpty();
+        assertThat(to("v2", to("v1", converted))).isEqualTo(converted);
+
+        converted.withObject("/metadata/annotations").remove(UnconvertedValue.ANNOTATION);
+        assertThat(UnconvertedValue.findProblem(to("v2", to("v1", converted)))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"04:00", "noon"})
+    void anEditedElementReplacesTheFieldsThatBothVersionsHave(String opens) {
+        ObjectNode edited = to("v2", note("v1", "{ports: [{opens: '" + opens + "'}]}"))
+                .set("spec", json("{endpoints: [{opens: {hour: 5, minute: 30}}]}"));
+
+        assertThat(to("v1", edited)).isEqualTo(note("v1", "{ports: [{opens: '5:30'}]}"));
     }
 
     @Test
@@ -173,7 +215,7 @@ class ConversionsTest {
                                         + annotation.getValue().asText().replace('"', '\''))
                                 .isEqualTo(
                                         "v2.conversion.davit.io/66ea5c958a7139f6 {'path':['spec','endpoints',"
-                                                + "{'index':0,'digest':-1198533225623560510,'occurrence':0,'others':0},'zone'],'value':'x'}"));
+                                                + "{'index':0,'digest':-1198533225623560510,'occurrence':0,'occurrences':1,'others':0},'zone'],'value':'x'}"));
     }
 
     @ParameterizedTest
