@@ -306,6 +306,29 @@ class HelmTest {
         }
     }
 
+    @Test
+    void anUpgradeKeepsACrdThatLeavesTheChart() throws Exception {
+        String chart = writeSampleChart(Samples.WEBPAGE);
+        try (TestServer server = TestServer.start()) {
+            Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
+            helm.run("install", "shop", chart);
+            var crd = server.client()
+                    .apiextensions()
+                    .v1()
+                    .customResourceDefinitions()
+                    .withName("webpages.example.com");
+            String uid = crd.require().getMetadata().getUid();
+
+            Files.delete(Path.of(chart, "files/crds/webpages.example.com.yaml"));
+            helm.run("upgrade", "shop", chart);
+            assertThat(helm.run("get", "manifest", "shop")).doesNotContain("kind: CustomResourceDefinition");
+            assertThat(crd.require().isMarkedForDeletion()).isFalse();
+
+            helm.run("rollback", "shop");
+            assertThat(crd.require().getMetadata().getUid()).isEqualTo(uid);
+        }
+    }
+
     private static Namespace withRestrictedPodSecurity(Namespace namespace) {
         return new NamespaceBuilder(namespace)
                 .editMetadata()
