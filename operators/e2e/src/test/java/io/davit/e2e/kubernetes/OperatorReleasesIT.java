@@ -75,7 +75,7 @@ class OperatorReleasesIT {
         awaitStoredVersions("v2");
 
         removeVersion();
-        assertThat(buildAndImportRelease(4)).contains("v1 is no longer served");
+        assertThat(buildAndImportRelease(4)).doesNotContain("storefronts.example.com");
         helmUpgrade();
         awaitField("v2", "heading");
         node.run("kubectl patch storefront eu --type merge -p '{\"spec\": {\"heading\": \"Sale\"}}'");
@@ -132,8 +132,8 @@ class OperatorReleasesIT {
     }
 
     private void awaitStoredVersions(String version) {
-        Node.eventually(() ->
-                assertThat(node.run(guide.commandContaining("storedVersions"))).isEqualTo("[\"%s\"]", version));
+        Node.eventually(() -> assertThat(node.run(guide.commandContaining(".status.storedVersions")))
+                .isEqualTo("[\"%s\"]", version));
     }
 
     private void awaitField(String version, String field) {

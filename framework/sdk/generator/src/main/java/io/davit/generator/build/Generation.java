@@ -42,7 +42,7 @@ public final class Generation {
 
     private static final Set<String> RESOURCE_FILES = Set.of(
             MigratedKinds.MULTI_VERSION_FILE,
-            MigratedKinds.SINGLE_VERSION_FILE,
+            MigratedKinds.RECONCILED_FILE,
             Descriptions.FILE_NAME,
             EmbeddedTypes.FILE_NAME);
 

@@ -5,43 +5,47 @@ import io.davit.generator.rbac.Permission;
 import io.davit.generator.rbac.StorageMigrationPermissions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionSpec;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The kinds whose stored objects an application keeps in step with the versions of their CRD.
  *
- * @param singleVersionKinds reconciled kinds, whose objects may still name a version that was removed
+ * @param reconciledKinds with their CRDs. Their objects may still name a version that was removed.
  */
-record MigratedKinds(List<CustomResourceDefinition> multiVersionCrds, List<Class<?>> singleVersionKinds) {
-    static final String MULTI_VERSION_FILE = "multi-version-crds.txt";
-    static final String SINGLE_VERSION_FILE = "single-version-resources.txt";
+record MigratedKinds(
+        List<CustomResourceDefinition> multiVersionCrds, Map<Class<?>, CustomResourceDefinition> reconciledKinds) {
 
-    /** @param beans the classes whose single-version kinds are included */
+    static final String MULTI_VERSION_FILE = "multi-version-crds.txt";
+    static final String RECONCILED_FILE = "reconciled-resources.txt";
+
+    /** @param beans the classes whose reconciled kinds are included */
     static MigratedKinds of(List<CustomResourceDefinition> crds, List<Class<?>> beans) {
-        Set<String> singleVersion = crds.stream()
-                .filter(crd -> crd.getSpec().getVersions().size() == 1)
-                .map(crd -> crd.getMetadata().getName())
-                .collect(Collectors.toSet());
+        Map<Class<?>, CustomResourceDefinition> reconciled = new LinkedHashMap<>();
+        beans.stream()
+                .flatMap(bean -> KindClasses.primaryKindOf(bean).stream())
+                .forEach(kind -> crds.stream()
+                        .filter(crd -> crd.getMetadata().getName().equals(HasMetadata.getFullResourceName(kind)))
+                        .forEach(crd -> reconciled.put(kind, crd)));
         return new MigratedKinds(
                 crds.stream()
                         .filter(crd -> crd.getSpec().getVersions().size() > 1)
                         .toList(),
-                beans.stream()
-                        .<Class<?>>flatMap(bean -> KindClasses.primaryKindOf(bean).stream())
-                        .filter(kind -> singleVersion.contains(HasMetadata.getFullResourceName(kind)))
-                        .distinct()
-                        .toList());
+                reconciled);
     }
 
     Stream<Permission> permissions() {
         return Stream.concat(
                 multiVersionCrds.stream().flatMap(StorageMigrationPermissions::requiredFor),
-                singleVersionKinds.stream().map(StorageMigrationPermissions::forRemovedVersions));
+                reconciledKinds.keySet().stream()
+                        .filter(kind -> !multiVersionCrds.contains(reconciledKinds.get(kind)))
+                        .map(StorageMigrationPermissions::forRemovedVersions));
     }
 
     /** Returns the lists that the application reads at run time, by file name. */
@@ -49,11 +53,22 @@ record MigratedKinds(List<CustomResourceDefinition> multiVersionCrds, List<Class
         Map<String, String> files = new HashMap<>();
         multiVersionCrds.forEach(
                 crd -> files.merge(MULTI_VERSION_FILE, crd.getMetadata().getName() + "\n", String::concat));
-        for (Class<?> kind : singleVersionKinds) {
-            String name = String.join(
-                    ".", HasMetadata.getPlural(kind), HasMetadata.getVersion(kind), HasMetadata.getGroup(kind));
-            files.merge(SINGLE_VERSION_FILE, name + "\n", String::concat);
-        }
+        reconciledKinds.forEach(
+                (kind, crd) -> files.merge(RECONCILED_FILE, toLine(kind, crd.getSpec()), String::concat));
         return files;
+    }
+
+    private static String toLine(Class<?> kind, CustomResourceDefinitionSpec crd) {
+        return Stream.concat(
+                        Stream.of(
+                                crd.getGroup(),
+                                HasMetadata.getVersion(kind),
+                                crd.getNames().getPlural(),
+                                crd.getNames().getKind(),
+                                crd.getScope()),
+                        crd.getVersions().stream()
+                                .filter(version -> Boolean.TRUE.equals(version.getServed()))
+                                .map(CustomResourceDefinitionVersion::getName))
+                .collect(Collectors.joining(" ", "", "\n"));
     }
 }

@@ -143,8 +143,8 @@ class ApiChecksTest {
     void preparesASingleVersionForARollback() throws IOException {
         generate(Notes.class);
 
-        assertThat(directory.resolve("META-INF/davit/single-version-resources.txt"))
-                .hasContent("notes.v1.example.org");
+        assertThat(directory.resolve("META-INF/davit/reconciled-resources.txt"))
+                .hasContent("example.org v1 notes Note Namespaced v1");
         assertThat(directory.resolve("chart/files/rbac/watched.yaml")).content().contains("removed API versions");
     }
 

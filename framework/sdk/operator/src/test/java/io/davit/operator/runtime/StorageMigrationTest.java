@@ -13,13 +13,20 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class StorageMigrationTest {
 
@@ -98,6 +105,57 @@ class StorageMigrationTest {
                             assertThat(entry.getFieldsV1().toString()).contains("example.com/old");
                         });
             }
+        }
+    }
+
+    @Test
+    void repairsEachWatchedNamespaceAfterAVersionWasRemoved(@TempDir Path classes) throws IOException {
+        Files.writeString(
+                Files.createDirectories(classes.resolve("META-INF/davit")).resolve("reconciled-resources.txt"),
+                "example.org v2 notes Note Namespaced v1 v2\n");
+        ClassLoader original = Thread.currentThread().getContextClassLoader();
+        try (TestServer server = new TestServer();
+                var loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, original)) {
+            server.installCrds(OldNote.class, Note.class);
+            for (String namespace : List.of("default", "kube-public", "kube-system")) {
+                server.insert(
+                        "/registry/example.org/notes/" + namespace + "/a",
+                        """
+                        {"apiVersion": "example.org/v1", "kind": "Note", "metadata": {
+                          "name": "a", "namespace": "%s", "uid": "1", "generation": 1, "labels": {"team": "a"},
+                          "ownerReferences": [{"apiVersion": "example.org/v1", "kind": "Note", "name": "b", "uid": "2"}],
+                          "managedFields": [{"manager": "gitops", "operation": "Apply", "apiVersion": "example.org/v1beta1",
+                            "fieldsType": "FieldsV1", "fieldsV1": {"f:metadata": {"f:labels": {"f:team": {}}}}}]}}
+                        """.formatted(namespace).replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8));
+            }
+            Function<String, List<String>> versionsIn = namespace -> {
+                var metadata = server.client()
+                        .resources(Note.class)
+                        .inNamespace(namespace)
+                        .withName("a")
+                        .require()
+                        .getMetadata();
+                assertThat(metadata.getManagedFields().getFirst().getManager()).isEqualTo("gitops");
+                return List.of(
+                        metadata.getManagedFields().getFirst().getApiVersion(),
+                        metadata.getOwnerReferences().getFirst().getApiVersion());
+            };
+
+            Thread.currentThread().setContextClassLoader(loader);
+            try (var application = server.startApplication(
+                    List.of(),
+                    "davit.operator.namespaces=default,kube-public",
+                    "davit.operator.storage-migration.crds=notes.example.org")) {
+                for (String namespace : List.of("default", "kube-public")) {
+                    TestServer.await(
+                            "the repair of " + namespace,
+                            () -> versionsIn.apply(namespace).equals(List.of("example.org/v2", "example.org/v2")));
+                }
+                assertThat(application.getBean(Operators.class).startupError()).isEmpty();
+            }
+            assertThat(versionsIn.apply("kube-system")).containsExactly("example.org/v1beta1", "example.org/v1");
+        } finally {
+            Thread.currentThread().setContextClassLoader(original);
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Patches the metadata of the objects of a kind. An object that fails does not hold up the others. */
 final class MetadataRewriter {
@@ -30,16 +31,26 @@ final class MetadataRewriter {
 
     private final ClusterClient api;
     private final ApiClient pagingClient;
+    private final @Nullable String namespace;
 
-    MetadataRewriter(Cluster cluster, KubernetesJson json) {
+    /** @param namespace null for all */
+    MetadataRewriter(Cluster cluster, KubernetesJson json, @Nullable String namespace) {
+        this.namespace = namespace;
         this.api = cluster.api();
         this.pagingClient = new ApiClient(cluster.client(), json, Duration.ofMinutes(1));
+    }
+
+    /** Returns the namespace in which objects of a kind are selected, or null for the whole cluster. */
+    @Nullable
+    String namespaceFor(ApiResource resource) {
+        return resource.namespaced() ? namespace : null;
     }
 
     /** Lists the objects before any is written, because the continue token could expire meanwhile. */
     List<Key> select(ApiResource resource, Predicate<ObjectMeta> filter) {
         List<Key> keys = new ArrayList<>();
-        pagingClient.forEach(resource.path(null), PartialObjectMetadata.class, FIRST_PAGE_SIZE, (object, source) -> {
+        String path = resource.path(namespaceFor(resource));
+        pagingClient.forEach(path, PartialObjectMetadata.class, FIRST_PAGE_SIZE, (object, source) -> {
             if (filter.test(object.getMetadata())) {
                 keys.add(Key.of(object));
             }

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewB
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Points owner references at another version of their owner. The garbage collector never deletes an object whose
@@ -25,8 +26,8 @@ record OwnerReferenceMigration(ApiResource owner, Set<String> retainedVersions) 
             if (resource.supports("list", "patch")
                     && (resource.namespaced() || !owner.namespaced())
                     && !resource.kind().equals("Event")
-                    && isPermitted(api, "patch", resource)
-                    && isPermitted(api, "list", resource)) {
+                    && isPermitted(api, "patch", resource, rewriter.namespaceFor(resource))
+                    && isPermitted(api, "list", resource, rewriter.namespaceFor(resource))) {
                 rewriter.rewrite(
                         resource,
                         rewriter.select(resource, each -> migrate(each).isPresent()),
@@ -54,11 +55,13 @@ record OwnerReferenceMigration(ApiResource owner, Set<String> retainedVersions) 
                 && !retainedVersions.contains(apiVersion);
     }
 
-    private static boolean isPermitted(ClusterClient api, String verb, ApiResource resource) {
+    private static boolean isPermitted(
+            ClusterClient api, String verb, ApiResource resource, @Nullable String namespace) {
         SelfSubjectAccessReview review = new SelfSubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withNewResourceAttributes()
                 .withVerb(verb)
+                .withNamespace(namespace)
                 .withGroup(resource.group())
                 .withResource(resource.plural())
                 .endResourceAttributes()

@@ -10,15 +10,21 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
  * Moves the {@code managedFields} that clients of a removed version have left behind. It runs at startup, because a
  * release with one version cannot know whether it follows a removal or is a rollback.
  *
- * @param resources such as {@code notes.v1.example.org}
+ * <p>It covers the kinds that no {@link StorageVersionMigrator} does. If such a kind has several versions, it also points
+ * owner references at the reconciled one, which both the next and the previous release serve.
+ *
+ * @param resources by the name of their CRD
+ * @param namespaces empty for all. Each is retried separately.
  */
-public record RemovedVersionCleaner(Set<String> resources, KubernetesJson json) implements Controller {
+public record RemovedVersionCleaner(
+        Map<String, ReconciledResource> resources, Set<String> namespaces, KubernetesJson json) implements Controller {
     private static final Duration RECHECK_PERIOD = Duration.ofMinutes(1);
 
     @Override
@@ -28,19 +34,30 @@ public record RemovedVersionCleaner(Set<String> resources, KubernetesJson json) 
 
     @Override
     public Reconciler start(Cluster cluster) {
-        MetadataRewriter rewriter = new MetadataRewriter(cluster, json);
-        resources.forEach(name -> cluster.enqueue(new Key(null, name)));
+        for (String name : resources.keySet()) {
+            if (namespaces.isEmpty()) {
+                cluster.enqueue(new Key(null, name));
+            }
+            namespaces.forEach(namespace -> cluster.enqueue(new Key(namespace, name)));
+        }
         return key -> {
-            String[] parts = key.name().split("\\.", 3);
-            ApiResource resource = new ApiResource(parts[2], parts[1], parts[0], "", true, Set.of());
-            return clean(cluster.api(), rewriter, resource);
+            ReconciledResource reconciled = Objects.requireNonNull(resources.get(key.name()));
+            MetadataRewriter rewriter = new MetadataRewriter(cluster, json, key.namespace());
+            Result result = moveManagedFields(cluster.api(), rewriter, reconciled);
+            if (reconciled.servedApiVersions().size() > 1) {
+                new OwnerReferenceMigration(reconciled.resource(), Set.of()).run(cluster.api(), rewriter);
+            }
+            return result;
         };
     }
 
-    private static Result clean(ClusterClient api, MetadataRewriter rewriter, ApiResource resource) {
+    private static Result moveManagedFields(
+            ClusterClient api, MetadataRewriter rewriter, ReconciledResource reconciled) {
+        ApiResource resource = reconciled.resource();
         Map<String, Boolean> served = new HashMap<>();
         ManagedFieldsVersions versions = new ManagedFieldsVersions(
-                entry -> served.computeIfAbsent(entry.getApiVersion(), version -> isServed(api, version, resource)),
+                entry -> reconciled.servedApiVersions().contains(entry.getApiVersion())
+                        || served.computeIfAbsent(entry.getApiVersion(), version -> isServed(api, version, resource)),
                 resource.apiVersion());
         rewriter.rewrite(
                 resource,

@@ -58,7 +58,7 @@ public record StorageVersionMigrator(Set<String> crdNames, Set<String> converted
         Map<String, ObservedCrd> observed = new ConcurrentHashMap<>();
         Map<String, Long> cleanedGenerations = new ConcurrentHashMap<>();
         crdNames.forEach(name -> requireConversionAtStartup(cluster.api(), name));
-        MetadataRewriter rewriter = new MetadataRewriter(cluster, json);
+        MetadataRewriter rewriter = new MetadataRewriter(cluster, json, null);
         crdNames.forEach(name -> cluster.enqueue(new Key(null, name)));
         return key -> {
             CustomResourceDefinition crd = cluster.api()
