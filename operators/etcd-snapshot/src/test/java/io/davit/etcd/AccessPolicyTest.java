@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A snapshot has every Secret: nobody gets one through the operator who could not have it without. */
+/** A snapshot contains every Secret, so the operator gives one only to users who already have that access. */
 @Tag("slow")
 class AccessPolicyTest {
 

@@ -19,7 +19,7 @@ import java.util.Set;
  * @param originalPvs the PVs of the PVCs that its pods had, by the names of the PVCs
  * @param identified false if the command points to none of the run's workloads, so that each one with a PVC may be it
  * @param owners the custom resources that own its pods; if the run lacks those pods, the ones that may
- * @param lacksPrerequisites whether it may need something in order to start, and nobody has said what
+ * @param lacksPrerequisites whether it may need something in order to start, but names no prerequisites
  */
 public record Database(
         DataPath dump,

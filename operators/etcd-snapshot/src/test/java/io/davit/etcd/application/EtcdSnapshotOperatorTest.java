@@ -261,7 +261,7 @@ class EtcdSnapshotOperatorTest {
                     .addToData("tls.crt", base64(certificates.resolve("apiserver-etcd-client.crt")))
                     .addToData("tls.key", base64(certificates.resolve("apiserver-etcd-client.key")))
                     .build());
-            cluster.advance(Duration.ofSeconds(20)); // it tries again, since nobody tells it of Secrets
+            cluster.advance(Duration.ofSeconds(20)); // it retries, because it does not watch Secrets
             assertThat(cluster.awaitReady(waiting).getStatus().endpoint()).isEqualTo(secure.url());
         }
     }
