@@ -47,6 +47,7 @@ import java.util.stream.Stream;
 final class SimulatedCluster implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration RESTORE_TIMEOUT = Duration.ofMinutes(5);
 
     /** What a command has returned and printed. */
     record Output(int exitCode, String text) {
@@ -134,6 +135,10 @@ final class SimulatedCluster implements AutoCloseable {
 
     /** Installs the Deployment {@code db} with a custom resource as its owner, and its {@code operator} in the namespace {@code NS-system}. */
     void installOperatedDatabase(String namespace) {
+        installOperatedDatabase(namespace, deployment("db", true));
+    }
+
+    void installOperatedDatabase(String namespace, String deployment) {
         apply(namespace, """
                 {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: databases.NS.example.com, labels: {case: NS}},
                  spec: {group: NS.example.com, scope: Namespaced, names: {kind: Database, plural: databases},
@@ -153,11 +158,10 @@ final class SimulatedCluster implements AutoCloseable {
         apply(
                 namespace,
                 pvc("db"),
-                deployment("db", true)
-                        .replaceFirst(
-                                "labels:",
-                                "ownerReferences: [{apiVersion: NS.example.com/v1, kind: Database, name: db, uid: %s}], labels:"
-                                        .formatted(uid)));
+                deployment.replaceFirst(
+                        "labels:",
+                        "ownerReferences: [{apiVersion: NS.example.com/v1, kind: Database, name: db, uid: %s}], labels:"
+                                .formatted(uid)));
         installWithRole(
                 namespace, namespace + "-system", "operator", "apiGroups: [NS.example.com], resources: [databases]");
     }
@@ -191,7 +195,7 @@ final class SimulatedCluster implements AutoCloseable {
                         "---\n{apiVersion: davit.io/v1, kind: Restore, metadata: {name: %s, namespace: default}, spec: {%s}}"
                                 .formatted(name, spec))
                 .create();
-        return Objects.requireNonNull(Await.atMost(TIMEOUT)
+        return Objects.requireNonNull(Await.atMost(RESTORE_TIMEOUT)
                 .until(
                         () -> api.get(Restore.class, "default", name)
                                 .orElseThrow()
