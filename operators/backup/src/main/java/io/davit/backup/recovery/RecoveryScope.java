@@ -1,6 +1,7 @@
 package io.davit.backup.recovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.DataPath;
 import io.davit.backup.content.NearestName;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.Prerequisites;
@@ -105,6 +106,29 @@ public final class RecoveryScope {
             throw new BackupException(
                     "Missing", String.join(". ", mismatches) + ". Nothing was changed: correct or remove that");
         }
+    }
+
+    /**
+     * Fails if the request excludes the Namespace or the PVC of data that is to be overwritten. That leaves out only the
+     * object, although the user may mean to protect what is in it.
+     */
+    public void requireNoExcludedHolder(List<String> overwritten) {
+        reject(overwritten.stream()
+                .flatMap(name -> DataPath.parse(name).stream())
+                .flatMap(data -> holdersOf(data)
+                        .filter(request.excluded()::contains)
+                        .map(holder ->
+                                "--exclude: %s matches only that object, and not its data: add --exclude %s to keep the data, or --overwrite=%2$s to erase it"
+                                        .formatted(holder, data)))
+                .toList());
+    }
+
+    private Stream<String> holdersOf(DataPath data) {
+        List<DataPath> volumes =
+                databases.find(data).map(Database::coveredVolumes).orElse(List.of(data));
+        return Stream.concat(
+                Stream.of("namespaces/" + data.namespace()),
+                volumes.stream().map(volume -> "persistentvolumeclaims/" + volume.qualifiedName()));
     }
 
     /** Returns the request, with what it has inherited from earlier attempts. */

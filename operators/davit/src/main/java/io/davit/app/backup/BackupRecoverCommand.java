@@ -427,6 +427,9 @@ final class BackupRecoverCommand implements Callable<Integer> {
             }
             recovery.requireOverwritable(current, overwrite.names());
             RecoveryPlan plan = overwrite.applyTo(current);
+            scope.requireNoExcludedHolder(plan.overwritten().stream()
+                    .filter(name -> !overwrite.names().contains(name))
+                    .toList());
             if (approval()
                     .filter(each -> !each.equals(recovery.approvalOf(plan, cluster)))
                     .isPresent()) {

@@ -465,6 +465,29 @@ class RecoverCommandTest {
     }
 
     @Test
+    void excludingANamespaceOrAPvcDoesNotEndWithItsDataOverwritten() {
+        for (String name : List.of("uploads", "db")) {
+            install(lost, "holder", name, "old");
+            install(cluster, "holder", name, "new");
+        }
+        lost.backUp("holder", "1", "{namespaces: [holder], volumes: {}}, " + dumpSource(true));
+
+        Map.of(
+                        "namespaces/holder", "volumes/holder/uploads",
+                        "persistentvolumeclaims/holder/uploads", "volumes/holder/uploads",
+                        "persistentvolumeclaims/holder/db", "commands/holder/rows")
+                .forEach((object, data) -> assertThat(run("recover holder --overwrite --yes --exclude " + object, 1)
+                                .lastLine())
+                        .contains("add --exclude %s to keep the data".formatted(data)));
+
+        assertThat(cluster.rows("holder", "uploads")).containsExactly("new");
+        assertThat(cluster.rows("holder", "db")).containsExactly("new");
+        assertThat(run("recover holder --exclude namespaces/holder --overwrite=volumes/holder/uploads --dry-run", 0)
+                        .text())
+                .contains("Overwrite volumes/holder/uploads");
+    }
+
+    @Test
     void aRehearsalNamesWhatCannotWorkAndSharesNoVolumeUnasked() {
         lost.apply(
                 "spare",
