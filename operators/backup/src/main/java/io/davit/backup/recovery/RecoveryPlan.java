@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -89,6 +90,13 @@ public record RecoveryPlan(
         return in(State.NEW, State.INTERRUPTED, State.EXISTING).stream()
                 .flatMap(path -> databases.find(path).stream())
                 .toList();
+    }
+
+    /** Returns a volume that the database mounts, and that this plan cannot bring back. */
+    public Optional<DataPath> findMissingVolumeOf(Database database) {
+        return in(State.UNAVAILABLE, State.NOT_BACKED_UP, State.UNBINDABLE).stream()
+                .filter(volume -> database.identified() && database.volumes().contains(volume))
+                .findFirst();
     }
 
     public List<HasMetadata> workloadsToStop() {

@@ -117,9 +117,15 @@ final class RecoveryPlanPrinter {
         }
     }
 
-    private static String describe(RecoveryPlan plan, DataPath path, RecoveryPlan.State state) {
+    private String describe(RecoveryPlan plan, DataPath path, RecoveryPlan.State state) {
         return switch (state) {
-            case NEW -> "Restore " + path;
+            case NEW ->
+                scope.databases()
+                        .find(path)
+                        .flatMap(plan::findMissingVolumeOf)
+                        .map(volume ->
+                                "Cannot restore %s: its database cannot start without %s".formatted(path, volume))
+                        .orElse("Restore " + path);
             case EXISTING ->
                 plan.overwritten().contains(path.toString())
                         ? "Overwrite " + path

@@ -515,6 +515,32 @@ class RecoverCommandTest {
     }
 
     @Test
+    void promisesNoDumpUntilThePvcOfItsDatabaseCanBeBound() {
+        lost.apply("unbound", staticPv("db"), staticPvc("db"), deployment("db", true));
+        lost.write("unbound", "db", "old");
+        lost.backUp("unbound", "1", "{namespaces: [unbound]}, " + dumpSource(true));
+
+        assertThat(run("recover unbound --dry-run", 0).text())
+                .contains(
+                        "Cannot restore commands/unbound/rows: its database cannot start without volumes/unbound/db",
+                        "replace the StorageClass '' with --map-storage-class");
+
+        String storageClass = cluster.client
+                .storage()
+                .v1()
+                .storageClasses()
+                .list()
+                .getItems()
+                .getFirst()
+                .getMetadata()
+                .getName();
+        Output plan = run("recover unbound --dry-run --map-storage-class =" + storageClass, 0);
+        assertThat(plan.text()).contains("  Restore commands/unbound/rows");
+        run(plan.nextCommand(), 0);
+        assertThat(cluster.rows("unbound", "db")).containsExactly("old");
+    }
+
+    @Test
     void namesAWorkloadThatCannotStart() {
         lost.client
                 .nodes()
