@@ -14,10 +14,13 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatusBuilder;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Updates the status of PodDisruptionBudgets with the number of healthy pods, from which the API server decides whether
@@ -55,11 +59,21 @@ public final class DisruptionController implements Controller {
                 cluster.indexed(PodDisruptionBudget.class, SELECTOR_INDEX, budget -> List.of(selectorKey(budget)));
         cluster.watch(PodDisruptionBudget.class);
         Cache<Pod> pods = cluster.indexed(Pod.class, LABEL_INDEX, SelectorKeys.INDEX);
+        cluster.watchAll(Pod.class, pod -> budgetsOf(pod, budgets).map(Key::of).toList());
+        // If its last pod is evicted first, a StatefulSet is scaled down without any change of a pod.
         cluster.watchAll(
-                Pod.class,
-                pod -> SelectorKeys.ofObject(pod).stream()
-                        .flatMap(key -> budgets.find(SELECTOR_INDEX, key).stream())
-                        .filter(budget -> selects(budget, pod))
+                StatefulSet.class,
+                set -> budgetsOf(
+                                new PodBuilder()
+                                        .withNewMetadata()
+                                        .withNamespace(set.getMetadata().getNamespace())
+                                        .withLabels(set.getSpec()
+                                                .getTemplate()
+                                                .getMetadata()
+                                                .getLabels())
+                                        .endMetadata()
+                                        .build(),
+                                budgets)
                         .map(Key::of)
                         .toList());
         ExpectedScaleResolver expectedScale = new ExpectedScaleResolver(cluster);
@@ -81,9 +95,7 @@ public final class DisruptionController implements Controller {
 
     /** Warns about a pod that matches several budgets, because it cannot be evicted. */
     private static void warnOfMultipleBudgets(Cluster cluster, Pod pod, Cache<PodDisruptionBudget> budgets) {
-        List<String> names = SelectorKeys.ofObject(pod).stream()
-                .flatMap(key -> budgets.find(SELECTOR_INDEX, key).stream())
-                .filter(budget -> selects(budget, pod))
+        List<String> names = budgetsOf(pod, budgets)
                 .map(budget -> budget.getMetadata().getName())
                 .toList();
         if (names.size() > 1) {
@@ -92,6 +104,12 @@ public final class DisruptionController implements Controller {
                             pod.getMetadata().getNamespace(), pod.getMetadata().getName(), names.getFirst());
             cluster.events().from(EVENT_SOURCE).warning(pod, "MultiplePodDisruptionBudgets", message);
         }
+    }
+
+    private static Stream<PodDisruptionBudget> budgetsOf(Pod pod, Cache<PodDisruptionBudget> budgets) {
+        return SelectorKeys.ofObject(pod).stream()
+                .flatMap(key -> budgets.find(SELECTOR_INDEX, key).stream())
+                .filter(budget -> selects(budget, pod));
     }
 
     private static String selectorKey(PodDisruptionBudget budget) {
