@@ -34,6 +34,9 @@ public final class StatusWriter<P extends HasMetadata> {
 
     public static final String UPDATE_PENDING_TYPE = "UpdatePending";
 
+    /** They identify the runtime's condition after a restore, which gives it another field manager. */
+    private static final Set<String> UPDATE_PENDING_REASONS = Set.of("WaitingForTurn", "Skipped", "RolloutHalted");
+
     /** The server may name only one undeclared field in each rejection. */
     private static final int MAX_APPLY_ATTEMPTS = 7;
 
@@ -308,9 +311,22 @@ public final class StatusWriter<P extends HasMetadata> {
             return resource;
         }
         Set<String> obsolete = new HashSet<>(MANAGED_CONDITION_TYPES);
+        obsolete.addAll(findOwnTypes(resource, storedConditions(resource)));
         desired.path(UndeclaredFields.CONDITIONS_FIELD)
                 .forEach(each -> obsolete.remove(each.path("type").asText()));
         return removeConditions(resource, obsolete).orElse(resource);
+    }
+
+    /** Returns the types of the conditions that this operator has written, and that no other applies. */
+    private List<String> findOwnTypes(P resource, List<Condition> stored) {
+        StatusManagers managers = StatusManagers.of(resource);
+        return stored.stream()
+                .filter(each -> managers.applies(fieldManager, each.getType())
+                        || (UPDATE_PENDING_TYPE.equals(each.getType())
+                                && UPDATE_PENDING_REASONS.contains(String.valueOf(each.getReason()))))
+                .map(Condition::getType)
+                .filter(type -> managers.appliersOf(type).allMatch(fieldManager::equals))
+                .toList();
     }
 
     /** Adds the conditions and {@code observedGeneration}, and returns the types of the conditions that the operator manages. */
@@ -325,8 +341,8 @@ public final class StatusWriter<P extends HasMetadata> {
             desired.set(UndeclaredFields.CONDITIONS_FIELD, api.valueTree(readableConditions.filter(conditions)));
             managedTypes.addAll(MANAGED_CONDITION_TYPES);
             // It can end while nothing else in the status changes.
-            StatusManagers managers = StatusManagers.of(resource);
-            if (!managers.hasOtherThan(fieldManager) || managers.applies(fieldManager, UPDATE_PENDING_TYPE)) {
+            if (!StatusManagers.of(resource).hasOtherThan(fieldManager)
+                    || findOwnTypes(resource, stored).contains(UPDATE_PENDING_TYPE)) {
                 managedTypes.add(UPDATE_PENDING_TYPE);
             }
         } else {

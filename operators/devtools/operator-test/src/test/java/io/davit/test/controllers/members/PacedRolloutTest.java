@@ -255,6 +255,26 @@ class PacedRolloutTest {
     }
 
     @Test
+    void restoredStatusLosesItsPendingUpdate() {
+        install("a");
+        annotate("a", "davit.io/rollout", "skip");
+        upgrade(GOOD);
+        eventually(() -> assertThat(condition("a", "UpdatePending")).startsWith("True Skipped"));
+        replicas.getFirst().close();
+        Object saved = quorum("a").require().get("status");
+        quorum("a").subresource("status").patch(MERGE, "{\"status\": null}");
+        quorum("a")
+                .subresource("status")
+                .patch(MERGE, client.getKubernetesSerialization().asJson(Map.of("status", saved)));
+        annotate("a", "davit.io/rollout", "");
+
+        upgrade(GOOD);
+
+        awaitUpdates("a app:2");
+        awaitSettled("a");
+    }
+
+    @Test
     void rolloutThatReleaseC958256bHaltedStaysHalted() throws IOException {
         load("halted");
 
