@@ -1,6 +1,8 @@
 package io.davit.operator.runtime.reconcile.disruption;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.reconcile.step.Annotations;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -66,6 +68,12 @@ public record Roster(
 
         Request(String annotation) {
             this.annotation = annotation;
+        }
+
+        public boolean names(HasMetadata member, HasMetadata resource) {
+            return Annotations.get(resource, annotation)
+                    .map(String::strip)
+                    .equals(Optional.of(member.getMetadata().getName()));
         }
     }
 

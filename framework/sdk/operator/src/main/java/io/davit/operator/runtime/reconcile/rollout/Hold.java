@@ -13,6 +13,7 @@ import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.dependent.ObjectUsage;
+import io.davit.operator.runtime.reconcile.disruption.Roster;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Need;
 import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Returned;
@@ -145,6 +146,11 @@ final class Hold {
         if (live == null && recorded && changes.isHeld(name)) {
             changes.require(Need.REPAIR_OR_FAILOVER);
         }
+        if (live != null
+                && !isScalable(step)
+                && (Roster.Request.RESTART.names(live, owner) || Roster.Request.REPLACE.names(live, owner))) {
+            changes.require(Need.POSSIBLE_FAILOVER);
+        }
         return Optional.ofNullable(live).map(it -> keep(step, updateLiveFields(step, desired.object(), it)));
     }
 
@@ -238,7 +244,7 @@ final class Hold {
     }
 
     /** An edit that was rejected or interrupted has no revision, and its remaining changes are among the held ones. */
-    private boolean hasUnfinishedEdit() {
+    boolean hasUnfinishedEdit() {
         return applied.revision().isEmpty() && !applied.inputs().release().isEmpty();
     }
 

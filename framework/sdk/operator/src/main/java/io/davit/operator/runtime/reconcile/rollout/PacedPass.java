@@ -53,6 +53,15 @@ final class PacedPass implements RolloutPass {
     }
 
     @Override
+    public Report start() {
+        if (state.equals(RolloutState.unrecorded(rollouts.release(), 0))
+                && rollouts.annotation().read(resource.get()).isEmpty()) {
+            rollouts.store(resource, state, false);
+        }
+        return Report.EMPTY;
+    }
+
+    @Override
     public List<DesiredObject<?>> admit(Arguments arguments, List<DesiredObject<?>> result) {
         List<DesiredObject<?>> admitted = gate.admit(arguments, result);
         if (gate.hold().isPresent() && isEditPending()) {
@@ -164,7 +173,8 @@ final class PacedPass implements RolloutPass {
 
     private Health healthOf(List<Problem> problems) {
         if (problems.isEmpty()
-                || (gate.hold().isPresent() && problems.equals(List.of(RolloutMessages.editWaits(resource.get()))))) {
+                || (gate.hold().filter(hold -> !hold.hasUnfinishedEdit()).isPresent()
+                        && problems.equals(List.of(RolloutMessages.editWaits(resource.get()))))) {
             return Health.READY;
         }
         return problems.stream().anyMatch(problem -> problem.severity() == Severity.STALLED)

@@ -222,7 +222,9 @@ final class RolloutGate {
         }
         Applied applied = written.recordIn(state.applied(), exhaustive);
         if (exhaustive) {
-            return new Returned(applied.withInputs(inputs()), null, true);
+            boolean unfinished = !applied.revision().equals(state.applied().revision())
+                    && plan.steps().stream().anyMatch(this::hasMembersToUpdate);
+            return new Returned((unfinished ? applied.unfinished() : applied).withInputs(inputs()), null, true);
         }
         boolean unaffected = changedCauses().findAny().isEmpty();
         if (unaffected && inputs.generation() != recorded.generation()) {
@@ -233,5 +235,12 @@ final class RolloutGate {
                     "");
         }
         return new Returned(applied, null, forecast != null || (unaffected && unreadReferences.isEmpty()));
+    }
+
+    /** Unlike the pods of a StatefulSet, such members cannot get this revision from another release. */
+    private boolean hasMembersToUpdate(Step step) {
+        return !plan.guardsPodsOf(step)
+                && scope.resultOf(step.name()) instanceof StepResult.Objects result
+                && result.procedure() != null;
     }
 }

@@ -18,6 +18,11 @@ public interface RolloutPass extends UpdateGate {
     /** For an operator whose rollouts are not paced. */
     RolloutPass NONE = (arguments, result) -> result;
 
+    /** Records the release of a new resource before it has objects, which would have an unknown one after a crash. */
+    default Report start() {
+        return Report.EMPTY;
+    }
+
     /**
      * Adds what later steps must know about a result whose writes were held: that its object does not exist yet, or is not
      * ready with an edit. A method that needs such a new object keeps its own.

@@ -45,13 +45,17 @@ record RolloutState(
     /**
      * @param objects the digests of what the methods have returned, by name; empty for an object whose digest is unknown
      * @param replicas the desired number of each workload
-     * @param revision a digest of the objects whose update can disrupt; empty until all methods have returned
+     * @param revision a digest of the objects whose update can disrupt; empty until all methods have returned, and all members have their result
      */
     record Applied(Inputs inputs, Map<String, String> objects, Map<String, Integer> replicas, String revision) {
 
         Applied {
             objects = sorted(objects, MAX_OBJECTS);
             replicas = sorted(replicas, MAX_OBJECTS);
+        }
+
+        Applied unfinished() {
+            return new Applied(inputs, objects, replicas, "");
         }
 
         Applied withInputs(Inputs others) {
@@ -105,7 +109,7 @@ record RolloutState(
         NONE,
         /** A change such as a new label or certificate. */
         CHANGE,
-        /** A change of a workload that may follow from a failover. */
+        /** A change of a workload that may follow from a failover, or a requested restart of a held member. */
         POSSIBLE_FAILOVER,
         REPAIR_OR_FAILOVER;
 

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /** What the reconciliations of one operator share for its paced rollouts. It is thread-safe. */
 public final class Rollouts {
 
+    /** An unknown release that has not made the resource ready, so that a part of its spec may be missing. */
+    private static final String UNFINISHED = "unfinished";
+
     private final OperatorPlan plan;
     private final Pacing pacing;
     private final Parts parts;
@@ -99,9 +102,11 @@ public final class Rollouts {
                                     || parts.dependents()
                                             .listDependents(resource, step)
                                             .isEmpty());
+                    if (isNew || !parts.statusWriter().isCurrentGenerationObserved(resource)) {
+                        return RolloutState.unrecorded(isNew ? release() : "", 0);
+                    }
                     return RolloutState.unrecorded(
-                            isNew ? release() : "",
-                            !isNew && parts.statusWriter().isCurrentGenerationObserved(resource) ? generation : 0);
+                            parts.statusWriter().isReady(resource) ? "" : UNFINISHED, generation);
                 });
     }
 
