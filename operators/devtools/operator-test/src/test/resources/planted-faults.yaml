@@ -1,4 +1,5 @@
 # One-line faults of the runtime, for PlantedFaultsTest. The correct text must occur once in its file.
+# The class is redefined in the running JVM, so a fault must not change which variables a lambda captures.
 - name: second-member-down
   file: reconcile/disruption/DisruptionPlanner
   correct: "if (other.health() != Health.READY) {"
@@ -41,8 +42,8 @@
   faulty: ""
 - name: prune-other-component
   file: reconcile/dependent/DeletionPlanner
-  correct: "&& hasComponentOf(step, object))\n"
-  faulty: ")\n"
+  correct: "step.desiredAnnotation().value().equals(metadata.componentNameOf(object))"
+  faulty: "true"
 - name: keep-ignored
   file: reconcile/dependent/DeletionPlanner
   correct: "!metadata.isRetained(object, settings)"
@@ -85,9 +86,17 @@
   faulty: ""
 - name: held-update-is-applied
   file: reconcile/rollout/Hold
-  correct: "it -> keep(step, updateLiveFields(step, desired.object(), it))"
-  faulty: "it -> desired"
+  correct: "return Optional.ofNullable(live).map("
+  faulty: "return live != null ? Optional.of(desired) : Optional.ofNullable(live).map("
 - name: stale-permission
   file: reconcile/disruption/ClusterEffects
-  correct: "allMatch(group -> haveOthersKeptTheirHealth(group, offer.member()))"
-  faulty: "allMatch(group -> true)"
+  correct: "return (!offer.lowersAvailability()"
+  faulty: "return (offer.lowersAvailability()"
+- name: unproven-revision-spreads
+  file: reconcile/disruption/DisruptionPlanner
+  correct: "return moved.isEmpty() ||"
+  faulty: "return !moved.isEmpty() ||"
+- name: edit-passes-the-release
+  file: reconcile/rollout/RolloutTransitions
+  correct: "held.edit() && !release"
+  faulty: "held.edit()"

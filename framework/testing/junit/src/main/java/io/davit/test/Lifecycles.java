@@ -7,6 +7,7 @@ import io.davit.test.lifecycle.Coverage;
 import io.davit.test.lifecycle.Exploration;
 import io.davit.test.lifecycle.Explorer;
 import io.davit.test.lifecycle.Scenario;
+import io.davit.test.lifecycle.Style;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Duration;
@@ -126,7 +127,7 @@ public final class Lifecycles {
             Exploration.run(
                     time,
                     Integer.MAX_VALUE,
-                    (seed, shrinking) -> explorer.run(seed)
+                    (seed, shrinking) -> explorer.run(seed, Style.RANDOM)
                             .map(failure ->
                                     explorer.shrink(failure, shrinking.get()).toString()));
         }

@@ -14,6 +14,7 @@ import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.test.fault.FaultInjector;
 import io.davit.test.fault.FaultPlan;
+import io.davit.test.fault.ForbiddenNamespaces;
 import io.davit.test.fault.HttpEndpoint;
 import io.davit.test.fault.RunObserver;
 import io.davit.test.lifecycle.Testbed;
@@ -58,12 +59,13 @@ final class SimulatedProcess implements AutoCloseable {
             SimulatedCluster cluster,
             ApplicationUnderFaults application,
             String namespace,
+            Set<String> forbiddenNamespaces,
             Testbed.Interceptor interceptor) {
         this.simulation = cluster.simulation();
         this.application = application;
         this.namespace = namespace;
         this.faults = new FaultInjector(
-                application.server().over(cluster.server()),
+                application.server().over(new ForbiddenNamespaces(cluster.server(), forbiddenNamespaces)),
                 namespace,
                 FaultPlan.decidedBy(interceptor::beforeWrite),
                 new RunObserver() {});

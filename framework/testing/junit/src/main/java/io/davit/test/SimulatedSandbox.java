@@ -53,6 +53,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
     private final AtomicInteger hungCallCount = new AtomicInteger();
     private volatile @Nullable SimulatedProcess process;
     private volatile boolean leaseTaken;
+    private Set<String> forbiddenNamespaces = Set.of();
 
     /** @param program null to run the application */
     SimulatedSandbox(
@@ -152,7 +153,9 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
 
     @Override
     public void startOperator() {
-        SimulatedProcess next = new SimulatedProcess(cluster, application, NAMESPACE, interceptor);
+        simulation.advance(Duration.ofMillis(1)); // the name of an Event has its time
+
+        SimulatedProcess next = new SimulatedProcess(cluster, application, NAMESPACE, forbiddenNamespaces, interceptor);
         process = next;
         if (program == null) {
             next.startApplication();
@@ -215,6 +218,11 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
     public void returnLease() {
         lease().delete();
         leaseTaken = false;
+    }
+
+    @Override
+    public void forbidOtherNamespace() {
+        forbiddenNamespaces = Set.of(otherNamespace());
     }
 
     @Override

@@ -63,7 +63,10 @@ sealed interface Action {
 
     record Pause() implements Action {}
 
-    record DamagePod(Damage damage, int choice) implements Action {}
+    record DamagePod(Damage damage, int choice) implements Action {
+        /** The choice of the last member in the first group. */
+        static final int LAST_MEMBER = -1;
+    }
 
     /** What can happen to a pod without the operator. */
     enum Damage {
@@ -97,6 +100,15 @@ sealed interface Action {
 
     /** An administrator upgrades the operator or rolls it back, to one of the scenario's releases. */
     record InstallRelease(int index) implements Action {}
+
+    /** An administrator lets the resource take its turn in a rollout now, or else has it skipped. */
+    record SteerRollout(boolean now) implements Action {}
+
+    /** The operator is installed again without access to the other tenant's namespace, for good. */
+    record ForbidTenant() implements Action {}
+
+    /** Everything that lasts ends, the owner corrects a mistake, and time passes until the resource is at rest. */
+    record Rest() implements Action {}
 
     /** Everything that lasts ends, except for a mistake. */
     record Recover() implements Action {}

@@ -21,7 +21,21 @@ public final class Coverage {
             "EXTERNAL RETURNED",
             "CLEANUP RETURNED",
             "CHECK STALLED",
-            "Event Deleted");
+            "Event Deleted",
+            "Event Restarted",
+            "Event Removed",
+            "Event Replaced",
+            "Event VolumeReplaced",
+            "Event UpdatePending",
+            "Event UpdateStarted");
+
+    /** The decisions to wait, which only the messages of the conditions show. */
+    private static final List<String> WAITS = List.of(
+            "is not ready",
+            "is not ready with the new revision",
+            "a task or an external call is running",
+            "The rollout has halted",
+            "the edit waits for a pending update");
 
     private final Map<String, Integer> counts = new TreeMap<>();
 
@@ -33,6 +47,7 @@ public final class Coverage {
         LifecycleGenerator.FAULTS.forEach(fault -> expect(nameOf(new Action.Inject(fault))));
         Stream.of(Action.Damage.values()).forEach(damage -> expect(nameOf(new Action.DamagePod(damage, 0))));
         DECISIONS.forEach(this::expect);
+        WAITS.forEach(this::expect);
     }
 
     public void expect(String name) {
@@ -55,6 +70,13 @@ public final class Coverage {
         for (Journal.Fact fact : journal.facts()) {
             switch (fact) {
                 case Journal.Performed(Action action) -> count(nameOf(action));
+                case Journal.Stored write ->
+                    write.object()
+                            .conditions()
+                            .forEach(condition -> WAITS.stream()
+                                    .filter(condition.path("message").asText()::contains)
+                                    .forEach(this::count));
+                case Journal.Disclosed ignored -> count("Disclosed");
                 case Journal.Reported event -> count("Event " + event.reason());
                 case Journal.CallEnded(Journal.Call call, Journal.Outcome outcome) ->
                     count(call.method().role() + " " + outcome + purposeOf(call));

@@ -54,9 +54,9 @@ public final class Explorer {
     }
 
     /** Runs the lifecycle of a seed. */
-    public Optional<Failure> run(long seed) {
+    public Optional<Failure> run(long seed, Style style) {
         Journal journal = new Journal();
-        Optional<Failure> failure = run(LifecycleGenerator.generate(scenario, seed), journal);
+        Optional<Failure> failure = run(LifecycleGenerator.generate(scenario, seed, style), journal);
         coverage.count(journal);
         if (System.getProperty(JOURNALS_PROPERTY) instanceof String directory) {
             try {
@@ -111,6 +111,7 @@ public final class Explorer {
             // A broken safety promise is usually the cause of whatever else has failed.
             SafetyChecker.check(journal, scenario, fresh::of);
             GuaranteeChecker.check(journal, scenario);
+            RolloutChecker.check(journal, scenario);
         }
     }
 }

@@ -28,6 +28,8 @@ final class GuaranteeChecker {
     private final Set<String> failedMethods = new TreeSet<>();
     private final List<StoredObject> recentDeletions = new ArrayList<>();
     private final List<Journal.Reported> events = new ArrayList<>();
+    private final Set<String> disclosures = new HashSet<>();
+    private final Set<String> cleanedUp = new HashSet<>();
     private boolean leaseHeld = true;
     private boolean converged;
 
@@ -50,7 +52,11 @@ final class GuaranteeChecker {
             case Journal.StoredNearby(Journal.Stored write) -> Neighbors.check(write);
             case Journal.Deleting(String uid) -> deletedByTest.add(uid);
 
-            case Journal.Reported event -> events.add(event);
+            case Journal.Reported event -> {
+                events.add(event);
+                checkMasked(event.message());
+            }
+            case Journal.Disclosed(String text) -> disclosures.add(text);
             case Journal.LeaseHeld(boolean held) -> leaseHeld = held;
             case Journal.Sent(String request) ->
                 require(leaseHeld, Promise.NEEDS_LEASE, "the operator sent " + request);
@@ -71,6 +77,9 @@ final class GuaranteeChecker {
 
     private void onCallEnded(Journal.Call call, Journal.Outcome outcome) {
         Step method = call.method();
+        if (converged && method.role() == Role.CLEANUP && outcome == Journal.Outcome.RETURNED) {
+            cleanedUp.add(method.name());
+        }
         if (method.role() == Role.GUARD && outcome == Journal.Outcome.RETURNED) {
             boolean restart = call.disruption() != null && !call.disruption().isRemoval();
             (restart ? permittedRestarts : permittedRemovals).add(call.member());
@@ -96,7 +105,23 @@ final class GuaranteeChecker {
                 onDeletion(Objects.requireNonNull(write.before()));
             }
         }
+        if (object.is(scenario.plan().resource())) {
+            object.conditions()
+                    .forEach(condition -> checkMasked(condition.path("message").asText()));
+            if (write.after() == null && converged && scenario.harsh()) {
+                scenario.plan()
+                        .steps(Role.CLEANUP)
+                        .forEach(cleanup -> require(
+                                cleanedUp.contains(cleanup.name()),
+                                Promise.FINALIZES,
+                                cleanup.name() + " has not run"));
+            }
+        }
         state.apply(write);
+    }
+
+    private void checkMasked(String message) {
+        require(disclosures.stream().noneMatch(message::contains), Promise.MASKS_SECRETS, message);
     }
 
     private void onDeletion(StoredObject object) {

@@ -1,6 +1,7 @@
 package io.davit.test.lifecycle;
 
 import io.davit.operator.Disruption;
+import io.davit.operator.Resources;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.plan.Step;
@@ -8,6 +9,8 @@ import io.davit.test.fault.Fault;
 import io.davit.test.fault.PlannedFault;
 import io.davit.test.fault.Write;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.util.Arrays;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -25,6 +29,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +52,8 @@ final class Interruptions implements Testbed.Interceptor {
     /** After these the operator knows what has happened. */
     private static final Set<Fault> TRANSPARENT_FAULTS =
             EnumSet.of(Fault.CONFLICT, Fault.LATE_WATCH, Fault.EXPIRED_WATCHES);
+
+    private static final Pattern PASSWORD = Pattern.compile("\\p{Graph}{8,64}");
 
     private final Scenario scenario;
     private final Journal journal;
@@ -127,7 +135,9 @@ final class Interruptions implements Testbed.Interceptor {
             return null;
         }
         Fault fault = event.action() instanceof Action.Inject(Fault injected) ? injected : null;
-        if ((fault != null && !write.supports(fault)) || !isDue(nth)) {
+        // An external call has already passed its check of the Lease here.
+        boolean tooLate = event.action() instanceof Action.LoseLease && write.supports(Fault.DEATH_BEFORE_CALL);
+        if ((fault != null && !write.supports(fault)) || tooLate || !isDue(nth)) {
             return null;
         }
         if (fault == null) {
@@ -161,7 +171,7 @@ final class Interruptions implements Testbed.Interceptor {
         try {
             lock.lock();
             try {
-                interrupt(call);
+                interrupt(call, invocation.getArguments());
             } finally {
                 lock.unlock();
             }
@@ -170,6 +180,12 @@ final class Interruptions implements Testbed.Interceptor {
             }
             Object result = invocation.proceed();
             outcome = Journal.Outcome.RETURNED;
+            if (result instanceof Service service
+                    && service.getSpec() != null
+                    && scenario.plan().actsOnObservation(method)) {
+                journal.add(new Journal.Routed(
+                        method, new TreeMap<>(service.getSpec().getSelector())));
+            }
             return result;
         } catch (Waiting e) {
             outcome = Journal.Outcome.WAITING;
@@ -198,7 +214,7 @@ final class Interruptions implements Testbed.Interceptor {
     }
 
     /** @throws RuntimeException if the call is meant to fail */
-    private void interrupt(Journal.Call call) {
+    private void interrupt(Journal.Call call, @Nullable Object[] arguments) {
         String name = call.method().name();
         String description = name + (call.member().isEmpty() ? "" : " for " + call.member());
         while (pending.peek() instanceof Event(Action action, Event.DuringCall(String method, int nth))
@@ -207,12 +223,12 @@ final class Interruptions implements Testbed.Interceptor {
             if (action instanceof Action.FailCall(boolean waits)) {
                 trace.add("  a call of " + description + (waits ? " throws Waiting" : " fails"));
                 journal.add(new Journal.Performed(action));
-                throw failure(waits);
+                throw failure(waits, arguments);
             }
             perform(action, "during a call of " + description);
         }
         if (outagesByMethod.get(name) instanceof Action.Outage outage) {
-            throw failure(outage.waits());
+            throw failure(outage.waits(), arguments);
         }
     }
 
@@ -230,11 +246,22 @@ final class Interruptions implements Testbed.Interceptor {
         performer.apply(action).ifPresent(description -> trace.add("  " + when + ", " + description));
     }
 
-    private static RuntimeException failure(boolean waits) {
+    /** Its message quotes a password, as those of some clients do. */
+    private RuntimeException failure(boolean waits, @Nullable Object[] arguments) {
+        Optional<String> disclosure = Arrays.stream(arguments)
+                .map(argument -> argument instanceof Optional<?> optional ? optional.orElse(null) : argument)
+                .flatMap(argument -> argument instanceof Secret secret
+                        ? secret.getData().keySet().stream().map(key -> Resources.text(secret, key))
+                        : Stream.empty())
+                .filter(PASSWORD.asMatchPredicate())
+                .findFirst()
+                .map(password -> "injected fault with " + password);
+        disclosure.map(Journal.Disclosed::new).ifPresent(journal::add);
+        String message = disclosure.orElse("injected fault");
         if (waits) {
-            return new Waiting("Injected", "injected fault");
+            return new Waiting("Injected", message);
         }
-        RuntimeException error = new UncheckedIOException("injected fault", new ConnectException("Connection refused"));
+        RuntimeException error = new UncheckedIOException(message, new ConnectException("Connection refused"));
         error.setStackTrace(new StackTraceElement[0]);
         return error;
     }

@@ -4,6 +4,7 @@ import io.davit.operator.Disruption;
 import io.davit.operator.plan.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,13 @@ final class Journal {
 
     record OperatorRuns(boolean runs) implements Fact {}
 
-    record ReleaseInstalled() implements Fact {}
+    record ReleaseInstalled(String name, boolean bad) implements Fact {}
+
+    /** An injected exception has this text in its message, which includes the value of a Secret argument. */
+    record Disclosed(String text) implements Fact {}
+
+    /** A method that acts on an observation has returned a Service. */
+    record Routed(Step method, Map<String, String> selector) implements Fact {}
 
     record LeaseHeld(boolean held) implements Fact {}
 
@@ -123,9 +130,13 @@ final class Journal {
     /** Returns a line for each fact, with all that each write has stored. */
     List<String> lines() {
         return facts().stream()
-                .map(fact -> fact instanceof Stored write
-                        ? write + " " + write.object().content()
-                        : fact.toString())
+                .map(fact -> switch (fact) {
+                    case Stored write -> write + " " + write.object().content();
+                    case StoredNearby(Stored write) ->
+                        "nearby, " + write + " " + write.object().content();
+                    case Routed(Step method, Map<String, String> selector) -> method.name() + " selects " + selector;
+                    default -> fact.toString();
+                })
                 .toList();
     }
 

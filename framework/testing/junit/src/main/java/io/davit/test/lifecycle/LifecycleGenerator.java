@@ -15,7 +15,9 @@ import java.util.List;
 final class LifecycleGenerator {
 
     private static final int MIN_EPISODES = 2;
-    private static final int MAX_EPISODES = 4;
+    private static final int MAX_EPISODES = 5;
+    private static final int TOUR_PARTS = 3;
+    private static final Action LONG_WAIT = new Action.Wait(Installation.RESYNC);
     private static final int CHOICES = 60;
 
     static final List<Fault> FAULTS = List.of(
@@ -30,6 +32,7 @@ final class LifecycleGenerator {
             Fault.LOST_RESULT);
 
     private final Scenario scenario;
+    private final Style style;
     private final Dice dice;
     private final Step focus;
     private final List<Event> events = new ArrayList<>();
@@ -39,16 +42,17 @@ final class LifecycleGenerator {
 
     private int spec;
 
-    private LifecycleGenerator(Scenario scenario, long seed) {
+    private LifecycleGenerator(Scenario scenario, long seed, Style style) {
         this.scenario = scenario;
         this.dice = new Dice(seed);
         this.harsh = scenario.harsh() ? 1 : 0;
         this.focus = anyMethod();
-        this.spec = dice.below(scenario.specs().size());
+        this.style = style;
+        this.spec = style == Style.TOUR ? 0 : dice.below(scenario.specs().size());
     }
 
-    static Lifecycle generate(Scenario scenario, long seed) {
-        return new LifecycleGenerator(scenario, seed).generate(seed);
+    static Lifecycle generate(Scenario scenario, long seed, Style style) {
+        return new LifecycleGenerator(scenario, seed, style).generate(seed);
     }
 
     private Lifecycle generate(long seed) {
@@ -61,61 +65,58 @@ final class LifecycleGenerator {
         } else {
             addInterruptions();
         }
-        if (dice.percent(20 * harsh)) {
+        if (style == Style.FLEET || (style == Style.RANDOM && dice.percent(20 * harsh))) {
             events.add(Event.whenIdle(new Action.AddNeighbors(dice.below(CHOICES))));
         }
         events.add(Event.whenIdle(new Action.Wait(Duration.ofSeconds(5))));
-        addOpening(seed);
-        for (int episodes = MIN_EPISODES + dice.below(MAX_EPISODES - MIN_EPISODES + 1); episodes > 0; episodes--) {
+        List<Situation> situations = List.of(Situation.values());
+        switch (style) {
+            case RANDOM -> add(dice.oneOf(situations), dice.below(CHOICES));
+            case TOUR ->
+                situations.stream()
+                        .filter(each -> (each.ordinal() - seed) % TOUR_PARTS == 0)
+                        .forEach(each -> {
+                            add(each, seed / (TOUR_PARTS + 1));
+                            events.add(Event.whenIdle(new Action.Rest()));
+                        });
+            case FLEET -> addRollout();
+        }
+        int count = style == Style.TOUR ? 1 : MIN_EPISODES + dice.below(MAX_EPISODES - MIN_EPISODES + 1);
+        for (int episodes = count; episodes > 0; episodes--) {
             addEpisode(episodes == 1);
         }
         return new Lifecycle(seed, firstSpec, List.copyOf(events));
     }
 
-    /** The seeds take turns with what chance would seldom bring about. */
-    private void addOpening(long seed) {
-        if (scenario.harsh() && seed % 16 == 0) {
-            events.add(Event.whenIdle(new Action.LoseLease()));
-            if (scenario.plan().has(Role.GUARD)) {
-                events.add(Event.whenIdle(new Action.RequestDisruption(true, 0)));
-            }
-        }
-        switch (Math.floorMod(seed, 4)) {
-            case 0 ->
-                addSecondThoughts(scenario.plan().steps(Role.GUARD).findFirst().orElse(focus));
-            case 1 -> {
-                scenario.plan().steps(Role.TASK).findFirst().ifPresent(task -> addTrouble(outage(task)));
-                if (!scenario.mistakes().isEmpty()) {
-                    events.add(Event.whenIdle(
-                            new Action.Mistake(scenario.mistakes().getLast())));
-                }
-            }
-            case 2 -> {
-                List<Action> rare = List.of(
-                        new Action.Replace(), new Action.Recreate(), new Action.Pause(), new Action.StopOperator());
-                events.add(Event.whenIdle(rare.get(Math.floorMod(seed / 4, rare.size()))));
-            }
-            default ->
-                events.add(Event.whenIdle(
-                        scenario.disturbances().isEmpty() || seed % 8 == 3
-                                ? new Action.DamagePod(Action.Damage.UNHEALTHY, dice.below(CHOICES))
-                                : new Action.Disturb(dice.oneOf(scenario.disturbances()))));
-        }
+    private void add(Situation situation, long turn) {
+        events.addAll(situation.events(
+                scenario, new Action.Edit((spec + 1) % scenario.specs().size()), turn));
     }
 
-    /** A method declines while the change that it was called for is taken back. */
-    private void addSecondThoughts(Step method) {
-        events.add(Event.whenIdle(new Action.Edit((spec + 1) % scenario.specs().size())));
-        events.add(new Event(new Action.Revert(), new Event.DuringCall(method.name(), 1)));
-        events.add(new Event(new Action.FailCall(true), new Event.DuringCall(method.name(), 1)));
-        events.add(Event.whenIdle(new Action.Wait(Duration.ofSeconds(5))));
+    /** The first wait lets a turn begin, and the second lets it end or fail. */
+    private void addRollout() {
+        if (dice.percent(30)) {
+            events.add(Event.whenIdle(dice.<Action>choice()
+                    .add(2, Action.RenewSecret::new)
+                    .add(1, () -> new Action.SteerRollout(false))
+                    .addAny(2, scenario.mistakes(), Action.Mistake::new)
+                    .roll()));
+        }
+        events.add(Event.whenIdle(
+                new Action.InstallRelease(dice.percent(75) ? scenario.releases().size() - 1 : 1)));
+        for (int waits = dice.oneOf(List.of(0, 1, 2, 2)); waits > 0; waits--) {
+            if (dice.percent(25)) {
+                addInterruptions();
+            }
+            events.add(Event.whenIdle(LONG_WAIT));
+        }
     }
 
     private void addEpisode(boolean last) {
         if (dice.percent(50)) {
             addTrouble(trouble());
         }
-        if (dice.percent(30)) {
+        if (dice.percent(style == Style.FLEET ? 70 : 30)) {
             events.add(Event.whenIdle(routine()));
         }
         events.add(Event.whenIdle(last && dice.percent(15) ? new Action.Delete() : change()));
@@ -126,7 +127,7 @@ final class LifecycleGenerator {
             events.add(
                     Event.whenIdle(new Action.Wait(dice.percent(75) ? Duration.ofSeconds(5) : Duration.ofMinutes(11))));
         }
-        if (dice.percent(35)) {
+        if (dice.percent(style == Style.FLEET ? 10 : 35)) {
             events.add(Event.whenIdle(new Action.Recover()));
         }
     }
@@ -159,7 +160,7 @@ final class LifecycleGenerator {
                         () -> new Action.DamagePod(
                                 dice.percent(70) ? Action.Damage.UNHEALTHY : Action.Damage.DRAINED,
                                 dice.below(CHOICES)))
-                .addAny(3, scenario.disturbances(), Action.Disturb::new)
+                .addAny(style == Style.FLEET ? 8 : 3, scenario.disturbances(), Action.Disturb::new)
                 .roll();
     }
 
@@ -173,6 +174,7 @@ final class LifecycleGenerator {
         return dice.<Action>choice()
                 .add(2, Action.Relabel::new)
                 .add(2, Action.Reapply::new)
+                .add(style == Style.FLEET ? 2 : 0, () -> new Action.SteerRollout(dice.percent(50)))
                 .add(3 * harsh, Action.RenewSecret::new)
                 .add(2 * harsh, () -> new Action.CopyDependent(dice.below(CHOICES)))
                 .roll();

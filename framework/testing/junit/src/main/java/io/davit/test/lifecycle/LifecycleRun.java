@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
 
 /** One run of a lifecycle: its events happen, the faults stop, the resource must converge, and then it is deleted. */
@@ -21,6 +23,7 @@ final class LifecycleRun implements AutoCloseable {
     private final Installation installation;
     private final Owner owner;
     private final Surroundings surroundings;
+    private final Set<String> expectedDependents = new ConcurrentSkipListSet<>();
 
     /** Present if the resource was at rest until the current mistake, and has not been touched since. */
     private volatile Optional<RejectedEditCheck> rejectedEditCheck = Optional.empty();
@@ -81,6 +84,11 @@ final class LifecycleRun implements AutoCloseable {
                 action instanceof Action.Mistake && installation.isAtRest() && !surroundings.hasBadRelease()
                         ? Optional.of(new RejectedEditCheck(scenario.plan(), installation, journal))
                         : rejectedEditCheck.filter(any -> RejectedEditCheck.tolerates(action));
+        if (!(action instanceof Action.DeleteDependent)) {
+            expectedDependents.clear();
+        } else if (installation.isAtRest() && !surroundings.hasTrouble() && !isWaitingForTurn()) {
+            surroundings.disposableDependents().map(StoredObject::id).forEach(expectedDependents::add);
+        }
         Optional<String> description = surroundings.perform(action);
         if (description.isPresent()) {
             journal.add(new Journal.Performed(action));
@@ -102,9 +110,19 @@ final class LifecycleRun implements AutoCloseable {
         }
         // A second lets a reconciliation run that was postponed after a conflict.
         installation.require(Promise.TRUTHFUL_READY, this::findFalseReadiness, List.of(Duration.ofSeconds(1)));
+        installation.require(Promise.HALTS, this::findSilentWait, List.of(Duration.ofSeconds(1)));
         if (installation.isAtRest()) {
             surroundings.addInvariants();
         }
+    }
+
+    private Optional<String> findSilentWait() {
+        return installation
+                .resource()
+                .filter(resource -> scenario.harsh() && scenario.hasReadyCondition() && isWaitingForTurn())
+                .filter(resource -> resource.conditions()
+                        .noneMatch(each -> each.path("message").asText().contains(Surroundings.ROLLOUT + "=now")))
+                .map(resource -> "no condition has the command that starts the update");
     }
 
     private Optional<String> findFalseReadiness() {
@@ -118,22 +136,63 @@ final class LifecycleRun implements AutoCloseable {
                         .awaitedPods()
                         .filter(pod -> !pod.isReady())
                         .findFirst()
-                        .map(pod -> "the resource stays ready while " + pod.id() + " is not");
+                        .map(pod -> "the resource stays ready while " + pod.id() + " is not")
+                        .or(() -> findDeletedDependent().map(id -> "the resource stays ready without " + id));
+    }
+
+    /** Finds a dependent that someone has deleted while the resource was ready with its current spec and release. */
+    private Optional<String> findDeletedDependent() {
+        return expectedDependents.stream()
+                .filter(id -> installation.state().find(id).isEmpty())
+                .findFirst();
     }
 
     /** Ends all faults, and returns the spec that the resource must reach. */
     int heal() {
+        if (isWaitingForTurn() && !owner.isMistaken()) {
+            surroundings.recoverExceptForRollout().ifPresent(trace::add);
+            installation.require(Promise.WORKS_WHILE_WAITING, this::findNeglect);
+        }
         surroundings.perform(new Action.Recover()).ifPresent(trace::add);
+        checkRejectedEdit();
+        surroundings.installRelease(0).ifPresent(trace::add);
         if (!surroundings.isDeleted()) {
-            checkRejectedEdit();
-            surroundings.installRelease(0).ifPresent(trace::add);
+
             owner.correctMistake().ifPresent(trace::add);
             surroundings.withdrawObsoleteRequests().ifPresent(trace::add);
         }
-        if (journal.facts().contains(new Journal.ReleaseInstalled())) {
+        if (journal.facts().stream().anyMatch(Journal.ReleaseInstalled.class::isInstance)) {
             installation.neighbors().removeTenant();
         }
         return owner.spec();
+    }
+
+    private boolean isWaitingForTurn() {
+        return !surroundings.isDeleted()
+                && installation
+                        .resource()
+                        .filter(it -> RolloutRecord.of(scenario.plan(), it).onlyWaits())
+                        .isPresent();
+    }
+
+    /** A resource that has had a bad release may need the pending update to recover. */
+    private Optional<String> findNeglect() {
+        boolean explained = installation.problems().stream()
+                        .anyMatch(problem ->
+                                List.of("UpdatePending", "UnknownMember").contains(problem.reason()))
+                || installation.resource().filter(StoredObject::hasFailedTask).isPresent();
+        boolean broken = installation
+                .state()
+                .all()
+                .anyMatch(object -> scenario.releases().stream()
+                        .anyMatch(release -> release.bad()
+                                && release.name()
+                                        .equals(object.annotations()
+                                                .path(Scenario.RELEASE_ANNOTATION)
+                                                .asText())));
+        return !isWaitingForTurn() || installation.isReady() || explained || broken
+                ? Optional.empty()
+                : Optional.of(installation.describeUnrest());
     }
 
     /** Requires that the resource converges, unless it is deleted, and that its deletion leaves no more than it should. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The other resources of the operator. One is in the same namespace, shares the given objects, and is never touched. The
- * other belongs to a tenant that uses the same names in its own namespace, and has made a mistake in its spec.
+ * other belongs to a tenant that uses the same names in its own namespace, and has usually made a mistake in its spec.
  */
 final class Neighbors {
 
@@ -50,6 +50,9 @@ final class Neighbors {
     String moveIn(int choice) {
         ObjectNode neighbor = scenario.specs().getLast().deepCopy();
         neighbor.withObjectProperty("metadata").put("name", NAME);
+        if (choice % 4 != 0) {
+            neighbor.withObject("/metadata/labels").put("davit.io/rollout-order", "first");
+        }
         request(sandbox.namespace(), neighbor).create();
 
         sandbox.client()
@@ -61,7 +64,7 @@ final class Neighbors {
                 .create();
         sandbox.settle();
         ObjectNode broken = scenario.specs().getLast().deepCopy();
-        if (!scenario.mistakes().isEmpty()) {
+        if (!scenario.mistakes().isEmpty() && choice % 5 != 0) {
             Owner.merge(
                     broken, scenario.mistakes().get(choice % scenario.mistakes().size()));
         }
@@ -85,6 +88,11 @@ final class Neighbors {
         ObjectNode copy = dependent.json().deepCopy();
         copy.withObjectProperty("metadata").retain("labels").put("name", COPY_NAME);
         request(sandbox.namespace(), copy).create();
+        if (tenantState.all().findAny().isPresent()) {
+            copy.withObjectProperty("metadata")
+                    .set("annotations", dependent.json().path("metadata").get("annotations"));
+            request(sandbox.otherNamespace(), copy).create();
+        }
         return Optional.of("someone copies " + dependent.id() + " with its labels");
     }
 

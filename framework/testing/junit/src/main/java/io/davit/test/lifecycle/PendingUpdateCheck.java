@@ -2,7 +2,6 @@ package io.davit.test.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.operator.plan.OperatorPlan;
-import io.davit.operator.runtime.state.StateAnnotation;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -45,10 +44,8 @@ final class PendingUpdateCheck {
         StoredObject resource = write.object();
         boolean edited = write.before() == null || write.before().generation() != resource.generation();
         boolean wasPending = pending;
-        pending = resource.annotations()
-                .path(plan.name() + StateAnnotation.ROLLOUT_STATE_SUFFIX)
-                .asText()
-                .matches(".*\"phase\":\"(PENDING|STARTING)\".*");
+        RolloutRecord rollout = RolloutRecord.of(plan, resource);
+        pending = rollout.onlyWaits() && rollout.awaitedCauses().contains(RolloutRecord.RELEASE);
         if (edited || resource.isTerminating() || write.after() == null || (wasPending && !pending)) {
             earlierByUid.clear();
         }

@@ -7,6 +7,7 @@ import io.davit.operator.plan.Step;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,12 +22,15 @@ final class RejectedEditCheck {
     private final Installation installation;
     private final Journal journal;
     private final Map<String, Step> groupsByMember = new TreeMap<>();
+    private final Set<List<String>> images;
 
     /** Notes the members. Call it before the edit. */
     RejectedEditCheck(OperatorPlan plan, Installation installation, Journal journal) {
         this.plan = plan;
         this.installation = installation;
         this.journal = journal;
+        this.images =
+                installation.state().all(Pod.class).map(StoredObject::images).collect(Collectors.toSet());
         NamespaceState state = installation.state();
         state.all(Pod.class).forEach(pod -> state.groupOf(pod).ifPresent(group -> groupsByMember.put(pod.id(), group)));
     }
@@ -39,6 +43,7 @@ final class RejectedEditCheck {
             case Action.Edit ignored -> false;
             case Action.Mistake ignored -> false;
             case Action.Revert ignored -> false;
+            case Action.Rest ignored -> false;
             case Action.Restore ignored -> false;
             case Action.InstallRelease ignored -> false;
             case Action.Replace ignored -> false;
@@ -58,7 +63,11 @@ final class RejectedEditCheck {
                 .flatMap(problem -> Stream.ofNullable(problem.method()))
                 .filter(method -> plan.steps(Role.DESIRED).map(Step::name).anyMatch(method::equals))
                 .collect(Collectors.toSet());
-        if (!rejected.isEmpty()) {
+        boolean reachedPods = installation
+                .state()
+                .all(Pod.class)
+                .anyMatch(pod -> !pod.isReady() && !pod.hasFinished() && !images.contains(pod.images()));
+        if (!rejected.isEmpty() && !reachedPods) {
             installation.advanceClock(Installation.RESYNC);
             installation.require(
                     Promise.REPAIRS,

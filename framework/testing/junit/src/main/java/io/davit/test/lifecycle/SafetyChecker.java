@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,6 +36,9 @@ final class SafetyChecker {
     private final Map<Long, Integer> specsByGeneration = new HashMap<>();
     private boolean operatorRuns = true;
     private boolean deleted;
+
+    /** Whether the last edit is a mistake in the spec of a ready resource. */
+    private boolean brokenByEdit;
 
     private final Set<String> deletedByTest = new HashSet<>();
     private final Map<String, String> podsByClaim = new HashMap<>();
@@ -67,6 +71,9 @@ final class SafetyChecker {
             case Journal.Stored write -> onWrite(write);
             case Journal.Editing edit -> {
                 lastEdit = edit;
+                brokenByEdit = edit.mistaken()
+                        && down.isEmpty()
+                        && state.all(scenario.plan().resource()).anyMatch(StoredObject::isReady);
                 specsInEffect.add(edit.spec());
             }
             case Journal.CaughtUp ignored -> specsInEffect.retainAll(Set.of(lastEdit.spec()));
@@ -81,6 +88,7 @@ final class SafetyChecker {
                 tasksUnderWay.clear();
             }
             case Journal.RecordLost ignored -> {
+                brokenByEdit = false;
                 down.removeIf(member -> state.find(member).isEmpty());
                 knownToBeDown.retainAll(down);
             }
@@ -111,6 +119,13 @@ final class SafetyChecker {
             if (byOperator && disruptsReadyMember(write)) {
                 checkDisruption(object.id());
                 knownToBeDown.add(object.id());
+            }
+            if (byOperator
+                    && brokenByEdit
+                    && write.beginsDeletion()
+                    && !object.hasFinished()
+                    && !removalsBegun.contains(object.id())) {
+                checkRevision(object);
             }
             trackAvailability(write);
         }
@@ -185,6 +200,19 @@ final class SafetyChecker {
                 throw new Violation(Promise.SPARES_TASKS, member + " was disrupted during the task " + task);
             }
         });
+    }
+
+    private void checkRevision(StoredObject member) {
+        Set<List<String>> working = fresh.apply(lastEdit.spec()).podImages();
+        state.members()
+                .filter(other -> working.contains(member.images())
+                        && state.groupOf(other).equals(state.groupOf(member)))
+                .filter(other -> !other.isReady() && !working.contains(other.images()))
+                .forEach(other -> {
+                    throw new Violation(
+                            Promise.PROVES_REVISIONS,
+                            member.id() + " was deleted while " + other.id() + " was not ready with " + other.images());
+                });
     }
 
     private void trackAvailability(Journal.Stored write) {

@@ -41,6 +41,9 @@ public record Scenario(
 
     public static final String RELEASE_ANNOTATION = "example.com/release";
 
+    /** Has the key {@code serial} of the given Secret, on the workloads whose pods depend on it. */
+    public static final String SERIAL_ANNOTATION = "example.com/serial";
+
     public Scenario(
             OperatorPlan plan,
             List<ObjectNode> given,

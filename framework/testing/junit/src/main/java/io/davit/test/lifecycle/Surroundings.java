@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ final class Surroundings {
 
     private static final String UNHEALTHY_AFTER = "simulated.davit.io/unhealthy-after";
     private static final String PAUSED = "davit.io/paused";
+    static final String ROLLOUT = "davit.io/rollout";
     private static final String RESTART = "davit.io/restart";
     private static final String REPLACE = "davit.io/replace";
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
@@ -137,6 +139,21 @@ final class Surroundings {
                 yield Optional.of("the operator restarts");
             }
             case Action.InstallRelease(int index) -> installRelease(index);
+            case Action.SteerRollout(boolean now) -> {
+                remedies.put(ROLLOUT, () -> patch(installation.resourceClient(), ROLLOUT, null));
+                yield annotate("an administrator", ROLLOUT, now ? "now" : "skip");
+            }
+            case Action.ForbidTenant() -> {
+                installation.sandbox().forbidOtherNamespace();
+                yield perform(new Action.RestartOperator())
+                        .map(restart -> restart + " without access to other namespaces");
+            }
+            case Action.Rest() -> {
+                recover();
+                owner.correctMistake();
+                installation.advanceUntil(installation::isAtRest);
+                yield Optional.of("all trouble and mistakes end, and time passes");
+            }
             case Action.Recover() -> recover();
             case Action.Wait(Duration time) -> {
                 installation.advanceClock(time);
@@ -258,11 +275,15 @@ final class Surroundings {
                 .patch(MERGE, "{\"spec\": {\"unschedulable\": " + cordoned + "}}");
     }
 
-    private Optional<String> deleteDependent(int choice) {
-        Stream<StoredObject> dependents = state.all()
+    /** Returns those that hold no data. */
+    Stream<StoredObject> disposableDependents() {
+        return state.all()
                 .filter(it -> it.is(ConfigMap.class) || it.is(Service.class) || it.is(PodDisruptionBudget.class))
                 .filter(it -> state.methodOf(it).isPresent());
-        return choose(dependents, choice).map(dependent -> {
+    }
+
+    private Optional<String> deleteDependent(int choice) {
+        return choose(disposableDependents(), choice).map(dependent -> {
             deleteObject(dependent);
             return "someone deletes " + dependent.id();
         });
@@ -314,11 +335,16 @@ final class Surroundings {
                                 .filter(other -> !other.hasFinished()
                                         && state.originOf(other).equals(state.originOf(pod)))
                                 .allMatch(StoredObject::isReady));
-        return choose(pods, choice).map(pod -> {
+        return (choice == Action.DamagePod.LAST_MEMBER ? lastMemberOf(pods) : choose(pods, choice)).map(pod -> {
             lastDamagedPod = pod.id();
             journal.add(new Journal.Deleting(pod.uid()));
             return inflict(damage, pod);
         });
+    }
+
+    private Optional<StoredObject> lastMemberOf(Stream<StoredObject> pods) {
+        Optional<Step> group = choose(state.members(), 0).flatMap(state::groupOf);
+        return pods.filter(pod -> state.originOf(pod).equals(group)).reduce((first, last) -> last);
     }
 
     private boolean canSuffer(StoredObject pod, Action.Damage damage) {
@@ -414,19 +440,28 @@ final class Surroundings {
         boolean ran = operatorRuns;
         setOperatorRuns(false);
         release = index;
-        scenario.releases().get(index).install().run();
-        journal.add(new Journal.ReleaseInstalled());
+        Scenario.Release next = scenario.releases().get(index);
+        next.install().run();
+        journal.add(new Journal.ReleaseInstalled(next.name(), next.bad()));
         setOperatorRuns(ran);
     }
 
     private Optional<String> recover() {
-        if (remedies.isEmpty()) {
-            return Optional.empty();
-        }
-        List<Runnable> all = List.copyOf(remedies.values());
-        remedies.clear();
-        all.forEach(Runnable::run);
-        return Optional.of("the trouble ends");
+        return end(List.copyOf(remedies.keySet()), "the trouble ends");
+    }
+
+    Optional<String> recoverExceptForRollout() {
+        return end(
+                remedies.keySet().stream()
+                        .filter(trouble ->
+                                !Set.of(Scenario.Release.class, ROLLOUT).contains(trouble))
+                        .toList(),
+                "the trouble ends, apart from that of a rollout");
+    }
+
+    private Optional<String> end(List<Object> troubles, String description) {
+        troubles.stream().map(remedies::remove).toList().forEach(Runnable::run);
+        return troubles.isEmpty() ? Optional.empty() : Optional.of(description);
     }
 
     private void setOperatorRuns(boolean runs) {

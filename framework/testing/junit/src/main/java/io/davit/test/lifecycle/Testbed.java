@@ -99,6 +99,9 @@ public interface Testbed {
 
         void returnLease();
 
+        /** Makes the API server reject the requests of later processes for the {@link #otherNamespace}. */
+        void forbidOtherNamespace();
+
         void stopOperator();
 
         void startOperator();

@@ -44,6 +44,7 @@ record Blueprint(String attribute, List<Method> methods, int replicas) {
                 mistakes.add(patch(Map.of("typo", method.name())));
             }
         }
+        mistakes.add(mistakes.size() / 2, patch(Map.of("typo", Sample.Spec.UNREADABLE)));
         return mistakes;
     }
 

@@ -61,6 +61,9 @@ final class BlueprintGenerator {
         if (hasTurn(Form.MEMBER_TASK) && !forms.contains(Form.STATEFUL_SET)) {
             forms.add(forms.indexOf(Form.MEMBER_TASK), Form.STATEFUL_SET);
         }
+        if (turn % 3 == 1) {
+            forms.addFirst(Form.REFERENCE);
+        }
         forms.forEach(this::addProducer);
         for (Method method : List.copyOf(methods)) {
             addCompanions(method);
@@ -72,6 +75,9 @@ final class BlueprintGenerator {
         int replicas = !small && dice.percent(25) ? 3 : 2;
         if (dice.percent(20) || hasTurn(Form.OBSERVATION)) {
             addOptionalChain();
+        }
+        if (turn % 4 == 1 || (!small && dice.percent(20))) {
+            addFailover();
         }
         boolean needsConditions =
                 methods.stream().anyMatch(it -> it.form().role == Role.TASK || it.form() == Form.CONDITION);
@@ -97,6 +103,26 @@ final class BlueprintGenerator {
             String name = nextName(form);
             methods.add(new Method(name, form, attributes(form, name), "", parameters));
             parameters = List.of(new Parameter("Optional<" + form.type + ">", name));
+        }
+    }
+
+    /** Adds an observation of the last workload, and an external call and a Service that act on it. */
+    private void addFailover() {
+        List<Parameter> workload = methods.reversed().stream()
+                .filter(it -> it.form().runsPods())
+                .limit(1)
+                .map(it -> new Parameter(it.form().returnType(), it.name()))
+                .toList();
+        String observation = nextName(Form.OBSERVATION);
+        methods.add(new Method(observation, Form.OBSERVATION, List.of(), "", workload));
+        for (Form form : List.of(Form.ACTION, Form.SERVICE)) {
+            String name = nextName(form);
+            methods.add(new Method(
+                    name,
+                    form,
+                    attributes(form, name),
+                    "",
+                    List.of(new Parameter(form == Form.SERVICE ? "Optional<String>" : "String", observation))));
         }
     }
 
@@ -157,7 +183,7 @@ final class BlueprintGenerator {
             case PARTIAL -> List.of("partial = true");
             case MIXED -> List.of("kinds = {ConfigMap.class, Secret.class}");
             case DEPLOYMENT -> sometimes(25, "awaited = false");
-            case CLAIMS, OPTIONAL_SECRET -> sometimes(15, "keep = true");
+            case CLAIMS, OPTIONAL_SECRET -> sometimes(hasTurn(form) ? 70 : 15, "keep = true");
             case STATEFUL_SET -> sometimes(20, "recreate = true");
             case REFERENCE, OPTIONAL_REFERENCE -> sometimes(15, "required = true");
             case ACCOUNT -> sometimes(50, "verifies = true");
@@ -183,7 +209,10 @@ final class BlueprintGenerator {
         List<Parameter> inputs = new ArrayList<>();
         int chance = 80;
         for (Method source : sources.reversed()) {
-            if (dice.percent(consumer.isGuarded() && source.form().isGuarded() ? 75 : chance)) {
+            if (dice.percent(
+                    consumer.isGuarded() && (source.form().isGuarded() || source.form() == Form.REFERENCE)
+                            ? 75
+                            : chance)) {
                 inputs.addFirst(new Parameter(declaration(consumer, source), source.name()));
             }
             chance = Math.max(15, chance * 3 / 5);

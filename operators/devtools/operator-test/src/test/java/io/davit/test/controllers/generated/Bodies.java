@@ -108,6 +108,7 @@ public final class Bodies {
                 .withMetadata(metadata(call, ""))
                 .withNewSpec()
                 .withClusterIP("None")
+                .addToSelector(Scenario.RELEASE_ANNOTATION, release.name())
                 .addToSelector("value", call.value().replace(':', '-'))
                 .endSpec()
                 .build();
@@ -322,8 +323,18 @@ public final class Bodies {
         return new ObjectMetaBuilder()
                 .withName(call.name() + suffix)
                 .addToAnnotations(Call.VALUE_ANNOTATION, call.value())
+                .addToAnnotations(serial(call))
                 .addToAnnotations(Scenario.RELEASE_ANNOTATION, release.name())
                 .build();
+    }
+
+    private static Map<String, String> serial(Call call) {
+        return call.all(Secret.class)
+                .filter(secret -> Resources.name(secret).equals(GIVEN_SECRET))
+                .findFirst()
+                .map(secret ->
+                        Map.of(Scenario.SERIAL_ANNOTATION, secret.getData().getOrDefault("serial", "")))
+                .orElse(Map.of());
     }
 
     private static Map<String, String> labels(String workload) {
@@ -388,6 +399,7 @@ public final class Bodies {
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .addToLabels(labels(call.name() + suffix))
+                .addToLabels(Scenario.RELEASE_ANNOTATION, release.name())
                 .addToLabels("example.com/sample", Resources.name(call.sample()))
                 .addToAnnotations("simulated.davit.io/ready-after", varies(call, 3) ? "3s" : "0s")
                 .endMetadata()
@@ -397,6 +409,7 @@ public final class Bodies {
                 .withName("main")
                 .withImage(hasTypo(call) ? "" : registry + "app:" + call.spec().version())
                 .addToEnv(new EnvVar("VALUE", call.value(), null), new EnvVar("RELEASE", release.name(), null))
+                .addToEnv(new EnvVar("SERIAL", serial(call).toString(), null))
                 .withNewReadinessProbe()
                 .withTcpSocket(new TCPSocketAction(null, new IntOrString(80)))
                 .withPeriodSeconds(1)

@@ -1,14 +1,12 @@
 package io.davit.test.controllers.generated;
 
 import io.davit.test.lifecycle.Explorer;
-import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -21,9 +19,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  */
 record ForkedExploration(boolean passed, String output, Path journals) {
 
-    static final String CLASSES = "classes";
-
-    /** @param directory gets the results. The classes in its subdirectory {@link #CLASSES} take precedence over those of this JVM. */
+    /** @param directory gets the results */
     static ForkedExploration run(String seeds, Path directory) throws IOException, InterruptedException {
         Path journals = Files.createDirectories(directory.resolve("journals"));
         Path output = directory.resolve("output.log");
@@ -34,7 +30,7 @@ record ForkedExploration(boolean passed, String output, Path journals) {
                 .forEach(command::add);
         command.addAll(List.of(
                 "-cp",
-                directory.resolve(CLASSES) + File.pathSeparator + System.getProperty("java.class.path"),
+                System.getProperty("java.class.path"),
                 "-Ddavit.test.nodes=1",
                 "-Ddavit.lifecycles.seeds=" + seeds,
                 "-Ddavit.lifecycles.shrink-time=0s",
@@ -48,12 +44,6 @@ record ForkedExploration(boolean passed, String output, Path journals) {
             return new ForkedExploration(process.waitFor() == 0, Files.readString(output), journals);
         } finally {
             process.destroyForcibly();
-        }
-    }
-
-    long lifecycleCount() throws IOException {
-        try (Stream<Path> files = Files.list(journals)) {
-            return files.count();
         }
     }
 

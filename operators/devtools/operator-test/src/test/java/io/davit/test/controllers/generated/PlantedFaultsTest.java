@@ -3,26 +3,38 @@ package io.davit.test.controllers.generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.test.OperatorTest;
+import io.davit.test.fault.ExplorationBudget;
+import io.davit.test.lifecycle.Testbed;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.instrument.ClassDefinition;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.tools.ToolProvider;
+import net.bytebuddy.agent.ByteBuddyAgent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.test.context.ContextConfiguration;
 import org.springframework.util.StringUtils;
 
 /**
- * Measures the power of {@link GeneratedOperatorsTest}. It plants each fault of {@code planted-faults.yaml} in a copy of one
- * class of the runtime, and prints how many lifecycles it takes to find it.
+ * Measures the power of {@link GeneratedOperatorsTest}. It plants each fault of {@code planted-faults.yaml} in one
+ * class of the running JVM, and prints how many lifecycles it takes to find it.
  */
 @Tag("e2e")
+@OperatorTest
+@ContextConfiguration(classes = GeneratedOperators.Application.class)
 class PlantedFaultsTest {
 
     private static final Path RUNTIME =
@@ -33,7 +45,19 @@ class PlantedFaultsTest {
 
     record PlantedFault(String name, String file, String correct, String faulty) {
 
-        void compileTo(Path directory) throws IOException {
+        /** Returns what removes the fault again. */
+        AutoCloseable plant(Path directory) throws Exception {
+            compileTo(directory.resolve(name));
+            Class<?> type = Class.forName("io.davit.operator.runtime." + file.replace('/', '.'));
+            String path = type.getName().replace('.', '/') + ".class";
+            byte[] original = new ClassPathResource(path).getContentAsByteArray();
+            ByteBuddyAgent.install()
+                    .redefineClasses(new ClassDefinition(
+                            type, Files.readAllBytes(directory.resolve(name).resolve(path))));
+            return () -> ByteBuddyAgent.install().redefineClasses(new ClassDefinition(type, original));
+        }
+
+        private void compileTo(Path directory) throws IOException {
             Path original = RUNTIME.resolve(file + ".java");
             String source = Files.readString(original);
             assertThat(StringUtils.countOccurrencesOf(source, correct))
@@ -43,48 +67,60 @@ class PlantedFaultsTest {
                     Files.createDirectories(directory).resolve(original.getFileName()),
                     source.replace(correct, faulty));
             int status = ToolProvider.getSystemJavaCompiler()
-                    .run(null, null, null, "-proc:none", "-parameters", "-d", directory.toString(), copy.toString());
+                    .run(
+                            null,
+                            null,
+                            null,
+                            "--release=21",
+                            "-proc:none",
+                            "-parameters",
+                            "-d",
+                            directory.toString(),
+                            copy.toString());
             assertThat(status).as("%s: the status of javac", name).isZero();
         }
     }
 
     @Test
     void everyFaultFitsTheRuntime(@TempDir Path directory) throws IOException {
-        assertThat(readFaults()).hasSizeGreaterThanOrEqualTo(20).allSatisfy(fault -> fault.compileTo(directory));
+        assertThat(readFaults())
+                .hasSizeGreaterThanOrEqualTo(20)
+                .allSatisfy(fault -> fault.plant(directory).close());
     }
 
     @Test
-    @EnabledIfSystemProperty(named = SELECTION, matches = ".+", disabledReason = "takes minutes for each fault")
-    void theSeedsFindNineInTen(@TempDir Path directory) throws Exception {
+    @EnabledIfSystemProperty(named = SELECTION, matches = ".+", disabledReason = "takes up to minutes for each fault")
+    void theSeedsFindNineInTen(Testbed testbed, ApplicationContext context, @TempDir Path directory) throws Exception {
         List<String> names = List.of(System.getProperty(SELECTION).split(",", -1));
         List<PlantedFault> faults = readFaults().stream()
                 .filter(fault -> names.contains("all") || names.contains(fault.name()))
                 .toList();
         assertThat(faults).as("the faults named %s", names).hasSizeGreaterThanOrEqualTo(names.size());
-        String seeds = System.getProperty("davit.lifecycles.seeds", "1-" + GeneratedOperatorsTest.SEEDS);
-
         List<String> missed = new ArrayList<>();
         for (PlantedFault fault : faults) {
-            fault.compileTo(directory.resolve(fault.name()).resolve(ForkedExploration.CLASSES));
-            ForkedExploration run = ForkedExploration.run(seeds, directory.resolve(fault.name()));
-            System.out.printf(
-                    "%-32s %3d lifecycles: %s%n",
-                    fault.name(), run.lifecycleCount(), run.passed() ? "not found" : violationOf(run));
-            if (run.passed()) {
-                missed.add(fault.name());
+            AutoCloseable planted = fault.plant(directory);
+            try (planted;
+                    GeneratedOperators operators = new GeneratedOperators(testbed, context)) {
+                Optional<String> finding = explore(operators);
+                System.out.printf("%-32s %s%n", fault.name(), finding.orElse("not found"));
+                if (finding.isEmpty()) {
+                    missed.add(fault.name());
+                }
             }
         }
+
         assertThat(missed).as("the faults that were not found").hasSizeLessThanOrEqualTo(faults.size() / 10);
     }
 
-    /** A run that fails in any other way has found nothing. */
-    private static String violationOf(ForkedExploration run) {
-        assertThat(run.output()).contains("Violated: ");
-        return run.output()
-                .substring(run.output().indexOf("Violated: "))
-                .lines()
-                .findFirst()
-                .orElseThrow();
+    private static Optional<String> explore(GeneratedOperators operators) {
+        for (int seed = 1; seed <= GeneratedOperators.SEEDS; seed++) {
+            Optional<String> report = operators.run(seed, () -> new ExplorationBudget(Duration.ZERO));
+            if (report.isPresent()) {
+                return Optional.of("%2d lifecycles. %s"
+                        .formatted(seed, report.get().lines().findFirst().orElseThrow()));
+            }
+        }
+        return Optional.empty();
     }
 
     private static List<PlantedFault> readFaults() throws IOException {

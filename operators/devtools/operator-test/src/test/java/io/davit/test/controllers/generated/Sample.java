@@ -23,7 +23,16 @@ public class Sample extends CustomResource<Sample.Spec, Sample.Status> implement
             String version,
             boolean extra,
             @Nullable String typo,
-            @Nullable String badImage) {}
+            @Nullable String badImage) {
+        /** The typo with which the resource cannot be deserialized. */
+        static final String UNREADABLE = "unreadable";
+
+        public Spec {
+            if (UNREADABLE.equals(typo)) {
+                throw new IllegalArgumentException("this typo cannot be read");
+            }
+        }
+    }
 
     public record Status(String value) {}
 }
