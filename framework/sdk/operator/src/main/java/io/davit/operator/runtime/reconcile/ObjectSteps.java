@@ -16,8 +16,8 @@ import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -43,7 +43,7 @@ record ObjectSteps(
         return new Round(new DesiredRound(gate), memberships.apply(memory));
     }
 
-    Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, Round round) throws Exception {
+    StepOutcome run(Arguments arguments, StepScope scope, HasMetadata owner, Round round) throws Exception {
         return switch (arguments.step().role()) {
             case DESIRED -> runDesired(arguments, scope, owner, round);
             case PARTIAL -> partial.run(arguments, scope);
@@ -52,7 +52,7 @@ record ObjectSteps(
     }
 
     /** Runs a {@code @Related} or a {@code @Derived} method. */
-    Outcome runReadOnly(Arguments arguments, StepScope scope) throws Exception {
+    StepOutcome runReadOnly(Arguments arguments, StepScope scope) throws Exception {
         Step step = arguments.step();
         return switch (step.role()) {
             case RELATED ->
@@ -63,7 +63,7 @@ record ObjectSteps(
     }
 
     /** A method that fails, as for an invalid value, has the same effect on others as a change that is rejected. */
-    private Outcome runDesired(Arguments arguments, StepScope scope, HasMetadata owner, Round round) {
+    private StepOutcome runDesired(Arguments arguments, StepScope scope, HasMetadata owner, Round round) {
         Step step = arguments.step();
         try {
             return plan.isGuarded(step)
@@ -74,7 +74,7 @@ record ObjectSteps(
             List<? extends HasMetadata> live = desired.liveObjects(owner, step);
             return failure.type() == Failure.Type.WAITING || live.isEmpty()
                     ? failure.outcome()
-                    : new Outcome(new StepResult.HeldBack(failure.problem(), live), failure.report());
+                    : new StepOutcome(new StepResult.HeldBack(failure.problem(), live), failure.report());
         }
     }
 

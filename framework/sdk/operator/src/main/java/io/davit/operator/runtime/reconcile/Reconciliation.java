@@ -21,10 +21,10 @@ import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.MethodWalk;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.ReadinessRules;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.SpecChecks;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.reconcile.step.Waits;
@@ -151,8 +151,8 @@ record Reconciliation(
                 if (!step.role().takesMember()) {
                     observations.refreshInputsOf(step);
                 }
-                Optional<Outcome> outcome = runMethod(step, scope, observations);
-                Report result = checkConflict(outcome.map(Outcome::report).orElse(Report.EMPTY));
+                Optional<StepOutcome> outcome = runMethod(step, scope, observations);
+                Report result = checkConflict(outcome.map(StepOutcome::report).orElse(Report.EMPTY));
                 if (!result.actions().isEmpty() || (step.role() == Role.EXTERNAL && result.hasProblems())) {
                     observations.invalidate();
                 }
@@ -160,7 +160,7 @@ record Reconciliation(
             }));
         }
 
-        private Optional<Outcome> runMethod(Step step, StepScope scope, Observations observations) {
+        private Optional<StepOutcome> runMethod(Step step, StepScope scope, Observations observations) {
             return switch (step.role()) {
                 case RELATED, DERIVED, DESIRED, PARTIAL -> Optional.of(runObjectStep(step, scope));
                 case EXTERNAL ->
@@ -177,16 +177,17 @@ record Reconciliation(
             };
         }
 
-        private Outcome runObjectStep(Step step, StepScope scope) {
-            Outcome outcome = runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), round));
+        private StepOutcome runObjectStep(Step step, StepScope scope) {
+            StepOutcome outcome =
+                    runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), round));
             StepResult result = rollout.qualify(step, outcome.result());
             Report rollback = plan.isGuarded(step) && result instanceof StepResult.Unknown
                     ? catching(step.name(), () -> round.membership().rollBack(step, scope, resource.get()))
                     : Report.EMPTY;
-            return new Outcome(result, outcome.report().and(rollback));
+            return new StepOutcome(result, outcome.report().and(rollback));
         }
 
-        private Outcome runTask(Step task, StepScope scope, Supplier<Optional<Problem>> disruption) {
+        private StepOutcome runTask(Step task, StepScope scope, Supplier<Optional<Problem>> disruption) {
             // A task records the spec that it has run for.
             Problem rejectedSpec = new Problem(task.name(), Severity.WAITING, "Waiting", "waits for a valid spec");
             return tasks.run(
@@ -210,7 +211,7 @@ record Reconciliation(
                             step -> Optional.of(
                                     reportsOutcome(step)
                                             ? runStep(step, scope, arguments -> invoker.compute(arguments, scope))
-                                            : Outcome.of(new StepResult.Unavailable(cause)))));
+                                            : StepOutcome.of(new StepResult.Unavailable(cause)))));
             return explainAndWriteStatus(scope);
         }
 
@@ -246,7 +247,7 @@ record Reconciliation(
             }
         }
 
-        private Outcome runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
+        private StepOutcome runStep(Step step, StepScope scope, ArgumentResolver.Body body) {
             return resolver.withArguments(step, scope, arguments -> {
                 arguments.describe().forEach(observedArguments::putIfAbsent);
                 return body.run(arguments);
@@ -324,7 +325,7 @@ record Reconciliation(
             }
         }
 
-        private void add(Step step, StepScope scope, Outcome outcome) {
+        private void add(Step step, StepScope scope, StepOutcome outcome) {
             scope.put(step, outcome.result());
             add(outcome.report());
         }

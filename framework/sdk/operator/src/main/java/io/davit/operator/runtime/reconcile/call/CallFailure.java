@@ -1,8 +1,8 @@
 package io.davit.operator.runtime.reconcile.call;
 
 import io.davit.operator.runtime.reconcile.step.Failure;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.workqueue.Backoff;
 import java.time.Instant;
@@ -39,7 +39,7 @@ public record CallFailure(
         return retryAt != null && !now.isBefore(retryAt);
     }
 
-    public Outcome outcome() {
-        return Outcome.unavailable(problem).and(Requeue.at(retryAt));
+    public StepOutcome outcome() {
+        return StepOutcome.unavailable(problem).and(Requeue.at(retryAt));
     }
 }

@@ -12,9 +12,9 @@ import io.davit.operator.runtime.apply.Ownership;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -34,7 +34,7 @@ public record ChangeExecutor(Applier applier, Ownership ownership, DependentCach
      * Returns the live objects after the changes. An object that waits, as for a name conflict, does not block the
      * others. A rejection holds back the remaining updates, but missing objects are still created.
      */
-    public Outcome execute(Arguments arguments, List<Change> changes) {
+    public StepOutcome execute(Arguments arguments, List<Change> changes) {
         Step step = arguments.step();
         List<HasMetadata> live = new ArrayList<>();
         List<Report> reports = new ArrayList<>();
@@ -62,7 +62,7 @@ public record ChangeExecutor(Applier applier, Ownership ownership, DependentCach
             }
         }
         StepResult result = cause == null ? new StepResult.Objects(live, permit) : new StepResult.HeldBack(cause, live);
-        return (failure == null ? Outcome.of(result) : failure.outcome()).after(Report.of(reports));
+        return (failure == null ? StepOutcome.of(result) : failure.outcome()).after(Report.of(reports));
     }
 
     private Optional<HasMetadata> execute(Step step, Change change, Consumer<Report> writes) {

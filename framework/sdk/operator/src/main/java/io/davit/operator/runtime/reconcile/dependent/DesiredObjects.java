@@ -8,9 +8,9 @@ import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -56,7 +56,8 @@ public record DesiredObjects(
      * if that result has changed: it may keep the password of an adopted Secret, or schedule the renewal of a
      * certificate that it has just created.
      */
-    public Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round) throws Exception {
+    public StepOutcome run(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round)
+            throws Exception {
         Step step = arguments.step();
         List<Change> changes = planChanges(arguments, scope, owner, round);
         if (!step.hasPreviousResultParameter()) {
@@ -68,7 +69,7 @@ public record DesiredObjects(
                     .after(adoptions)
                     .and(Requeue.IMMEDIATELY);
         }
-        Outcome first = executor.execute(arguments, changes);
+        StepOutcome first = executor.execute(arguments, changes);
         if (plan.dependsOnObservation(step)) {
             // An observation permits one change. The next reconciliation makes another.
             return first.report().actions().isEmpty() ? first : first.and(Requeue.IMMEDIATELY);
@@ -80,7 +81,7 @@ public record DesiredObjects(
                 : first;
     }
 
-    private Outcome runAgain(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round) {
+    private StepOutcome runAgain(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round) {
         try {
             return executor.execute(arguments, planChanges(arguments, scope, owner, round));
         } catch (Exception e) {

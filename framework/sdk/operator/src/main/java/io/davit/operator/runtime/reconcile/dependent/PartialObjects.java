@@ -12,9 +12,9 @@ import io.davit.operator.runtime.apply.PartialApplier;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -34,7 +34,7 @@ public record PartialObjects(OperatorPlan plan, MethodInvoker invoker, ApiClient
     private record Patch(HasMetadata live, HasMetadata fields) {}
 
     /** Returns the live objects after the change. A rejected object does not block the others. */
-    public Outcome run(Arguments arguments, StepScope scope) throws Exception {
+    public StepOutcome run(Arguments arguments, StepScope scope) throws Exception {
         Step step = arguments.step();
         Key resource = Key.of(scope.resource());
         String component = step.desiredAnnotation().value();
@@ -55,8 +55,8 @@ public record PartialObjects(OperatorPlan plan, MethodInvoker invoker, ApiClient
                 component,
                 step.kinds(),
                 live.stream().map(it -> it.getMetadata().getUid()).collect(Collectors.toSet()));
-        Outcome outcome =
-                failure == null ? Outcome.of(new StepResult.Objects(live, arguments.permit())) : failure.outcome();
+        StepOutcome outcome =
+                failure == null ? StepOutcome.of(new StepResult.Objects(live, arguments.permit())) : failure.outcome();
         return outcome.after(Report.of(reports));
     }
 

@@ -11,7 +11,7 @@ import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
 import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
 import io.davit.operator.runtime.reconcile.disruption.Member.Trait;
 import io.davit.operator.runtime.reconcile.step.Arguments;
-import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.EnumSet;
@@ -42,7 +42,7 @@ public record GuardedObjects(
         return new DesiredMembers(arguments.permit().and(round.gate().permitOf(arguments.step())), items);
     }
 
-    Outcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {
+    StepOutcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {
         return formOf(arguments.step()).apply(arguments, desired.items().values(), roster);
     }
 

@@ -4,7 +4,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.ApplyForecast;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.reconcile.step.Arguments;
-import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collection;
@@ -39,7 +39,7 @@ interface MemberForm {
     HasMetadata stamp(DesiredObject<?> desired);
 
     /** Applies those of the method's changes that disrupt nothing, and creates what the roster permits. */
-    Outcome apply(Arguments arguments, Collection<DesiredMembers.Item> items, Roster roster);
+    StepOutcome apply(Arguments arguments, Collection<DesiredMembers.Item> items, Roster roster);
 
     /** Returns what would become of a returned object, once the procedure has taken all of its steps. */
     ApplyForecast forecast(Step step, DesiredObject<?> desired);

@@ -13,9 +13,9 @@ import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.Gates;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.Problem;
@@ -65,19 +65,20 @@ public final class Membership {
     }
 
     /** Runs the step of a guarded method. Its disruptions are left to the end of the reconciliation. */
-    public Outcome run(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round) throws Exception {
+    public StepOutcome run(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round)
+            throws Exception {
         Roster roster = rosters.read(owner);
         if (arguments.permit().allows(Permit.UPDATE)) {
             called.add(arguments.step());
         }
-        Outcome outcome = apply(arguments, guarded.call(arguments, scope, owner, round), roster);
+        StepOutcome outcome = apply(arguments, guarded.call(arguments, scope, owner, round), roster);
         if (!(outcome.result() instanceof StepResult.Objects result)) {
             return outcome;
         }
         List<Member> members = read(arguments.step(), scope, roster).members();
         Problem progress = Procedure.findProgress(DisruptionPlanner.synchronize(roster, members), members)
                 .orElse(null);
-        return new Outcome(new StepResult.Objects(result.objects(), result.permit(), progress), outcome.report());
+        return new StepOutcome(new StepResult.Objects(result.objects(), result.permit(), progress), outcome.report());
     }
 
     /**
@@ -119,8 +120,8 @@ public final class Membership {
         }
     }
 
-    private Outcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {
-        Outcome outcome = guarded.apply(arguments, desired, roster);
+    private StepOutcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {
+        StepOutcome outcome = guarded.apply(arguments, desired, roster);
         // The pods of a StatefulSet get its stored template, whatever the method has returned.
         boolean stored = outcome.result() instanceof StepResult.Objects || !plan.guardsPodsOf(arguments.step());
         desiredByMethod.put(arguments.step(), stored ? desired : new DesiredMembers(Permit.CREATE, desired.items()));

@@ -15,10 +15,10 @@ import io.davit.operator.runtime.reconcile.dependent.FinishedPods;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.ReadinessRules;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -45,7 +45,7 @@ public record ObjectMembers(
     }
 
     @Override
-    public Outcome apply(Arguments arguments, Collection<DesiredMembers.Item> items, Roster roster) {
+    public StepOutcome apply(Arguments arguments, Collection<DesiredMembers.Item> items, Roster roster) {
         Step step = arguments.step();
         List<Change> changes = new ArrayList<>();
         Report report = Report.EMPTY;

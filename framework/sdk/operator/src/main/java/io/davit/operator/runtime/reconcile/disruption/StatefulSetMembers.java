@@ -13,7 +13,7 @@ import io.davit.operator.runtime.reconcile.dependent.ChangeExecutor;
 import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
 import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
 import io.davit.operator.runtime.reconcile.step.Arguments;
-import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -69,7 +69,7 @@ public record StatefulSetMembers(
     }
 
     @Override
-    public Outcome apply(Arguments arguments, Collection<DesiredMembers.Item> items, Roster roster) {
+    public StepOutcome apply(Arguments arguments, Collection<DesiredMembers.Item> items, Roster roster) {
         String group = RosterAnnotation.groupOf(arguments.step());
         return executor.execute(
                 arguments,

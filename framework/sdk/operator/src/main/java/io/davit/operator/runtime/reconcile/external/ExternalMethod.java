@@ -4,8 +4,8 @@ import io.davit.operator.runtime.reconcile.call.Call;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.external.ExternalTransitions.Transition;
 import io.davit.operator.runtime.reconcile.step.Arguments;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,10 +33,10 @@ public final class ExternalMethod {
     }
 
     /** Returns the outcome for these arguments, and calls the method if that is due. */
-    public Outcome run(Arguments arguments, Instant now) {
+    public StepOutcome run(Arguments arguments, Instant now) {
         ExternalPhase.Inputs inputs = calls.inputsOf(arguments, result);
         Transition transition = transitions.next(phase, facts(arguments, inputs, now));
-        Outcome outcome = enter(transition);
+        StepOutcome outcome = enter(transition);
         return switch (transition.command()) {
             case NONE -> outcome;
             case INTERRUPT -> {
@@ -53,7 +53,7 @@ public final class ExternalMethod {
         };
     }
 
-    private Outcome enter(Transition transition) {
+    private StepOutcome enter(Transition transition) {
         phase = transition.phase();
         if (phase instanceof ExternalPhase.Idle) {
             call = null;

@@ -5,7 +5,7 @@ import io.davit.operator.Waiting;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.step.Arguments;
-import io.davit.operator.runtime.reconcile.step.Outcome;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.state.StateAnnotation;
@@ -57,10 +57,10 @@ public final class ExternalState {
     }
 
     /** Runs the step of an {@code @External} method. */
-    public Outcome run(Arguments arguments, StepScope scope) {
+    public StepOutcome run(Arguments arguments, StepScope scope) {
         requireCallable(arguments.step(), scope.resource());
         copies.save(scope);
-        Outcome outcome = methodFor(arguments.step()).run(arguments, scope.now());
+        StepOutcome outcome = methodFor(arguments.step()).run(arguments, scope.now());
         if (outcome.result() instanceof StepResult.Present) {
             store.flush(); // nothing may depend on a result that a crash would lose
         }
@@ -68,7 +68,7 @@ public final class ExternalState {
         return outcome.result() instanceof StepResult.InProgress call
                         && call.first()
                         && isUnconfirmed(arguments.step(), scope.resource())
-                ? new Outcome(new StepResult.InProgress(call.cause(), false), outcome.report())
+                ? new StepOutcome(new StepResult.InProgress(call.cause(), false), outcome.report())
                 : outcome;
     }
 

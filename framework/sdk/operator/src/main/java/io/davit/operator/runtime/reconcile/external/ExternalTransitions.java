@@ -13,9 +13,9 @@ import io.davit.operator.runtime.reconcile.external.ExternalPhase.LastCall;
 import io.davit.operator.runtime.reconcile.external.ExternalPhase.NoOutcome;
 import io.davit.operator.runtime.reconcile.external.ExternalPhase.Succeeded;
 import io.davit.operator.runtime.reconcile.step.Failure;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.workqueue.Backoff;
@@ -37,7 +37,7 @@ public final class ExternalTransitions {
     }
 
     /** The next phase, and the step's outcome until the command has an effect. */
-    public record Transition(ExternalPhase phase, Command command, Outcome outcome) {}
+    public record Transition(ExternalPhase phase, Command command, StepOutcome outcome) {}
 
     /**
      * The state of the world.
@@ -118,7 +118,7 @@ public final class ExternalTransitions {
         if (background && !facts.inputs().equals(call.inputs())) {
             // An outdated result is passed on once, so that frequent changes cannot starve its readers.
             Report report = called.and(inProgress(false).report()).and(Requeue.after(SHORT_DELAY));
-            return new Transition(idle, Command.NONE, new Outcome(facts.value(), report));
+            return new Transition(idle, Command.NONE, new StepOutcome(facts.value(), report));
         }
         return whileIdle(idle, facts, mayStart && !background, called);
     }
@@ -141,10 +141,12 @@ public final class ExternalTransitions {
             return facts.call() instanceof CallState.Active
                     ? new Transition(idle, Command.NONE, inProgress(false).after(earlier))
                     : new Transition(
-                            idle, Command.START, new Outcome(inProgress(false).result(), earlier));
+                            idle,
+                            Command.START,
+                            new StepOutcome(inProgress(false).result(), earlier));
         }
-        Outcome outcome = switch (idle.last()) {
-            case Succeeded last -> Outcome.of(facts.value()).and(Requeue.at(last.dueAt()));
+        StepOutcome outcome = switch (idle.last()) {
+            case Succeeded last -> StepOutcome.of(facts.value()).and(Requeue.at(last.dueAt()));
             case Failed last -> last.failure().outcome();
             case NoOutcome ignored -> inProgress(true).and(Requeue.after(SHORT_DELAY));
         };
@@ -179,26 +181,26 @@ public final class ExternalTransitions {
     }
 
     /** The last outcome holds during a resync or a retry, but not if a call has other inputs. */
-    private Outcome outcomeWhileCalling(Calling call, Facts facts) {
+    private StepOutcome outcomeWhileCalling(Calling call, Facts facts) {
         boolean reported = facts.call() instanceof CallState.Running running && running.reported();
         if (endless && reported) {
-            return Outcome.of(facts.value());
+            return StepOutcome.of(facts.value());
         }
         if (!call.inputs().equals(facts.inputs())) {
             return inProgress(false);
         }
         return switch (call.last()) {
-            case Succeeded last when last.inputs().equals(facts.inputs()) -> Outcome.of(facts.value());
+            case Succeeded last when last.inputs().equals(facts.inputs()) -> StepOutcome.of(facts.value());
             case Failed last
             when last.inputs().equals(facts.inputs()) && !(background && awaited) ->
-                Outcome.unavailable(last.failure().problem());
+                StepOutcome.unavailable(last.failure().problem());
             case NoOutcome ignored -> inProgress(!endless && !reported);
             default -> inProgress(false);
         };
     }
 
-    private Outcome inProgress(boolean first) {
-        return new Outcome(
+    private StepOutcome inProgress(boolean first) {
+        return new StepOutcome(
                 new StepResult.InProgress(inProgress, first), awaited ? Report.of(inProgress) : Report.EMPTY);
     }
 }

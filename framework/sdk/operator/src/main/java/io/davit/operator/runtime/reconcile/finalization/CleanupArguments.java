@@ -14,10 +14,10 @@ import io.davit.operator.runtime.reconcile.step.Commands;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.MethodWalk;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Resolution;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.reconcile.task.TaskMethod;
@@ -70,11 +70,11 @@ public record CleanupArguments(
             return new Collected(scope, permit, report);
         }
 
-        private Optional<Outcome> visit(Step step) {
+        private Optional<StepOutcome> visit(Step step) {
             if (!permit.allows(Permit.DELETE)) {
                 return Optional.empty();
             }
-            Outcome outcome = find(step);
+            StepOutcome outcome = find(step);
             permit = outcome.result().permit();
             return Optional.of(outcome);
         }
@@ -89,7 +89,7 @@ public record CleanupArguments(
             };
         }
 
-        private Outcome find(Step step) {
+        private StepOutcome find(Step step) {
             return switch (step.role()) {
                 case DESIRED -> found(withSavedCopies(step, dependents.listDependents(scope.resource(), step)));
                 case RELATED -> findRelated(step);
@@ -102,21 +102,21 @@ public record CleanupArguments(
             };
         }
 
-        private static Outcome found(List<?> items) {
-            return Outcome.of(new StepResult.Remaining(items));
+        private static StepOutcome found(List<?> items) {
+            return StepOutcome.of(new StepResult.Remaining(items));
         }
 
-        private Outcome unknown(Step step, Report cause) {
+        private StepOutcome unknown(Step step, Report cause) {
             String message = "waits for the result of %s; to skip the cleanup, run %s %s=Retain"
                     .formatted(
                             step.name(),
                             Commands.annotate(scope.resource()),
                             DeletionPolicy.DELETION_POLICY_ANNOTATION);
-            return Outcome.unavailable(new Problem(cleanup.name(), Severity.WAITING, "Waiting", message))
+            return StepOutcome.unavailable(new Problem(cleanup.name(), Severity.WAITING, "Waiting", message))
                     .after(cause);
         }
 
-        private Outcome unknown(Step step, Exception thrown) {
+        private StepOutcome unknown(Step step, Exception thrown) {
             return unknown(
                     step, Failure.of(scope.resource(), step.name(), thrown).report());
         }
@@ -134,7 +134,7 @@ public record CleanupArguments(
             }
         }
 
-        private Outcome findRelated(Step step) {
+        private StepOutcome findRelated(Step step) {
             List<?> live = List.of();
             try {
                 if (resolver.resolve(step, scope) instanceof Arguments arguments) {
@@ -156,7 +156,7 @@ public record CleanupArguments(
         }
 
         /** A method whose required input is gone has no value. That of a method that throws is unknown. */
-        private Outcome derive(Step step) {
+        private StepOutcome derive(Step step) {
             try {
                 return found(
                         resolver.resolve(step, scope) instanceof Arguments arguments
@@ -167,7 +167,7 @@ public record CleanupArguments(
             }
         }
 
-        private Outcome repeatCall(Step step) {
+        private StepOutcome repeatCall(Step step) {
             try {
                 return switch (resolver.resolve(step, scope)) {
                     case Arguments arguments -> repeatCall(arguments);
@@ -185,10 +185,10 @@ public record CleanupArguments(
             }
         }
 
-        private Outcome repeatCall(Arguments arguments) {
+        private StepOutcome repeatCall(Arguments arguments) {
             Step step = arguments.step();
             ExternalMethod method = state.methodFor(step);
-            Outcome outcome = method.run(arguments, scope.now());
+            StepOutcome outcome = method.run(arguments, scope.now());
             if (outcome.result() instanceof StepResult.Present || rules.isRepetitionFutile(method.phase())) {
                 return found(lastResult(step)).after(outcome.report().withoutProblems());
             }

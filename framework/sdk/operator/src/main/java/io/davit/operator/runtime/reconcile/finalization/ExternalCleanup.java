@@ -7,10 +7,10 @@ import io.davit.operator.runtime.reconcile.external.ExternalState;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.SpecChecks;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.UnreadableObjects;
 import io.davit.operator.runtime.reconcile.task.TaskMethod;
@@ -65,7 +65,7 @@ public record ExternalCleanup(
                 if (!collected.permit().allows(Permit.DELETE)) {
                     return report;
                 }
-                Outcome outcome =
+                StepOutcome outcome =
                         resolver.withArguments(step, collected.scope(), arguments -> call(arguments, state, now));
                 report = report.and(outcome.report());
                 if (outcome.result() instanceof StepResult.Unknown unknown) {
@@ -77,10 +77,10 @@ public record ExternalCleanup(
         return report;
     }
 
-    private Outcome call(Arguments arguments, ExternalState state, Instant now) {
+    private StepOutcome call(Arguments arguments, ExternalState state, Instant now) {
         Step step = arguments.step();
         state.store().flush();
-        Outcome outcome = state.methodFor(step).run(arguments, now);
+        StepOutcome outcome = state.methodFor(step).run(arguments, now);
         if (outcome.result() instanceof StepResult.Present) {
             state.recordCleanupFinished(step);
         }

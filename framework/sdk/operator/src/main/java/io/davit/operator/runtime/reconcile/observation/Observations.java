@@ -2,8 +2,8 @@ package io.davit.operator.runtime.reconcile.observation;
 
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ public final class Observations {
     public void observe(Step step) {
         if (fresh.add(step.name())) {
             refreshInputsOf(step);
-            Outcome outcome = observer.observe(step, scope);
+            StepOutcome outcome = observer.observe(step, scope);
             scope.put(step, outcome.result());
             reports.put(step.name(), outcome.report());
         }

@@ -12,8 +12,8 @@ import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodError;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 
@@ -25,12 +25,12 @@ public record Observer(OperatorPlan plan, ArgumentResolver resolver, MethodInvok
         return new Observations(plan, this, scope);
     }
 
-    Outcome observe(Step step, StepScope scope) {
+    StepOutcome observe(Step step, StepScope scope) {
         return resolver.withArguments(step, scope, this::call)
                 .and(Requeue.after(step.observationInterval().orElseThrow()));
     }
 
-    private Outcome call(Arguments arguments) {
+    private StepOutcome call(Arguments arguments) {
         BoundedCalls.Result result = calls.call(arguments, (call, given) -> {
             try {
                 return invoker.callForValue(given);
@@ -41,9 +41,9 @@ public record Observer(OperatorPlan plan, ArgumentResolver resolver, MethodInvok
                 throw new Waiting("ObservationFailed", Causes.describeWithType(e));
             }
         });
-        Outcome outcome = result.failure() instanceof Failure failure
+        StepOutcome outcome = result.failure() instanceof Failure failure
                 ? failure.outcome()
-                : Outcome.of(new StepResult.Value(result.value(), arguments.permit()));
+                : StepOutcome.of(new StepResult.Value(result.value(), arguments.permit()));
         return outcome.and(result.next());
     }
 }

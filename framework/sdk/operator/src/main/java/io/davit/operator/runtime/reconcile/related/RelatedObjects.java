@@ -15,9 +15,9 @@ import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.informer.RelatedCache;
 import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.reconcile.step.Arguments;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -134,16 +134,17 @@ public final class RelatedObjects {
     }
 
     /** Resolves a method's references, and registers the resource to be enqueued when they change. */
-    public Outcome resolve(Arguments arguments, Object references, String method) {
+    public StepOutcome resolve(Arguments arguments, Object references, String method) {
         Step step = arguments.step();
         StepResult result = resolveReferences(Key.of(arguments.resource()), step, references, method);
         return switch (result) {
-            case StepResult.Objects found -> Outcome.of(new StepResult.Objects(found.objects(), arguments.permit()));
+            case StepResult.Objects found ->
+                StepOutcome.of(new StepResult.Objects(found.objects(), arguments.permit()));
             case StepResult.Absent absent ->
-                new Outcome(
+                new StepOutcome(
                         new StepResult.Absent(absent.cause(), absent.others(), absent.missing(), arguments.permit()),
                         step.relatedAnnotation().required() ? Report.of(absent.cause()) : Report.EMPTY);
-            default -> Outcome.of(result);
+            default -> StepOutcome.of(result);
         };
     }
 

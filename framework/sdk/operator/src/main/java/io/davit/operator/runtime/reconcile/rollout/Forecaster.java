@@ -15,8 +15,8 @@ import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.MethodWalk;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -46,7 +46,7 @@ public record Forecaster(
     /** Runs {@code @Related} and {@code @Derived} methods. */
     @FunctionalInterface
     public interface ValueSteps {
-        Outcome run(Arguments arguments, StepScope scope) throws Exception;
+        StepOutcome run(Arguments arguments, StepScope scope) throws Exception;
     }
 
     /** In increasing order of consequence. */
@@ -90,10 +90,10 @@ public record Forecaster(
             return new Forecast(verdict(pruner.undesired(owner, planned)), digests.revision(), unchanged);
         }
 
-        private Optional<Outcome> visit(Step step, Observations observations) {
+        private Optional<StepOutcome> visit(Step step, Observations observations) {
             StepResult actual = planned.resultOf(step.name());
             if (step.role() == Role.DESIRED && !(actual instanceof StepResult.Objects)) {
-                Outcome outcome = resolver.withArguments(step, planned, Gates.WAIVED, this::dryRun);
+                StepOutcome outcome = resolver.withArguments(step, planned, Gates.WAIVED, this::dryRun);
                 workloadUnknown |=
                         step.canDisrupt() && !outcome.result().permit().allows(Permit.DELETE);
                 return Optional.of(outcome);
@@ -107,7 +107,7 @@ public record Forecaster(
             } else if (actual == null && step.role() == Role.OBSERVED && feedsWorkload(step)) {
                 observations.observe(step);
             }
-            return Optional.ofNullable(live.resultOf(step.name())).map(Outcome::of);
+            return Optional.ofNullable(live.resultOf(step.name())).map(StepOutcome::of);
         }
 
         private Verdict verdict(List<HasMetadata> undesired) {
@@ -122,7 +122,7 @@ public record Forecaster(
                     : Verdict.HARMLESS;
         }
 
-        private Outcome dryRun(Arguments arguments) throws Exception {
+        private StepOutcome dryRun(Arguments arguments) throws Exception {
             List<HasMetadata> objects = new ArrayList<>();
             for (DesiredObject<?> desired : planner.call(arguments, planned, owner, round)) {
                 if (planner.optionalKinds().isMissing(desired.object())) {
@@ -138,7 +138,7 @@ public record Forecaster(
                 }
                 objects.add(forecast.object());
             }
-            return Outcome.of(new StepResult.Objects(objects, arguments.permit()));
+            return StepOutcome.of(new StepResult.Objects(objects, arguments.permit()));
         }
 
         private boolean feedsWorkload(Step source) {

@@ -27,7 +27,7 @@ public final class ArgumentResolver {
     /** What a step does with its arguments. */
     @FunctionalInterface
     public interface Body {
-        Outcome run(Arguments arguments) throws Exception;
+        StepOutcome run(Arguments arguments) throws Exception;
     }
 
     private sealed interface Argument {}
@@ -69,13 +69,13 @@ public final class ArgumentResolver {
      * Runs the body if all arguments are available. The outcome includes its failure, and the time for which the
      * method waits with {@link Now#reached}.
      */
-    public Outcome withArguments(Step step, StepScope scope, Body body) {
+    public StepOutcome withArguments(Step step, StepScope scope, Body body) {
         return withArguments(step, scope, Gates.ENFORCED, body);
     }
 
-    public Outcome withArguments(Step step, StepScope scope, Gates gates, Body body) {
+    public StepOutcome withArguments(Step step, StepScope scope, Gates gates, Body body) {
         Now now = Now.at(scope.now());
-        Outcome outcome;
+        StepOutcome outcome;
         try {
             outcome = switch (resolve(step, scope, gates, now)) {
                 case Arguments arguments -> body.run(arguments);

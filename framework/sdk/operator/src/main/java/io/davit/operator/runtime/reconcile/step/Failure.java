@@ -87,8 +87,8 @@ public record Failure(
         return new Report(List.of(), List.of(problem), retry, 0, conflict);
     }
 
-    public Outcome outcome() {
-        return new Outcome(new StepResult.Unavailable(problem), report());
+    public StepOutcome outcome() {
+        return new StepOutcome(new StepResult.Unavailable(problem), report());
     }
 
     private static Failure rejected(String method, KubernetesClientException rejection) {

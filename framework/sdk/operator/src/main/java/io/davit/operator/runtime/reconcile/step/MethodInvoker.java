@@ -106,8 +106,8 @@ public final class MethodInvoker {
     }
 
     /** Runs the step of a method that only computes a value. */
-    public Outcome compute(Arguments arguments, StepScope scope) throws Exception {
-        return Outcome.of(new StepResult.Value(callForValue(arguments, scope), arguments.permit()));
+    public StepOutcome compute(Arguments arguments, StepScope scope) throws Exception {
+        return StepOutcome.of(new StepResult.Value(callForValue(arguments, scope), arguments.permit()));
     }
 
     private Object requireValue(Step step, @Nullable Object value) {

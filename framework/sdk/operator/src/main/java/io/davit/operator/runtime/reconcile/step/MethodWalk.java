@@ -33,10 +33,10 @@ public record MethodWalk(List<Step> steps) {
     }
 
     /** @param visitor returns empty to leave the method's entry in the scope as it is */
-    public Report run(StepScope scope, Function<Step, Optional<Outcome>> visitor) {
+    public Report run(StepScope scope, Function<Step, Optional<StepOutcome>> visitor) {
         Report report = Report.EMPTY;
         for (Step step : steps) {
-            if (visitor.apply(step).orElse(null) instanceof Outcome outcome) {
+            if (visitor.apply(step).orElse(null) instanceof StepOutcome outcome) {
                 scope.put(step, outcome.result());
                 report = report.and(outcome.report());
             }

@@ -59,11 +59,11 @@ public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOper
     }
 
     /** Calls a {@code @Ready} method that takes an observation. */
-    public Outcome checkObservation(Arguments arguments, StepScope scope) throws Exception {
+    public StepOutcome checkObservation(Arguments arguments, StepScope scope) throws Exception {
         Step step = arguments.step();
         return Boolean.TRUE.equals(invoker.callForValue(arguments, scope))
-                ? Outcome.of(new StepResult.Value(true, Permit.DELETE))
-                : Outcome.unavailable(new Problem(
+                ? StepOutcome.of(new StepResult.Value(true, Permit.DELETE))
+                : StepOutcome.unavailable(new Problem(
                         step.name(),
                         Severity.WAITING,
                         Problem.PROGRESSING,

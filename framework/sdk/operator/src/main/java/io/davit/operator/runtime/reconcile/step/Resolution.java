@@ -7,8 +7,8 @@ public sealed interface Resolution permits Arguments, Resolution.Blocked {
 
     /** @param inherited whether the cause is that of another step, which has reported it */
     record Blocked(Problem cause, boolean inherited) implements Resolution {
-        public Outcome outcome() {
-            return new Outcome(new StepResult.Unavailable(cause), inherited ? Report.EMPTY : Report.of(cause));
+        public StepOutcome outcome() {
+            return new StepOutcome(new StepResult.Unavailable(cause), inherited ? Report.EMPTY : Report.of(cause));
         }
     }
 }

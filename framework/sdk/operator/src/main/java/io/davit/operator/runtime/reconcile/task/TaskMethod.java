@@ -7,8 +7,8 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.Arguments;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions.Facts;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions.StatusVerdict;
@@ -124,14 +124,14 @@ public final class TaskMethod {
         return new Decision(decision.facts(), transition, decision.waiters(), arguments);
     }
 
-    Outcome outcome(Decision decision, HasMetadata resource) {
-        Outcome outcome = transitions.outcome(
+    StepOutcome outcome(Decision decision, HasMetadata resource) {
+        StepOutcome outcome = transitions.outcome(
                 decision.transition(),
                 decision.facts(),
                 step.isVoid() ? Done.INSTANCE : latestResult(resource).orElse(null));
         boolean failed = decision.record().flatMap(TaskRecord::failure).isPresent();
         return failed && outcome.result() instanceof StepResult.Unavailable(Problem cause)
-                ? Outcome.unavailable(TaskRemedy.addTo(cause, calls.plan(), step, resource))
+                ? StepOutcome.unavailable(TaskRemedy.addTo(cause, calls.plan(), step, resource))
                         .and(outcome.report().requeue())
                 : outcome;
     }

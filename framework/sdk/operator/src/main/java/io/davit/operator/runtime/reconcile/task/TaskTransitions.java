@@ -4,10 +4,10 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.call.CallFailure;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.Failure;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.task.TaskPhase.Announced;
 import io.davit.operator.runtime.reconcile.task.TaskPhase.History;
@@ -151,26 +151,26 @@ public final class TaskTransitions {
     }
 
     /** @param value the result if the task has succeeded */
-    public Outcome outcome(Transition current, Facts facts, @Nullable Object value) {
+    public StepOutcome outcome(Transition current, Facts facts, @Nullable Object value) {
         if (isUnrequested(current.record(), facts)) {
-            return Outcome.of(new StepResult.Value(value, Permit.DELETE));
+            return StepOutcome.of(new StepResult.Value(value, Permit.DELETE));
         }
         TaskRecord record = orInitial(current.record(), facts);
         if (isSuperseded(record, facts)) {
-            return new Outcome(inProgress, Report.of(inProgress.cause())).and(Requeue.IMMEDIATELY);
+            return new StepOutcome(inProgress, Report.of(inProgress.cause())).and(Requeue.IMMEDIATELY);
         }
-        Outcome outcome = switch (record.state()) {
-            case SUCCEEDED -> Outcome.of(new StepResult.Value(value, Permit.DELETE));
-            case FAILED -> Outcome.unavailable(stalled(record.reason(), "failed: " + record.message()));
+        StepOutcome outcome = switch (record.state()) {
+            case SUCCEEDED -> StepOutcome.of(new StepResult.Value(value, Permit.DELETE));
+            case FAILED -> StepOutcome.unavailable(stalled(record.reason(), "failed: " + record.message()));
             case PENDING, RUNNING -> {
                 CallFailure failure = current.phase().history().lastFailure();
                 if (failure != null && mayAnnounce(current, facts) && !current.startsAttempt()) {
-                    yield Outcome.unavailable(failure.problem());
+                    yield StepOutcome.unavailable(failure.problem());
                 }
                 Report crash = record.crashed()
                         ? Report.of(new Problem(null, Severity.WAITING, RESTARTED_REASON, record.message()))
                         : Report.EMPTY;
-                yield new Outcome(inProgress, Report.of(inProgress.cause()).and(crash));
+                yield new StepOutcome(inProgress, Report.of(inProgress.cause()).and(crash));
             }
         };
         return outcome.and(current.requeue());

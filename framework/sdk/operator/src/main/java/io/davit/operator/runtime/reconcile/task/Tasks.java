@@ -7,8 +7,8 @@ import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Gates;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.StatusWrite;
@@ -70,7 +70,8 @@ public final class Tasks {
      *
      * @param obstacle finds a reason why no attempt may start now
      */
-    public Outcome run(Step step, StepScope scope, ArgumentResolver resolver, Supplier<Optional<Problem>> obstacle) {
+    public StepOutcome run(
+            Step step, StepScope scope, ArgumentResolver resolver, Supplier<Optional<Problem>> obstacle) {
         TaskMethod task = method(step.name());
         TaskMethod.Decision decision = decisions.get(step.name());
         if (decision == null) {
@@ -86,7 +87,7 @@ public final class Tasks {
                 firstRunCheck.accept(resource);
             }
             if (obstacle.get().orElse(null) instanceof Problem problem) {
-                return Outcome.unavailable(problem);
+                return StepOutcome.unavailable(problem);
             }
             TaskMethod.Decision announced = task.announce(decision, arguments);
             decisions.put(step.name(), announced);

@@ -18,11 +18,11 @@ import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.ReadinessRules;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -125,7 +125,7 @@ final class DependentsModel extends Model<DependentsModel.Event> {
                 OWNER, now, step -> step.role() == Role.EXTERNAL && urlInMemory ? List.of("url") : List.of());
         Report report = Report.EMPTY;
         for (Step step : PLAN.steps()) {
-            Outcome outcome = RESOLVER.withArguments(step, scope, this::run);
+            StepOutcome outcome = RESOLVER.withArguments(step, scope, this::run);
             scope.put(step, outcome.result());
             report = report.and(outcome.report());
         }
@@ -150,23 +150,23 @@ final class DependentsModel extends Model<DependentsModel.Event> {
         };
     }
 
-    private Outcome run(Arguments arguments) {
+    private StepOutcome run(Arguments arguments) {
         String name = arguments.step().name();
         if (name.equals("login")) {
-            return Outcome.of(
+            return StepOutcome.of(
                     secret
                             ? new StepResult.Objects(List.of(SECRET), Permit.DELETE)
                             : new StepResult.Absent(FAILURE.problem(), List.of()));
         }
         if (name.equals("url")) {
             urlInMemory |= !outage;
-            return outage ? FAILURE.outcome() : Outcome.of(new StepResult.Value("url", Permit.DELETE));
+            return outage ? FAILURE.outcome() : StepOutcome.of(new StepResult.Value("url", Permit.DELETE));
         }
         boolean returned = !arguments.values().get(1).equals(Optional.empty()) && (feature || !name.equals("mirror"));
         if (returned) {
             live.add(name);
         }
-        return Outcome.of(new StepResult.Objects(
+        return StepOutcome.of(new StepResult.Objects(
                 returned ? List.of(Objects.requireNonNull(OBJECTS.get(name))) : List.of(), arguments.permit()));
     }
 

@@ -17,10 +17,10 @@ import io.davit.operator.runtime.reconcile.external.StateRules;
 import io.davit.operator.runtime.reconcile.finalization.CleanupRules;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage;
 import io.davit.operator.runtime.reconcile.step.Failure;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.state.InstallationMark;
 import io.davit.operator.runtime.state.StateRecord;
@@ -327,7 +327,7 @@ final class ExternalModel extends Model<ExternalModel.Event> {
         if (isBlocked(release.stateRules().beforeCall(release.id(), state, List.of(), false))) {
             return Requeue.NEVER;
         }
-        Outcome created = id.run();
+        StepOutcome created = id.run();
         if (release.stateRules().needsProof(record)) {
             proof = OptionalLong.of(record.milestone());
         }
@@ -374,13 +374,13 @@ final class ExternalModel extends Model<ExternalModel.Event> {
             return Report.EMPTY;
         }
         if (storedId().isEmpty() && release.cleanupRules().mustRepeat(release.id(), close.step, record)) {
-            Outcome repeated = id.run();
+            StepOutcome repeated = id.run();
             if (repeated.result() instanceof StepResult.Unknown
                     && !release.cleanupRules().isRepetitionFutile(id.phase)) {
                 return repeated.report();
             }
         }
-        Outcome outcome = close.run();
+        StepOutcome outcome = close.run();
         if (outcome.result() instanceof StepResult.Present) {
             recordCleanupFinished();
         }
@@ -445,7 +445,7 @@ final class ExternalModel extends Model<ExternalModel.Event> {
             transitions = Objects.requireNonNull(TRANSITIONS.get(name));
         }
 
-        Outcome run() {
+        StepOutcome run() {
             ExternalTransitions.Transition next = transitions.next(phase, facts());
             if (next.command() == ExternalTransitions.Command.START) {
                 require(!isActive(), "calls of a method never overlap");

@@ -8,8 +8,8 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.Failure;
-import io.davit.operator.runtime.reconcile.step.Outcome;
 import io.davit.operator.runtime.reconcile.step.Requeue;
+import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.task.TaskPhase;
 import io.davit.operator.runtime.reconcile.task.TaskRecord;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions;
@@ -150,7 +150,7 @@ final class TaskModel extends Model<TaskModel.Event> {
             next = transitions.announce(next, spec, facts);
         }
         phase = next.phase();
-        Outcome outcome = transitions.outcome(next, facts, Done.INSTANCE);
+        StepOutcome outcome = transitions.outcome(next, facts, Done.INSTANCE);
         require(
                 outcome.report().hasProblems()
                         || isUnrequested()
