@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Recognizes the objects that a workload keeps as its history. They run nothing, and nobody has to fix them. */
+/** Recognizes the objects that a workload keeps as its history. They run nothing, and need no correction. */
 public final class EarlierRevisions {
 
     private EarlierRevisions() {}
