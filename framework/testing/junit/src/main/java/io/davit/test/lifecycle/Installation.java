@@ -17,8 +17,10 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,6 +43,9 @@ final class Installation implements AutoCloseable {
     /** More steps than these mean that the progress is an endless loop. */
     private static final int MAX_STEPS = 200;
 
+    /** So do more creations of one member. */
+    private static final int MAX_CREATIONS = 50;
+
     /** How often the clock steps are taken before a goal counts as missed, and how often if real threads may be at work. */
     private static final int ROUNDS = 3;
 
@@ -56,6 +61,7 @@ final class Installation implements AutoCloseable {
     private final Neighbors neighbors;
     private final Subscription writes;
     private final ObjectNode manifest;
+    private final Map<String, Integer> creationsByMember = new ConcurrentHashMap<>();
     private volatile boolean editUnseen;
 
     Installation(Testbed testbed, Scenario scenario, long seed, Journal journal, Testbed.Interceptor interceptor) {
@@ -226,6 +232,11 @@ final class Installation implements AutoCloseable {
         if (!sandbox.settle()) {
             throw new Violation(Promise.CONVERGES, "the operator stays busy\n" + describeUnrest());
         }
+        creationsByMember.forEach((member, count) -> {
+            if (count > MAX_CREATIONS) {
+                throw new Violation(Promise.CONVERGES, member + " is created again and again");
+            }
+        });
         journal.add(new Journal.Idle());
         if (editUnseen && sandbox.isOperatorRunning()) {
             editUnseen = false;
@@ -251,6 +262,9 @@ final class Installation implements AutoCloseable {
         } else {
             journal.add(write);
             state.apply(write);
+            if (write.before() == null && state.groupOf(object).isPresent()) {
+                creationsByMember.merge(object.id(), 1, Integer::sum);
+            }
         }
     }
 
