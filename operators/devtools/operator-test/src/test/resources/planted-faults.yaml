@@ -95,7 +95,7 @@
 - name: unproven-revision-spreads
   file: reconcile/disruption/DisruptionPlanner
   correct: "return moved.isEmpty() ||"
-  faulty: "return !moved.isEmpty() ||"
+  faulty: "return moves ||"
 - name: edit-passes-the-release
   file: reconcile/rollout/RolloutTransitions
   correct: "held.edit() && !release"

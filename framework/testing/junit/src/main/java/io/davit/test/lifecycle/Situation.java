@@ -78,9 +78,11 @@ enum Situation {
                         .map(Event::whenIdle)
                         .toList();
             case FAILURE_DURING_REJECTED_EDIT ->
-                mistakes.isEmpty()
-                        ? List.of()
-                        : List.of(Event.whenIdle(new Action.Mistake(mistakes.getLast())), Event.whenIdle(EVICTION));
+                mistakes.reversed().stream()
+                        .limit(2)
+                        .flatMap(mistake -> Stream.of(new Action.Rest(), new Action.Mistake(mistake), EVICTION))
+                        .map(Event::whenIdle)
+                        .toList();
             case UNSEEN_DELETIONS ->
                 List.of(
                         Event.whenIdle(new Action.DeleteDependent(0)),

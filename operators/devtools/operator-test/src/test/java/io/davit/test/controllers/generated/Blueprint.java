@@ -44,6 +44,13 @@ record Blueprint(String attribute, List<Method> methods, int replicas) {
                 mistakes.add(patch(Map.of("typo", method.name())));
             }
         }
+        // A tour has the first mistake, and the last two.
+        methods.stream()
+                .filter(method -> method.form().isGuarded())
+                .findFirst()
+                .map(method -> patch(Map.of("typo", method.name())))
+                .filter(mistakes::remove)
+                .ifPresent(mistakes::add);
         mistakes.add(mistakes.size() / 2, patch(Map.of("typo", Sample.Spec.UNREADABLE)));
         return mistakes;
     }

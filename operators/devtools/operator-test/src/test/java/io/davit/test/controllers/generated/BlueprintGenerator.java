@@ -73,7 +73,7 @@ final class BlueprintGenerator {
         addOptional(20, Form.CHECK, List.of());
         addOptional(15, Form.DEFAULTS, List.of());
         int replicas = !small && dice.percent(25) ? 3 : 2;
-        if (dice.percent(20) || hasTurn(Form.OBSERVATION)) {
+        if (dice.percent(20) || hasTurn(Form.OBSERVATION) || turn == 0) {
             addOptionalChain();
         }
         if (turn % 4 == 1 || (!small && dice.percent(20))) {
@@ -98,7 +98,10 @@ final class BlueprintGenerator {
         List<Parameter> parameters = List.of();
         for (Form form : List.of(
                 Form.OBSERVATION,
-                dice.oneOf(List.of(Form.REFERENCE, Form.REFERENCE, Form.OPTIONAL_REFERENCE, Form.OPTIONAL_SECRET)),
+                small
+                        ? Form.REFERENCE
+                        : dice.oneOf(
+                                List.of(Form.REFERENCE, Form.REFERENCE, Form.OPTIONAL_REFERENCE, Form.OPTIONAL_SECRET)),
                 dice.oneOf(List.of(Form.OPTIONAL_SECRET, Form.MIXED)))) {
             String name = nextName(form);
             methods.add(new Method(name, form, attributes(form, name), "", parameters));
@@ -106,10 +109,10 @@ final class BlueprintGenerator {
         }
     }
 
-    /** Adds an observation of the last workload, and an external call and a Service that act on it. */
+    /** Adds an observation of the first members, and an external call and a Service that act on it. */
     private void addFailover() {
-        List<Parameter> workload = methods.reversed().stream()
-                .filter(it -> it.form().runsPods())
+        List<Parameter> workload = methods.stream()
+                .filter(it -> it.form().isGuarded())
                 .limit(1)
                 .map(it -> new Parameter(it.form().returnType(), it.name()))
                 .toList();
