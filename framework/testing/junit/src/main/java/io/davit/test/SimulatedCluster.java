@@ -19,6 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SimulatedCluster implements AutoCloseable {
 
+    /** The whole history of a long exploration would fill the heap. */
+    private static final int KEPT_REVISIONS = 10_000;
+
     private final EmbeddedCluster cluster;
     private final Simulation simulation;
     private final ApiTransport server;
@@ -37,6 +40,9 @@ final class SimulatedCluster implements AutoCloseable {
     }
 
     void start() {
+        if (store().revision() > KEPT_REVISIONS) {
+            store().compact(store().revision() - KEPT_REVISIONS);
+        }
         cluster.follow(simulation);
         controllers = simulation.call(
                 "start the controllers",
