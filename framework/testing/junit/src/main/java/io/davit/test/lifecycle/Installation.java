@@ -54,6 +54,9 @@ final class Installation implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final List<String> UNFOLLOWED_KEYS = List.of("/registry/leases/", "/registry/endpointslices/");
 
+    /** The CA is older than the simulation, and differs between JVMs. */
+    private static final String ROOT_CA_KEY = "/kube-root-ca.crt";
+
     private final Scenario scenario;
     private final Journal journal;
     private final NamespaceState state;
@@ -248,7 +251,8 @@ final class Installation implements AutoCloseable {
 
         if (Stream.of(sandbox.namespace(), sandbox.otherNamespace())
                         .noneMatch(namespace -> change.key().contains("/" + namespace + "/"))
-                || UNFOLLOWED_KEYS.stream().anyMatch(change.key()::startsWith)) {
+                || UNFOLLOWED_KEYS.stream().anyMatch(change.key()::startsWith)
+                || change.key().endsWith(ROOT_CA_KEY)) {
             return;
         }
         StoredObject after = parse(change.entry());

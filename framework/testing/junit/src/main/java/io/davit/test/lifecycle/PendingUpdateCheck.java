@@ -32,6 +32,7 @@ final class PendingUpdateCheck {
                 .filter(object -> state.methodOf(object)
                         .filter(step -> !plan.dependsOnObservation(step))
                         .isPresent())
+                .filter(object -> !object.isTerminating())
                 .forEach(object -> earlierByUid.put(object.uid(), object));
     }
 

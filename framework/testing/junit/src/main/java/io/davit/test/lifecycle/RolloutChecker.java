@@ -84,8 +84,7 @@ final class RolloutChecker {
         StoredObject object = write.object();
         if (object.is(scenario.plan().resource())) {
             onResourceWrite(RolloutRecord.of(scenario.plan(), object), write.after() == null || object.isTerminating());
-        } else if (write.after() != null
-                && (object.is(Pod.class) || object.is(Deployment.class) || object.is(StatefulSet.class))) {
+        } else if (write.after() != null && isWorkload(object)) {
             recordsByName.values().stream()
                     .filter(owner -> owner.resource().namespace().equals(object.namespace())
                             && object.controllerId()
@@ -229,8 +228,10 @@ final class RolloutChecker {
         state.all(Service.class).forEach(service -> {
             JsonNode selector = service.json().at("/spec/selector");
             require(
-                    selector.path(Scenario.RELEASE_ANNOTATION)
-                            .equals(service.annotations().path(Scenario.RELEASE_ANNOTATION)),
+                    state.all()
+                            .filter(object -> object.equals(service) || isWorkload(object))
+                            .map(object -> object.annotations().path(Scenario.RELEASE_ANNOTATION))
+                            .anyMatch(selector.path(Scenario.RELEASE_ANNOTATION)::equals),
                     Promise.WORKS_WHILE_WAITING,
                     waiting,
                     "selects the pods of another release with " + service.id());
@@ -245,6 +246,10 @@ final class RolloutChecker {
                             waiting,
                             "is ready, although " + service.id() + " has not followed a failover"));
         });
+    }
+
+    private static boolean isWorkload(StoredObject object) {
+        return object.is(Pod.class) || object.is(Deployment.class) || object.is(StatefulSet.class);
     }
 
     private static void require(boolean holds, Promise promise, RolloutRecord subject, String detail) {

@@ -51,6 +51,9 @@ final class SafetyChecker {
     private final Set<String> removalsBegun = new HashSet<>();
     private final Set<String> mustJoin = new HashSet<>();
 
+    /** A StatefulSet may create the pod of a removed member once more before it is scaled down. */
+    private final Set<String> removed = new HashSet<>();
+
     /** The tasks that run or poll, each with the removals that had begun before it. */
     private final Map<String, Set<String>> tasksUnderWay = new HashMap<>();
 
@@ -78,6 +81,7 @@ final class SafetyChecker {
             }
             case Journal.CaughtUp ignored -> specsInEffect.retainAll(Set.of(lastEdit.spec()));
             case Journal.Idle ignored -> {
+                removed.removeIf(member -> state.find(member).isEmpty());
                 knownToBeDown.addAll(down);
                 pendingUpdate.run();
             }
@@ -116,7 +120,7 @@ final class SafetyChecker {
         }
         state.groupOf(object).ifPresent(group -> groupsByMember.put(object.id(), group));
         if (groupsByMember.containsKey(object.id())) {
-            if (byOperator && disruptsReadyMember(write)) {
+            if (byOperator && disruptsReadyMember(write) && !removed.contains(object.id())) {
                 checkDisruption(object.id());
                 knownToBeDown.add(object.id());
             }
@@ -126,6 +130,9 @@ final class SafetyChecker {
                     && !object.hasFinished()
                     && !removalsBegun.contains(object.id())) {
                 checkRevision(object);
+            }
+            if (byOperator && write.beginsDeletion() && removalsBegun.contains(object.id()) && !isWanted(object.id())) {
+                removed.add(object.id());
             }
             trackAvailability(write);
         }
@@ -217,8 +224,8 @@ final class SafetyChecker {
 
     private void trackAvailability(Journal.Stored write) {
         String member = write.object().id();
-        boolean removed = write.after() == null && removalsBegun.contains(member);
-        if (removed || (write.after() != null && write.after().isReady())) {
+        boolean gone = write.after() == null && removalsBegun.contains(member);
+        if (gone || (write.after() != null && write.after().isReady())) {
             down.remove(member);
             knownToBeDown.remove(member);
         } else {
