@@ -28,7 +28,7 @@ final class RolloutChecker {
     /** The releases and serials that each resource's workloads have had. To get one again is a rollback. */
     private final Map<String, Set<String>> receivedByOwner = new HashMap<>();
 
-    /** The namespaces with several resources that have had a serial when the operator was idle. */
+    /** The namespaces with several resources that used the given Secret when the operator was last idle. */
     private final Set<String> sharingNamespaces = new HashSet<>();
 
     /** The resources that have had a failed turn since the operator was last idle, so that it must know. */
@@ -135,6 +135,7 @@ final class RolloutChecker {
         RolloutRecord before = recordsByName.put(after.name(), after);
         if (before != null && before.resource().generation() != after.resource().generation()) {
             edited.add(after.name());
+            sharingNamespaces.clear();
         } else if (after.resource().isReady()) {
             edited.remove(after.name());
         }
@@ -206,12 +207,13 @@ final class RolloutChecker {
 
     private void onIdle() {
         knownFailures.clear();
+        sharingNamespaces.clear();
         Set<String> namespaces = new HashSet<>();
         for (RolloutRecord each : recordsByName.values()) {
             if (each.turns().stream().anyMatch(each::hasFailed)) {
                 knownFailures.add(each.name());
             }
-            if (each.exists()
+            if (!each.json().path("related").isEmpty()
                     && !received(each, Scenario.SERIAL_ANNOTATION).isEmpty()
                     && !namespaces.add(each.resource().namespace())) {
                 sharingNamespaces.add(each.resource().namespace());
