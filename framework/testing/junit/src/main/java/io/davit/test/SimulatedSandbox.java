@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -160,7 +161,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         if (program == null) {
             next.startApplication();
         } else {
-            next.start(program, Set.of(NAMESPACE, otherNamespace()));
+            next.start(program, new TreeSet<>(List.of(NAMESPACE, otherNamespace())));
         }
     }
 

@@ -8,9 +8,11 @@ import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Identifies what an informer watches. Operators with equal scopes share one informer.
@@ -24,7 +26,8 @@ public record WatchScope<T extends HasMetadata>(
         Kind<T> kind, String labelSelector, String fieldSelector, Set<String> namespaces, String fieldManager) {
 
     public WatchScope {
-        namespaces = kind.namespaced() ? Set.copyOf(namespaces) : Set.of();
+        // Sorted, because the order of Set.copyOf differs between JVMs.
+        namespaces = kind.namespaced() ? Collections.unmodifiableSet(new TreeSet<>(namespaces)) : Set.of();
     }
 
     /** Returns the scope of all objects of the kind in the given namespaces, or in all. */

@@ -63,7 +63,7 @@ final class ReferenceIndex {
 
     /** Returns the resources that reference an object by its name. */
     synchronized Set<Key> resourcesReferencing(Key object) {
-        return Set.copyOf(resourcesByIndexKey.getOrDefault("=" + object, Set.of()));
+        return new HashSet<>(resourcesByIndexKey.getOrDefault("=" + object, Set.of()));
     }
 
     /** Returns the objects that a resource references by their names. */

@@ -93,7 +93,7 @@ final class ReferrerIndex {
             case List<?> list -> list;
             case Object name -> List.of(Ref.to(name.toString()));
         };
-        return references.stream().map(each -> keyOf((Ref<?>) each, object)).collect(Collectors.toUnmodifiableSet());
+        return references.stream().map(each -> keyOf((Ref<?>) each, object)).collect(Collectors.toSet());
     }
 
     private Key keyOf(Ref<?> reference, HasMetadata referrer) {
