@@ -51,7 +51,7 @@ final class SafetyChecker {
     private final Set<String> removalsBegun = new HashSet<>();
     private final Set<String> mustJoin = new HashSet<>();
 
-    /** A StatefulSet may create the pod of a removed member once more before it is scaled down. */
+    /** A StatefulSet may create the pod of a removed member once more before it is scaled down, or its volume is gone. */
     private final Set<String> removed = new HashSet<>();
 
     /** The tasks that run or poll, each with the removals that had begun before it. */
@@ -81,7 +81,8 @@ final class SafetyChecker {
             }
             case Journal.CaughtUp ignored -> specsInEffect.retainAll(Set.of(lastEdit.spec()));
             case Journal.Idle ignored -> {
-                removed.removeIf(member -> state.find(member).isEmpty());
+                removed.removeIf(
+                        member -> state.find(member).map(StoredObject::isReady).orElse(true));
                 knownToBeDown.addAll(down);
                 pendingUpdate.run();
             }
@@ -131,7 +132,7 @@ final class SafetyChecker {
                     && !removalsBegun.contains(object.id())) {
                 checkRevision(object);
             }
-            if (byOperator && write.beginsDeletion() && removalsBegun.contains(object.id()) && !isWanted(object.id())) {
+            if (byOperator && write.beginsDeletion() && removalsBegun.contains(object.id())) {
                 removed.add(object.id());
             }
             trackAvailability(write);
