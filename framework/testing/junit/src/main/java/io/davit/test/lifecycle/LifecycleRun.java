@@ -160,6 +160,7 @@ final class LifecycleRun implements AutoCloseable {
 
             owner.correctMistake().ifPresent(trace::add);
             surroundings.withdrawObsoleteRequests().ifPresent(trace::add);
+            surroundings.resolveMutualWait().ifPresent(trace::add);
         }
         if (journal.facts().stream().anyMatch(Journal.ReleaseInstalled.class::isInstance)) {
             installation.neighbors().removeTenant();

@@ -36,6 +36,7 @@ final class Surroundings {
     private static final String UNHEALTHY_AFTER = "simulated.davit.io/unhealthy-after";
     private static final String PAUSED = "davit.io/paused";
     static final String ROLLOUT = "davit.io/rollout";
+    private static final String BYPASS = "davit.io/bypass-guard";
     private static final String RESTART = "davit.io/restart";
     private static final String REPLACE = "davit.io/replace";
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
@@ -316,6 +317,20 @@ final class Surroundings {
             }
         }
         return description;
+    }
+
+    /** Follows the operator's advice if several members still serve, but are not ready, so that each waits for another. */
+    Optional<String> resolveMutualWait() {
+        List<StoredObject> degraded = state.members()
+                .filter(member -> !member.isReady()
+                        && member.json().at("/status/readyReplicas").asInt() > 0)
+                .toList();
+        return degraded.stream()
+                .filter(member -> degraded.size() > 1
+                        && installation.problems().stream()
+                                .anyMatch(it -> it.message().contains(BYPASS + "=" + member.name())))
+                .findFirst()
+                .flatMap(member -> annotate("an administrator", BYPASS, member.name()));
     }
 
     /** One pod fails at a time, as replicated systems assume, unless the scenario is harsh. */

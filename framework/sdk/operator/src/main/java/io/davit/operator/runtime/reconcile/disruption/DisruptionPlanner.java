@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -167,7 +168,7 @@ final class DisruptionPlanner {
                     Optional<Blocked> obstacle = step.bypass()
                             ? Optional.empty()
                             : findObstacle(step, circumstances)
-                                    .map(cause -> new Blocked(step, cause, false))
+                                    .map(cause -> new Blocked(step, cause, waitsMutually(member)))
                                     .or(() -> findUnprovenRevision(step, circumstances));
                     obstacle.ifPresentOrElse(blocked::add, () -> offers.add(step));
                 }
@@ -178,6 +179,12 @@ final class DisruptionPlanner {
                 .thenComparing(offer -> !isBroken(offer.member())));
         blocked.sort(Comparator.comparing(each -> !each.needsDecision()));
         return new Plan(offers, blocked);
+    }
+
+    /** Two members that still serve, but are not ready, may each need the update for which the other must be ready. */
+    private boolean waitsMutually(Member member) {
+        Predicate<Member> stuck = each -> each.health() == Health.DEGRADED && each.is(Trait.OUTDATED);
+        return stuck.test(member) && groupOf(member).filter(stuck).limit(2).count() == 2;
     }
 
     /** Members that are down go first. A removal whose guard keeps failing must not hold up their repair. */

@@ -80,6 +80,21 @@ class DisruptionPlannerTest {
     }
 
     @Test
+    void membersThatWaitForEachOtherNeedADecision() {
+        List<Member> members = List.of(
+                member(0, Health.READY, true), member(1, Health.DEGRADED, true), member(2, Health.DEGRADED, true));
+
+        DisruptionPlanner.Plan plan = new DisruptionPlanner(roster(members, Need.NONE), members)
+                .plan(new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, "v2")));
+
+        assertThat(plan.offers()).isEmpty();
+        assertThat(plan.blocked())
+                .filteredOn(DisruptionPlanner.Blocked::needsDecision)
+                .map(each -> each.step().member())
+                .containsExactlyElementsOf(members.subList(1, 3));
+    }
+
+    @Test
     void guessBeginsNoRemoval() {
         assertForOffers(
                 (state, offer) -> offer.type() == Offer.Type.REMOVE && !state.hasBegun(offer),
