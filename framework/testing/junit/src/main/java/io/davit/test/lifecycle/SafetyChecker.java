@@ -269,6 +269,7 @@ final class SafetyChecker {
     /** A task that needs a guarded method to be ready cannot be polled until the members have been disrupted. */
     private boolean waitsForProcedure(Step step) {
         return step.inputs().stream()
+                .map(input -> input instanceof Input.OutcomeInput(Input.Result result) ? result : input)
                 .anyMatch(input -> input instanceof Input.Result result
                         && ((result.requiresReady()
                                         && scenario.plan()
