@@ -255,6 +255,19 @@ class PacedRolloutTest {
     }
 
     @Test
+    void lostWorkloadDoesNotGetASkippedRelease() {
+        install("a");
+        annotate("a", "davit.io/rollout", "skip");
+        replicas.getFirst().close();
+        client.apps().deployments().withName("a").delete();
+
+        upgrade(GOOD);
+
+        awaitBlocked("a", "a repair or a failover is impossible");
+        assertThat(client.apps().deployments().withName("a").get()).isNull();
+    }
+
+    @Test
     void restoredStatusLosesItsPendingUpdate() {
         install("a");
         annotate("a", "davit.io/rollout", "skip");

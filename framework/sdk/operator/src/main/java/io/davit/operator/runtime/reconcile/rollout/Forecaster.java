@@ -60,9 +60,12 @@ public record Forecaster(
     /** @param unchanged the digests of the objects that are as desired, by name */
     record Forecast(Verdict verdict, String revision, Map<String, String> unchanged) {}
 
-    /** @param returned what the methods have returned so far in this reconciliation */
-    Forecast forecast(HasMetadata owner, StepScope scope, ObjectDigests returned) {
-        return new Run(owner, scope, returned.copy()).run();
+    /**
+     * @param returned what the methods have returned so far in this reconciliation
+     * @param applied the digests of the objects that the resource has received
+     */
+    Forecast forecast(HasMetadata owner, StepScope scope, ObjectDigests returned, Map<String, String> applied) {
+        return new Run(owner, scope, returned.copy(), applied).run();
     }
 
     private final class Run {
@@ -72,16 +75,18 @@ public record Forecaster(
         private final StepScope live;
 
         private final ObjectDigests digests;
+        private final Map<String, String> applied;
         private final Map<String, String> unchanged = new HashMap<>();
         private final Set<ApplyForecast.Effect> effects = EnumSet.noneOf(ApplyForecast.Effect.class);
         private final DesiredRound round = DesiredRound.ungated();
         private boolean workloadUnknown;
 
-        Run(HasMetadata owner, StepScope scope, ObjectDigests digests) {
+        Run(HasMetadata owner, StepScope scope, ObjectDigests digests, Map<String, String> applied) {
             this.owner = owner;
             this.planned = scope.copy();
             this.live = scope.copy();
             this.digests = digests;
+            this.applied = applied;
         }
 
         Forecast run() {
@@ -112,8 +117,7 @@ public record Forecaster(
 
         private Verdict verdict(List<HasMetadata> undesired) {
             if (effects.contains(ApplyForecast.Effect.DISRUPTS)
-                    || undesired.stream()
-                            .anyMatch(object -> Step.isWorkload(object.getClass()) && !(object instanceof Job))) {
+                    || undesired.stream().anyMatch(Run::runsServers)) {
                 return Verdict.DISRUPTIVE;
             }
             boolean changes = effects.contains(ApplyForecast.Effect.CHANGES) || !undesired.isEmpty();
@@ -132,13 +136,28 @@ public record Forecaster(
                         ? guarded.forecast(arguments.step(), desired)
                         : planner.applier().forecast(desired);
                 digests.add(desired);
-                effects.add(forecast.effect());
+                effects.add(changesLostWorkload(desired) ? ApplyForecast.Effect.DISRUPTS : forecast.effect());
                 if (forecast.effect() == ApplyForecast.Effect.NONE) {
                     unchanged.put(ObjectDigests.nameOf(desired), digests.compute(desired));
                 }
                 objects.add(forecast.object());
             }
             return StepOutcome.of(new StepResult.Objects(objects, arguments.permit()));
+        }
+
+        /** To create it again would restart nothing, but its pods would have the update. */
+        private boolean changesLostWorkload(DesiredObject<?> desired) {
+            return runsServers(desired.object())
+                    && desired.cache()
+                            .get(desired.key())
+                            .filter(object -> !object.isMarkedForDeletion())
+                            .isEmpty()
+                    && applied.get(ObjectDigests.nameOf(desired)) instanceof String digest
+                    && !digest.equals(digests.compute(desired));
+        }
+
+        private static boolean runsServers(HasMetadata object) {
+            return Step.isWorkload(object.getClass()) && !(object instanceof Job);
         }
 
         private boolean feedsWorkload(Step source) {

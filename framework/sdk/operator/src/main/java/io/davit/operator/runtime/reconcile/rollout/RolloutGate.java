@@ -167,7 +167,8 @@ final class RolloutGate {
         }
         Map<String, String> unchanged = Map.of();
         if (heldWithThisRelease().filter(held -> held.equals(memo.disruptive)).isEmpty()) {
-            forecast = parts.forecaster().forecast(resource, scope, written);
+            forecast = parts.forecaster()
+                    .forecast(resource, scope, written, state.applied().objects());
             if (forecast.verdict() == Verdict.HARMLESS
                     || forecast.revision().equals(state.previous().revision())) {
                 return;
