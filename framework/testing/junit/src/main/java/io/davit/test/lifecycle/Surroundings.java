@@ -352,7 +352,9 @@ final class Surroundings {
                                 .allMatch(StoredObject::isReady));
         return (choice == Action.DamagePod.LAST_MEMBER ? lastMemberOf(pods) : choose(pods, choice)).map(pod -> {
             lastDamagedPod = pod.id();
-            journal.add(new Journal.Deleting(pod.uid()));
+            if (damage != Action.Damage.UNHEALTHY) {
+                journal.add(new Journal.Deleting(pod.uid()));
+            }
             return inflict(damage, pod);
         });
     }
