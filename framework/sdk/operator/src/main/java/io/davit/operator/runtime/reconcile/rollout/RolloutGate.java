@@ -238,7 +238,7 @@ final class RolloutGate {
         return new Returned(applied, null, forecast != null || (unaffected && unreadReferences.isEmpty()));
     }
 
-    /** Unlike the pods of a StatefulSet, such members cannot get this revision from another release. */
+    /** A StatefulSet stores its template, but only this release can finish updating the members that a method returns. */
     private boolean hasMembersToUpdate(Step step) {
         return !plan.guardsPodsOf(step)
                 && scope.resultOf(step.name()) instanceof StepResult.Objects result

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** What the reconciliations of one operator share for its paced rollouts. It is thread-safe. */
 public final class Rollouts {
 
-    /** An unknown release that has not made the resource ready, so that a part of its spec may be missing. */
+    /** The release ID of a resource that has no record and is not ready. Its last edit may be only partly applied. */
     private static final String UNFINISHED = "unfinished";
 
     private final OperatorPlan plan;
