@@ -47,6 +47,8 @@ final class FaultExploration {
 
     private static final String TIME_PROPERTY = "davit.faults.time";
 
+    private static final String ORDER_PROPERTY = "davit.faults.order";
+
     private final String testName;
     private final @Nullable Duration timeLimit;
     private final ExplorationBudget budget;
@@ -295,7 +297,8 @@ final class FaultExploration {
     /** Otherwise a short exploration would try only one sort of fault, at the first writes. */
     private void shuffleFaults() {
         List<PlannedFault> faults = new ArrayList<>(remainingFaults);
-        Collections.shuffle(faults, new Random(0));
+        Collections.shuffle(
+                faults, new Random(System.getProperty(ORDER_PROPERTY, "").hashCode()));
         remainingFaults.clear();
         remainingFaults.addAll(faults);
     }

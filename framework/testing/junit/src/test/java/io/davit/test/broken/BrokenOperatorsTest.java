@@ -138,6 +138,33 @@ class BrokenOperatorsTest {
         assertThat(skipped).containsExactly("2 of 3 faults were not tried within the time limit");
     }
 
+    @Test
+    void triesTheFaultsOfALimitedExplorationInTheGivenOrder() {
+        assertThat(firstFaultInOrder("one")).isEqualTo(firstFaultInOrder("one")).isNotEqualTo(firstFaultInOrder("two"));
+    }
+
+    private static String firstFaultInOrder(String order) {
+        List<String> runs = new ArrayList<>();
+        String previous = System.getProperty("davit.faults.order", "");
+        System.setProperty("davit.faults.order", order);
+        try {
+            session.getLauncher()
+                    .execute(
+                            request()
+                                    .selectors(selectClass(TimeLimitScenario.class))
+                                    .build(),
+                            new TestExecutionListener() {
+                                @Override
+                                public void executionStarted(TestIdentifier run) {
+                                    runs.add(run.getDisplayName());
+                                }
+                            });
+        } finally {
+            System.setProperty("davit.faults.order", previous);
+        }
+        return runs.getLast();
+    }
+
     @OperatorTest(BelievesItsCache.class)
     static class StaleCacheScenario {
 
