@@ -16,8 +16,9 @@ public final class Checkout {
     public static final String VERSION = System.getProperty("davit.version");
 
     /** The {@code davit} command, without the launcher's own build. */
-    public static final String DAVIT_COMMAND = "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -jar "
-            + quote(ROOT.resolve("operators/davit/target/davit/davit.jar"));
+    public static final String DAVIT_COMMAND =
+            "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -jar "
+                    + quote(ROOT.resolve("operators/davit/target/davit/davit.jar"));
 
     private Checkout() {}
 
