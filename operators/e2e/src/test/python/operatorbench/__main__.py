@@ -10,7 +10,7 @@ import sys
 from . import builds, classlist, comparison, cycle, soak
 from .servers import SERVERS
 
-PEERS = ["go", "josdk", "josdk-tuned", "libraries", "baseline"]
+PEERS = ["go", "josdk", "josdk-tuned", "josdk-conditions", "libraries", "baseline", "davit-unpaced"]
 
 
 def main() -> None:

@@ -69,6 +69,10 @@ def build_tuned_josdk(davit: Program, train: Callable[[Program], None]) -> Progr
     return _with_aot_cache("JosdkOperator", [_build_peers(davit.command[0])], davit, train)
 
 
+def build_josdk_with_conditions(davit: Program, train: Callable[[Program], None]) -> Program:
+    return _with_aot_cache("JosdkWithConditions", [_build_peers(davit.command[0])], davit, train)
+
+
 def build_baseline(davit: Program, train: Callable[[Program], None]) -> Program:
     return _with_aot_cache("Baseline", [_build_peers(davit.command[0])], davit, train)
 

@@ -33,6 +33,10 @@ def new_cluster(name: str, server: str = "kube-apiserver") -> AbstractContextMan
 def build_peer(name: str, davit: Program) -> Program:
     if name == REFERENCE:
         return builds.build_tuned_josdk(davit, _train)
+    if name == "josdk-conditions":
+        return builds.build_josdk_with_conditions(davit, _train)
+    if name == "davit-unpaced":
+        return davit._replace(environment=davit.environment | {"DAVIT_OPERATOR_ROLLOUT_PACED": "false"})
     if name == "baseline":
         return builds.build_baseline(davit, _train)
     if name == "libraries":
@@ -65,11 +69,11 @@ def measure(programs: dict[str, Program], count: int, server: str) -> Results:
 def print_table(results: Results) -> None:
     """Prints the medians, and the ratio of the last program to the one before it."""
     names = list(next(iter(results.values())))
-    print(f"{os.cpu_count()} cores, load {os.getloadavg()[1]:.1f}".ljust(42), *(f"{name:>11}" for name in names), "/".join(names[:-3:-1]))
+    print(f"{os.cpu_count()} cores, load {os.getloadavg()[1]:.1f}".ljust(42), *(f"{name:>16}" for name in names), "/".join(names[:-3:-1]))
     for row, samples in results.items():
         values = [statistics.median(each) for each in samples.values()]
         ratio = f"{values[-1] / values[-2]:.2f}" if len(values) > 1 and values[-2] else "-"
-        print(f"{row:42}", *(f"{value:11.2f}" for value in values), f"{ratio:>9}")
+        print(f"{row:42}", *(f"{value:16.2f}" for value in values), f"{ratio:>9}")
 
 
 def print_targets(results: Results, count: int) -> None:

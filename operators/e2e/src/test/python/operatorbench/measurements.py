@@ -57,6 +57,7 @@ class Measurements:
 
     def change(self) -> Rows:
         operator = self._operator
+        requests = len(self._cluster.requests())
         latencies, cpu = [], operator.cpu_seconds()
         for i in itertools.islice(self._changes, 100):
             started, html = time.monotonic(), f"change {i}"
@@ -67,6 +68,7 @@ class Measurements:
         yield "change to dependent, p95 ms", statistics.quantiles(latencies, n=20)[-1]
         yield "change to dependent, CPU ms", (operator.cpu_seconds() - cpu) * 1000 / len(latencies)
         operator.wait_until_idle()
+        yield "change to dependent, API requests", len(self._cluster.requests(requests)) / len(latencies)
 
     def restart(self) -> Rows:
         """A new page shows that the operator works again. Its writes and the leader election's Events are not counted."""

@@ -22,8 +22,9 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
 /**
- * Not an operator: a baseline for what the same requests and watch events cost on the JVM. It uses a bare Spring Boot
+ * Not an operator: a baseline for what requests and watch events cost on the JVM. It uses a bare Spring Boot
  * context, fabric8's builders and the JDK's HTTP client, serializes each object once, and caches events as text.
+ * Its status has no conditions, so a change costs it one write.
  */
 public class Baseline {
     static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);

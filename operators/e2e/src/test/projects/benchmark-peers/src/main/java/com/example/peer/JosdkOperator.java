@@ -19,9 +19,13 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 @SpringBootApplication
 public class JosdkOperator {
     public static void main(String[] arguments) {
+        start(new Pages());
+    }
+
+    static void start(Reconciler<WebPage> reconciler) {
         SpringApplication.run(JosdkOperator.class, "--server.port=0", "--server.address=127.0.0.1");
         Operator operator = new Operator();
-        operator.register(new Pages());
+        operator.register(reconciler);
         operator.start();
     }
 

@@ -4,15 +4,12 @@ import static com.example.peer.Baseline.APPLIED;
 import static com.example.peer.Baseline.CACHE;
 import static com.example.peer.Baseline.JSON;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import java.io.BufferedReader;
 import java.io.Reader;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
@@ -46,24 +43,13 @@ public class Libraries {
     }
 
     static void reconcile(String name, WebPage page) throws Exception {
-        Long generation = page.getMetadata().getGeneration();
-        if (generation.equals(page.getStatus().observedGeneration())) {
+        if (page.hasCurrentStatus()) {
             return;
         }
         apply("api/v1/namespaces/default/configmaps/" + name, page.html(), page);
         apply("apis/apps/v1/namespaces/default/deployments/" + name, page.server(), page);
         apply("api/v1/namespaces/default/services/" + name, page.service(), page);
-        WebPage patch = page.statusPatch();
-        patch.setStatus(new WebPage.Status(patch.getStatus().url(), generation,
-                List.of(condition(page, "Ready", "False"), condition(page, "Reconciling", "True"))));
-        apply("apis/example.com/v1/namespaces/default/webpages/" + name + "/status", patch, null);
-    }
-
-    /** The benchmark's clusters run no controllers, so no Deployment becomes ready. */
-    static Condition condition(WebPage page, String type, String status) {
-        ObjectMeta metadata = page.getMetadata();
-        String message = "server: Deployment default/" + metadata.getName() + ": its controller has not observed the latest generation";
-        return new Condition(metadata.getCreationTimestamp(), message, metadata.getGeneration(), "Progressing", status, type);
+        apply("apis/example.com/v1/namespaces/default/webpages/" + name + "/status", page.statusPatchWithConditions(), null);
     }
 
     static void apply(String path, HasMetadata object, WebPage owner) throws Exception {

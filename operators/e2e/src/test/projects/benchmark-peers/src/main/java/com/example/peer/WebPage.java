@@ -55,6 +55,25 @@ public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implem
         return patch;
     }
 
+    /** The status that a Davit operator writes. */
+    WebPage statusPatchWithConditions() {
+        WebPage patch = statusPatch();
+        patch.setStatus(new Status(patch.getStatus().url(), getMetadata().getGeneration(),
+                List.of(condition("Ready", "False"), condition("Reconciling", "True"))));
+        return patch;
+    }
+
+    boolean hasCurrentStatus() {
+        return getMetadata().getGeneration().equals(getStatus().observedGeneration());
+    }
+
+    /** The benchmark's clusters run no controllers, so no Deployment becomes ready. */
+    private Condition condition(String type, String status) {
+        ObjectMeta metadata = getMetadata();
+        String message = "server: Deployment default/" + metadata.getName() + ": its controller has not observed the latest generation";
+        return new Condition(metadata.getCreationTimestamp(), message, metadata.getGeneration(), "Progressing", status, type);
+    }
+
     private Map<String, String> labels() {
         return Map.of("webpages.example.com/name", getMetadata().getName());
     }
