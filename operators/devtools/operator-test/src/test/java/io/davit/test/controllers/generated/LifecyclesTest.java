@@ -97,9 +97,11 @@ class LifecyclesTest {
         String report = failureOf(lifecycles);
 
         assertThat(report).contains("Secret a was deleted, although the spec asks for it");
+        // Besides the creation and the two ends of the outage, one edit causes a reconcile. If it returns to the first
+        // spec, the edit before it is needed too.
         assertThat(report.lines().dropWhile(line -> !line.equals("Events:")).filter(line -> line.startsWith("  ")))
                 .contains("  the vault is sealed")
-                .hasSizeLessThanOrEqualTo(4);
+                .hasSizeLessThanOrEqualTo(5);
         System.setProperty(SEEDS, report.substring(report.lastIndexOf('=') + 1));
         System.setProperty(SHRINK_TIME, "0s");
         assertThat(failureOf(lifecycles))
