@@ -93,6 +93,7 @@ class LifecyclesTest {
         lifecycles
                 .specs(sample("a", "1"), sample("a", "2"))
                 .disturbance("the vault is sealed", () -> vault.sealed = true, () -> vault.sealed = false);
+        System.setProperty(SHRINK_TIME, "10m");
 
         String report = failureOf(lifecycles);
 
