@@ -15,9 +15,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Observes the operators' requests on the client side: which application code sends them and, on clusters that do not
@@ -34,7 +33,6 @@ record RequestRecordingInterceptor(
         boolean recordsDecisions)
         implements Interceptor {
 
-    private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
     private static final int HTTP_CREATED = 201;
     private static final int HTTP_FORBIDDEN = 403;
     private static final Set<String> UPSERT_VERBS = Set.of("patch", "update");
@@ -56,28 +54,25 @@ record RequestRecordingInterceptor(
 
     @Override
     public void after(HttpRequest request, HttpResponse<?> response, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-        toAction(request).ifPresent(action -> {
-            if (recordsDecisions) {
-                recordResponse(action, response.code());
-            }
-            if (response.code() == HTTP_FORBIDDEN && action.group().equals(RBAC_GROUP) && requests.isGranted(action)) {
-                requests.recordDenied(escalationAction(action, request.bodyString()));
-            }
-        });
+        if (recordsDecisions) {
+            toAction(request).ifPresent(action -> recordResponse(action, response.code()));
+        }
     }
 
-    /** Writing a role or binding without holding its permissions also requires {@code escalate} or {@code bind}. */
-    private static Action.OnResource escalationAction(Action.OnResource write, @Nullable String body) {
-        JsonNode role = body == null ? Json.object() : Json.parse(body).path("roleRef");
-        return write.resource().endsWith("bindings")
-                ? new Action.OnResource(
-                        "bind",
-                        RBAC_GROUP,
-                        role.path("kind").asString("").equals("Role") ? "roles" : "clusterroles",
-                        "",
-                        write.namespace(),
-                        role.path("name").asString(""))
-                : write.withVerb("escalate");
+    /** Unlike {@link #after}, this completes before the caller gets the response. */
+    @Override
+    public CompletableFuture<Boolean> afterFailure(
+            HttpRequest.Builder builder, HttpResponse<?> response, RequestTags tags) {
+        if (response.code() == HTTP_FORBIDDEN) {
+            HttpRequest request = builder.build();
+            String body = request.bodyString();
+            toAction(request)
+                    .filter(RejectedRbacWrite::isRbacWrite)
+                    .filter(requests::isGranted)
+                    .map(action -> new RejectedRbacWrite(action, body == null ? Json.object() : Json.parse(body)))
+                    .ifPresent(requests::recordRejected);
+        }
+        return CompletableFuture.completedFuture(false);
     }
 
     /**

@@ -2,16 +2,21 @@ package io.davit.test;
 
 import io.davit.generator.rbac.PermissionAdvisor.Caller;
 import io.davit.rbac.Action;
+import io.davit.rbac.Rights;
 import io.davit.rbac.usage.EverybodysRights;
 import io.davit.rbac.usage.HeldRule;
 import io.davit.rbac.usage.RightsInUse;
 import io.davit.rbac.usage.UnusedRight;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Records the requests of a test's operators: which permissions they used, and which requests were denied. */
@@ -19,15 +24,18 @@ final class ServiceAccountRequestLog {
 
     private final String watchedNamespace;
     private final Set<String> aliasNamespaces = ConcurrentHashMap.newKeySet();
+    private final List<HeldRule> heldRules;
     private final RightsInUse permissionUsage;
+    private final Queue<RejectedRbacWrite> rejectedWrites = new ConcurrentLinkedQueue<>();
     private final Set<Action.OnResource> ungrantedActions = ConcurrentHashMap.newKeySet();
     private final Set<Action.OnResource> deniedActions = new LinkedHashSet<>();
     private final Map<Action, Caller> callers = new ConcurrentHashMap<>();
 
     /** @param watchedNamespace the one that the operators watch */
-    ServiceAccountRequestLog(String watchedNamespace, Collection<HeldRule> permissionUsage) {
+    ServiceAccountRequestLog(String watchedNamespace, Collection<HeldRule> heldRules) {
         this.watchedNamespace = watchedNamespace;
-        this.permissionUsage = new RightsInUse(permissionUsage);
+        this.heldRules = List.copyOf(heldRules);
+        this.permissionUsage = new RightsInUse(heldRules);
     }
 
     /** Counts requests in another, temporarily watched namespace as requests in the test's namespace. */
@@ -79,6 +87,28 @@ final class ServiceAccountRequestLog {
 
     synchronized void recordDenied(Action.OnResource action) {
         deniedActions.add(mapToWatchedNamespace(action));
+    }
+
+    void recordRejected(RejectedRbacWrite write) {
+        rejectedWrites.add(write);
+    }
+
+    /** Records privilege escalations as denied. This reads roles, so an interceptor must not call it. */
+    void recordEscalations(Supplier<KubernetesClient> adminClient) {
+        for (RejectedRbacWrite write = rejectedWrites.poll(); write != null; write = rejectedWrites.poll()) {
+            write.findMissingPermission(permissionsFor(write.action()), adminClient.get())
+                    .ifPresent(this::recordDenied);
+        }
+    }
+
+    private Rights permissionsFor(Action.OnResource action) {
+        String namespace = mapToWatchedNamespace(action).namespace();
+        return new Rights(
+                heldRules.stream()
+                        .filter(held -> held.appliesIn(namespace))
+                        .map(HeldRule::rule)
+                        .toList(),
+                "");
     }
 
     /** Returns the actions denied since the last call. */

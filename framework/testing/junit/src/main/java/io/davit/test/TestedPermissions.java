@@ -166,6 +166,7 @@ final class TestedPermissions {
 
     /** Returns a message for each request denied since the last call, with the rule that would allow it. */
     List<String> describeDeniedRequests() {
+        requestLog.recordEscalations(() -> SharedCluster.get().client());
         return DeniedRequests.describe(requestLog, () -> PermissionAdvisor.forClasses(classes), namespace);
     }
 

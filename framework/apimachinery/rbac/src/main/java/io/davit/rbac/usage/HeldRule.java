@@ -11,7 +11,7 @@ import io.davit.rbac.Rule;
 public record HeldRule(Rule rule, String namespace, String source) {
 
     /** Returns whether the rule applies in a namespace. The empty namespace means all namespaces or cluster scope. */
-    boolean appliesIn(String other) {
+    public boolean appliesIn(String other) {
         return namespace.isEmpty() || namespace.equals(other);
     }
 }
