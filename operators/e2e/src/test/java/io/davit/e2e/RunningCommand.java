@@ -19,7 +19,7 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 public record RunningCommand(String command, Process process, Path outputFile) implements AutoCloseable {
 
-    private static final int FAILURE_TAIL_LINE_COUNT = 60;
+    private static final int FAILURE_TAIL_LINE_COUNT = 400;
     private static final int TIMEOUT_MINUTES = 3;
 
     public void awaitExit(long time, TimeUnit unit) throws IOException, InterruptedException {
