@@ -12,10 +12,6 @@
   <name>Davit PKI</name>
   <description>Certificates, keys and kubeconfig with BouncyCastle.</description>
 
-  <properties>
-    <tests.jit>-XX:+TieredCompilation</tests.jit>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>
@@ -24,6 +20,13 @@
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-model</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>
