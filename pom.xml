@@ -107,7 +107,7 @@
     <kotlin.version>2.4.21</kotlin.version>
     <kubernetes-models.version>27.0.0</kubernetes-models.version>
     <kubernetes-models-with-enums.version>15.0.0</kubernetes-models-with-enums.version>
-    <!-- Tests finish before the optimizing compiler pays off, except those that generate many keys. -->
+    <!-- Tests finish before the optimizing compiler pays off. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <!-- Tests that need other programs, root or minutes run with -Pe2e. Slow ones also run with -Pmain-jobs. -->
     <excludedGroups>e2e,slow</excludedGroups>
@@ -712,11 +712,11 @@
             <version>${spotless.version}</version>
             <configuration>
               <java>
+                <!-- This step also removes unused imports. -->
                 <palantirJavaFormat>
                   <version>${palantir-format.version}</version>
                   <formatJavadoc>false</formatJavadoc>
                 </palantirJavaFormat>
-                <removeUnusedImports />
               </java>
             </configuration>
             <executions>
