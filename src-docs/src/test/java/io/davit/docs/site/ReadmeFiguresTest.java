@@ -38,6 +38,15 @@ class ReadmeFiguresTest {
         assertThat(claims).singleElement().matches(Files.readString(REPOSITORY_ROOT.resolve("TESTING.md"))::contains);
     }
 
+    @Test
+    void theDurationOfTheFastTestsRepeatsTheTestingPage() throws IOException {
+        assertThat(numericCells(REPOSITORY_ROOT.resolve("TESTING.md")))
+                .filteredOn(cell -> cell.row().equals("./mvnw verify"))
+                .extracting(Cell::value)
+                .singleElement()
+                .matches(Files.readString(README)::contains);
+    }
+
     private static List<Cell> numericCells(Path file) {
         return MarkdownPage.nodes(file, TableBlock.class)
                 .flatMap(ReadmeFiguresTest::cells)
