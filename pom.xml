@@ -107,7 +107,7 @@
     <kotlin.version>2.4.21</kotlin.version>
     <kubernetes-models.version>27.0.0</kubernetes-models.version>
     <kubernetes-models-with-enums.version>15.0.0</kubernetes-models-with-enums.version>
-    <!-- Tests finish before the optimizing compiler pays off. -->
+    <!-- Most tests finish before the optimizing compiler pays off. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
     <!-- Tests that need other programs, root or minutes run with -Pe2e. Slow ones also run with -Pmain-jobs. -->
     <excludedGroups>e2e,slow</excludedGroups>
