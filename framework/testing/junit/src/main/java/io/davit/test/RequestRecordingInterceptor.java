@@ -87,10 +87,8 @@ record RequestRecordingInterceptor(
             if (code == HTTP_CREATED && isUpsert) {
                 requests.recordAllowed(action.withVerb("create"));
             }
-        } else if (!requests.isGranted(action)) {
-            requests.recordDenied(action);
-        } else if (isUpsert && !requests.isGranted(action.withVerb("create"))) {
-            requests.recordDenied(action.withVerb("create"));
+        } else {
+            requests.recordDenied(isUpsert && requests.isGranted(action) ? action.withVerb("create") : action);
         }
     }
 

@@ -85,8 +85,14 @@ final class ServiceAccountRequestLog {
         return Set.copyOf(ungrantedActions);
     }
 
+    /**
+     * Records a denied request unless a known permission covers it. A covered request is denied only because its binding
+     * is gone, as after a fault run.
+     */
     synchronized void recordDenied(Action.OnResource action) {
-        deniedActions.add(mapToWatchedNamespace(action));
+        if (!isGranted(action)) {
+            deniedActions.add(mapToWatchedNamespace(action));
+        }
     }
 
     void recordRejected(RejectedRbacWrite write) {

@@ -50,9 +50,9 @@ class OperatorPermissionsTest {
             this.client = client;
         }
 
-        void readOtherNamespace() {
+        void readOtherNamespace(String namespace) {
             assertThatThrownBy(() -> client.services()
-                            .inNamespace("default")
+                            .inNamespace(namespace)
                             .withName("web")
                             .get())
                     .isInstanceOfSatisfying(
@@ -101,11 +101,24 @@ class OperatorPermissionsTest {
         ApplicationUnderFaults.of(OperatorPermissionsTest.class, context, List.of())
                 .close();
 
-        curious.readOtherNamespace();
+        curious.readOtherNamespace("default");
         assertThat(run.operators().describeDeniedRequests())
                 .singleElement()
                 .asString()
                 .contains("may not get services outside of the watched namespaces");
+    }
+
+    @Test
+    void requestThatOutlivesItsFaultRunIsNotAMissingPermission(
+            @Autowired Curious curious, @Autowired TestRun run, @Autowired ConfigurableApplicationContext context) {
+        String runNamespace = TestNamespace.nameFor(OperatorPermissionsTest.class);
+        try (var application = ApplicationUnderFaults.of(OperatorPermissionsTest.class, context, List.of())) {
+            application.permissions().requestLog().addNamespace(runNamespace);
+        }
+
+        curious.readOtherNamespace(runNamespace);
+
+        assertThat(run.operators().describeDeniedRequests()).isEmpty();
     }
 
     @Test
