@@ -28,6 +28,9 @@ public final class ApiProxy implements AutoCloseable {
     /** The same for an operator that is busy, which may be slow or may be waiting for those events. */
     private static final Duration MAX_EVENT_RELEASE_DELAY = Duration.ofSeconds(1);
 
+    /** How long events are delayed at most, because an operator that polls while it waits for them is never inactive. */
+    private static final Duration MAX_SUSPENSION = Duration.ofSeconds(3);
+
     /** How long the operator must be inactive to count as idle. */
     private static final Duration IDLE_THRESHOLD = Duration.ofMillis(8);
 
@@ -138,9 +141,10 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Waits until the operator has done all that it can without new events. */
     private void releaseEventsWhenIdle() {
+        long deadline = System.nanoTime() + MAX_SUSPENSION.toNanos();
         do {
             LockSupport.parkNanos(EVENT_RELEASE_DELAY.dividedBy(10).toNanos());
-        } while (!isDead() && !shouldReleaseEvents());
+        } while (!isDead() && !shouldReleaseEvents() && System.nanoTime() - deadline < 0);
         recordActivity();
         delaysEvents.set(false);
         faults.releaseEvents();

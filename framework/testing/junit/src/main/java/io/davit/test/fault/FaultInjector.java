@@ -113,7 +113,7 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
             return noResponse();
         }
         if (request.isWatch()) {
-            return openWatches.whenUnblocked().thenCompose(any -> watch(request));
+            return openWatches.whenUnblocked().thenCompose(any -> crashed ? noResponse() : watch(request));
         }
         try {
             Response response = exchange(request);
