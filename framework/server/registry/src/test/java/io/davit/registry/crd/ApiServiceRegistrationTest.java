@@ -8,10 +8,13 @@ import io.davit.registry.TestRegistry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.watchcache.CacheWatcher;
 import io.davit.registry.watchcache.WatchCache;
+import io.davit.storage.Entry;
+import io.davit.storage.Store;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -128,11 +131,12 @@ class ApiServiceRegistrationTest {
         }
     }
 
+    /** Retries, because a closed controller may still complete its last write. */
     private void deleteFromStore(String key) {
-        localRegistry
-                .store()
-                .get(key)
-                .ifPresent(entry -> localRegistry.store().compareAndSet(key, entry.modRevision(), null));
+        Store store = localRegistry.store();
+        for (Optional<Entry> entry = store.get(key); entry.isPresent(); entry = store.get(key)) {
+            store.compareAndSet(key, entry.get().modRevision(), null);
+        }
     }
 
     private void createCrd(String plural, String... versions) {
