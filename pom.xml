@@ -62,15 +62,15 @@
     <module>crds</module>
     <module>framework/testing/junit</module>
     <module>framework/testing/conformance</module>
-    <module>operators/control-plane/scheduler</module>
-    <module>operators/control-plane/metrics-server</module>
-    <module>operators/control-plane/console</module>
-    <module>operators/control-plane/controllers</module>
-    <module>operators/node/kubelet</module>
-    <module>operators/node/network</module>
-    <module>operators/node/dns</module>
-    <module>operators/node/load-balancer</module>
-    <module>operators/node/cri</module>
+    <module>framework/control-plane/scheduler</module>
+    <module>framework/control-plane/metrics-server</module>
+    <module>framework/control-plane/console</module>
+    <module>framework/control-plane/controllers</module>
+    <module>framework/node/kubelet</module>
+    <module>framework/node/network</module>
+    <module>framework/node/dns</module>
+    <module>framework/node/load-balancer</module>
+    <module>framework/node/cri</module>
     <module>operators/hpa</module>
     <module>operators/devtools/operator-test</module>
     <module>operators/devtools/cluster-tests</module>
