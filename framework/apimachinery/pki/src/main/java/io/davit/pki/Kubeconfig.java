@@ -17,12 +17,18 @@ import java.util.List;
  * @param authority the CA certificate
  * @param user the client certificate
  * @param namespace the default namespace
+ * @param tlsServerName the name to request and verify instead of the URL's host; empty for none
  * @see <a href="https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/">kubeconfig
  *     files</a>
  */
-public record Kubeconfig(URI server, X509Certificate authority, Credential user, String namespace) {
+public record Kubeconfig(
+        URI server, X509Certificate authority, Credential user, String namespace, String tlsServerName) {
 
     private static final String ENTRY_NAME = "davit";
+
+    public Kubeconfig(URI server, X509Certificate authority, Credential user, String namespace) {
+        this(server, authority, user, namespace, "");
+    }
 
     /** Creates a kubeconfig for the namespace {@code default}. */
     public Kubeconfig(URI server, X509Certificate ca, Credential user) {
@@ -37,7 +43,7 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
                 clusters:
                 - name: %1$s
                   cluster:
-                    server: %2$s
+                    server: %2$s%8$s
                     certificate-authority-data: %3$s
                 users:
                 - name: %6$s
@@ -58,7 +64,8 @@ public record Kubeconfig(URI server, X509Certificate authority, Credential user,
                         base64(user.certificatePem()),
                         base64(Pem.encodeClientKey(user.key())),
                         userEntryName(),
-                        namespace);
+                        namespace,
+                        tlsServerName.isEmpty() ? "" : "\n    tls-server-name: " + tlsServerName);
     }
 
     /** Returns the name of the user entry. */

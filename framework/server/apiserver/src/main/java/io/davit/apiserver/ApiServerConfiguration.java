@@ -4,6 +4,7 @@ import io.davit.apiserver.account.ServiceAccountTokenIssuer;
 import io.davit.apiserver.aggregation.ApiServiceAvailabilityController;
 import io.davit.apiserver.aggregation.ExtensionClient;
 import io.davit.apiserver.aggregation.TrustedProxies;
+import io.davit.apiserver.application.HostedApplication;
 import io.davit.apiserver.audit.Audit;
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.authorization.Authorization;
@@ -34,9 +35,11 @@ import io.davit.apiserver.server.IdleConnectionHandler;
 import io.davit.apiserver.server.LocalCalls;
 import io.davit.apiserver.server.ResponseCompression;
 import io.davit.apiserver.server.SecuredHandler;
+import io.davit.apiserver.server.ServerPort;
 import io.davit.apiserver.server.ServerTls;
 import io.davit.apiserver.tracing.Tracing;
 import io.davit.apiserver.tracing.TracingSettings;
+import io.davit.apiserver.webhook.ApplicationWebhookClientFactory;
 import io.davit.apiserver.webhook.HttpWebhookClientFactory;
 import io.davit.model.GroupVersionResource;
 import io.davit.pki.FrontProxy;
@@ -48,7 +51,6 @@ import io.davit.registry.watchcache.CachedObject;
 import io.davit.storage.Store;
 import io.davit.storage.encryption.Encryption;
 import io.netty.channel.ChannelOption;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -103,8 +105,13 @@ public class ApiServerConfiguration {
             DavitServerOptions options, HttpWebhookClientFactory webhooks, ObjectProvider<Encryption> encryption) {
         Encryption configured = encryption.getIfAvailable();
         Store store = configured == null ? options.store() : configured.over(options.store());
-        Registry registry =
-                Registry.open(store, webhooks, options.extensions(), options.serviceClusterIpRange(), options.clock());
+        HostedApplication application = options.application();
+        Registry registry = Registry.open(
+                store,
+                application == null ? webhooks : new ApplicationWebhookClientFactory(application, webhooks),
+                options.extensions(),
+                options.serviceClusterIpRange(),
+                options.clock());
         try {
             initializeCluster(registry, options);
         } catch (RuntimeException e) {
@@ -288,6 +295,7 @@ public class ApiServerConfiguration {
                 health,
                 metrics,
                 nodes,
+                options.application(),
                 options.clock());
     }
 
@@ -316,14 +324,16 @@ public class ApiServerConfiguration {
     }
 
     @Bean
-    NettyReactiveWebServerFactory webServerFactory(DavitServerOptions options, LoopResources eventLoops) {
+    ServerPort port(DavitServerOptions options, HttpHandler handler, LoopResources eventLoops) {
         NettyReactiveWebServerFactory factory = new NettyReactiveWebServerFactory();
         factory.setLifecycleTimeout(SHUTDOWN_TIMEOUT);
         factory.addServerCustomizers(server -> ResponseCompression.enableOn(server)
                 .runOn(eventLoops)
-                .bindAddress(() -> new InetSocketAddress(options.address(), options.port()))
                 .secure(tls -> tls.sslContext(ServerTls.createContext(
-                                options.keyring(), options::serving, additionalClientCas(options)))
+                                options.keyring(),
+                                options::serving,
+                                options.publicCredential(),
+                                additionalClientCas(options)))
                         .handshakeTimeout(HANDSHAKE_TIMEOUT))
                 .protocol(HttpProtocol.H2, HttpProtocol.HTTP11)
                 .http2Settings(ApiServerConfiguration::configureHttp2)
@@ -333,7 +343,7 @@ public class ApiServerConfiguration {
                         .addBefore(NettyPipeline.H2OrHttp11Codec, "davit.protocol", new AlpnHandler()))
                 .httpRequestDecoder(
                         decoder -> decoder.maxHeaderSize(MAX_HEADER_BYTES).maxInitialLineLength(MAX_HEADER_BYTES)));
-        return factory;
+        return new ServerPort(factory, handler, options.address(), options.port());
     }
 
     private static List<X509Certificate> additionalClientCas(DavitServerOptions options) {

@@ -1,11 +1,14 @@
 package io.davit.apiserver;
 
+import io.davit.apiserver.application.HostedApplication;
 import io.davit.apiserver.discovery.Health;
 import io.davit.apiserver.metrics.Exposition;
 import io.davit.apiserver.published.KubernetesEndpoints;
 import io.davit.apiserver.published.KubernetesEndpoints.Address;
 import io.davit.apiserver.replicas.ServerLease;
 import io.davit.apiserver.server.LocalCalls;
+import io.davit.apiserver.server.ServerPort;
+import io.davit.apiserver.server.ServerTls;
 import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;
 import io.davit.pki.PkiException;
@@ -15,11 +18,11 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** A running API server. It serves requests from the time {@link #start} returns until it is closed. */
@@ -30,26 +33,61 @@ public final class DavitServer implements AutoCloseable {
     private final DavitServerOptions options;
     private final ConfigurableApplicationContext context;
     private final CertificateRenewal certificateRenewal;
+    private final ServerPort port;
+    private final CompletableFuture<Void> listening = new CompletableFuture<>();
     private @Nullable ServerLease lease;
     private @Nullable AllocationRepairController allocationRepair;
 
     private DavitServer(DavitServerOptions options, ConfigurableApplicationContext context) {
         this.options = options;
         this.context = context;
+        this.port = context.getBean(ServerPort.class);
         this.certificateRenewal = CertificateRenewal.start(options.keyring());
     }
 
     /** Starts a server with the given options. */
     public static DavitServer start(DavitServerOptions options) {
         DavitServer server = new DavitServer(options, ServerContext.start(options));
-        server.publishAddress();
-        return server;
+        try {
+            if (options.application() == null) {
+                server.openPort();
+            } else {
+                server.port.reserve();
+            }
+            server.publishAddress();
+            return server;
+        } catch (RuntimeException e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    /** Accepts connections. Internal API, for a hosted application. */
+    public void openPort() {
+        port.start();
+        listening.complete(null);
+    }
+
+    /** Disconnects all clients but those in the process. Internal API, for a hosted application. */
+    public void closePort() {
+        port.stop();
+    }
+
+    /** Runs an action as soon as the port is open. Internal API. */
+    public void whenListening(Runnable action) {
+        var unused = listening.thenRun(action);
     }
 
     private void publishAddress() {
         Address address = new Address(options.advertised(), port());
         if (options.store().isShared()) {
-            lease = ServerLease.acquire(registry(), address, options.keyring().accountKeys(), options.clock());
+            HostedApplication application = options.application();
+            lease = ServerLease.acquire(
+                    registry(),
+                    address,
+                    application == null ? Map.of() : application.leaseAnnotations(port()),
+                    options.keyring().accountKeys(),
+                    options.clock());
         } else {
             KubernetesEndpoints.publish(registry(), address.ip().isEmpty() ? List.of() : List.of(address));
         }
@@ -65,8 +103,7 @@ public final class DavitServer implements AutoCloseable {
     }
 
     public int port() {
-        return Objects.requireNonNull(((WebServerApplicationContext) context).getWebServer())
-                .getPort();
+        return port.number();
     }
 
     /** Returns the URL for clients on this machine. */
@@ -97,7 +134,12 @@ public final class DavitServer implements AutoCloseable {
 
     private Kubeconfig createKubeconfig(URI address) {
         Keyring keyring = options.keyring();
-        return new Kubeconfig(address, keyring.authority(), keyring.administrator());
+        return new Kubeconfig(address, keyring.authority(), keyring.administrator(), "default", tlsServerName());
+    }
+
+    /** Returns the name that a client of the server's own CA must request; empty if any will do. Internal API. */
+    public String tlsServerName() {
+        return options.publicCredential() == null ? "" : ServerTls.INTERNAL_NAME;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.davit.apiserver;
 
 import io.davit.apiserver.admission.AdmissionSettings;
 import io.davit.apiserver.aggregation.TrustedProxies;
+import io.davit.apiserver.application.HostedApplication;
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.authorization.Authorization;
 import io.davit.apiserver.discovery.HealthCheck;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -50,6 +52,8 @@ public final class DavitServerOptions implements Cloneable {
     private boolean bootstrapTokensEnabled;
     private Cidr serviceClusterIpRange = Bootstrap.DEFAULT_SERVICE_RANGE;
     private @Nullable Credential servingCredential;
+    private @Nullable Supplier<Credential> publicCredential;
+    private @Nullable HostedApplication application;
     private List<X509Certificate> clientAuthorities = List.of();
     private @Nullable TrustedProxies trustedProxies;
     private Duration eventTtl = EventExpiry.DEFAULT_TTL;
@@ -234,6 +238,29 @@ public final class DavitServerOptions implements Cloneable {
      */
     public DavitServerOptions withServing(Credential other) {
         return copyWith(copy -> copy.servingCredential = other);
+    }
+
+    @Nullable
+    Supplier<Credential> publicCredential() {
+        return publicCredential;
+    }
+
+    /**
+     * Presents the supplier's current certificate to clients. The server's own kubeconfig keeps working, because it requests
+     * the keyring's certificate with {@code tls-server-name}.
+     */
+    public DavitServerOptions withPublicCertificate(Supplier<Credential> current) {
+        return copyWith(copy -> copy.publicCredential = current);
+    }
+
+    @Nullable
+    HostedApplication application() {
+        return application;
+    }
+
+    /** Internal API, for the standalone starter. */
+    public DavitServerOptions withApplication(HostedApplication hosted) {
+        return copyWith(copy -> copy.application = hosted);
     }
 
     /** Returns the CAs that are trusted for client certificates in addition to the keyring's CA. */

@@ -5,13 +5,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingInitializationContext;
 import org.springframework.boot.logging.LoggingSystem;
-import org.springframework.boot.web.server.reactive.context.ReactiveWebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.MessageSource;
 import org.springframework.context.MessageSourceResolvable;
 import org.springframework.context.NoSuchMessageException;
 import org.springframework.context.annotation.ConfigurationClassPostProcessor;
 import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -27,7 +27,7 @@ final class ServerContext {
         ClassLoader classLoader = ServerContext.class.getClassLoader();
         ConfigurableEnvironment noProperties = new AbstractEnvironment() {};
         setUpLogging(classLoader, noProperties);
-        ReactiveWebServerApplicationContext context = new ReactiveWebServerApplicationContext();
+        GenericApplicationContext context = new GenericApplicationContext();
         context.setClassLoader(classLoader);
         context.setEnvironment(noProperties);
         context.getBeanFactory()

@@ -131,7 +131,13 @@ public final class KubeconfigCommand implements Callable<Integer> {
         Path file = outputFile == null ? Path.of(user.replaceAll("[^A-Za-z0-9._@-]", "-") + ".kubeconfig") : outputFile;
         Credential credential = certificates.issue(user, groups);
         URI targetUrl = serverUrl == null ? clientConfig.server() : serverUrl;
-        new Kubeconfig(targetUrl, ca, credential, namespace == null ? "default" : namespace).writeTo(file);
+        new Kubeconfig(
+                        targetUrl,
+                        ca,
+                        credential,
+                        namespace == null ? "default" : namespace,
+                        clientConfig.tlsServerName())
+                .writeTo(file);
         print("Wrote " + file + " for " + user + ", valid until "
                 + credential.certificate().getNotAfter().toInstant());
         print(Kubeconfig.export(file.toAbsolutePath().normalize()));

@@ -49,6 +49,13 @@ public final class Health {
                 .toList();
     }
 
+    /** Runs the checks of {@code /readyz} until one fails. */
+    public boolean isReady() {
+        return checks.stream()
+                .filter(check -> check.partOf().contains(Endpoint.READYZ))
+                .allMatch(check -> runCheck(check, Endpoint.READYZ).isEmpty());
+    }
+
     private static String runCheck(HealthCheck check, Endpoint endpoint) {
         String problem = check.problem().get();
         Metrics.HEALTH_CHECKS

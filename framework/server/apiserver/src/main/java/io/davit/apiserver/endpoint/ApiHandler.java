@@ -5,7 +5,9 @@ import io.davit.apiserver.account.ServiceAccountTokenIssuer;
 import io.davit.apiserver.aggregation.ApiServiceAvailabilityController;
 import io.davit.apiserver.aggregation.ExtensionClient;
 import io.davit.apiserver.aggregation.ExtensionServer;
+import io.davit.apiserver.application.HostedApplication;
 import io.davit.apiserver.discovery.Health;
+import io.davit.apiserver.local.LocalRequest;
 import io.davit.apiserver.metrics.Exposition;
 import io.davit.apiserver.metrics.RequestMeters;
 import io.davit.apiserver.negotiation.MediaTypes;
@@ -26,6 +28,7 @@ import io.davit.registry.resource.ServedVersion;
 import io.davit.storage.StoreException;
 import java.time.Clock;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationListener;
@@ -41,7 +44,11 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiHandler.class);
 
+    /** A conversion review from another replica contains a whole list. */
+    private static final int MAX_APPLICATION_BODY_BYTES = 64 << 20;
+
     private final Registry registry;
+    private final @Nullable HostedApplication application;
     private final ApiServiceAvailabilityController apiServiceController;
 
     private final Scheduler blockingScheduler =
@@ -64,7 +71,9 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
             Health health,
             Exposition metrics,
             NodeClient nodes,
+            @Nullable HostedApplication application,
             Clock clock) {
+        this.application = application;
         this.registry = registry;
         this.apiServiceController = apiServiceController;
         this.extensionEndpoint = new ExtensionEndpoint(apiServiceController, extensionClient);
@@ -74,7 +83,12 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         ReviewEvaluator reviews = new ReviewEvaluator(tokens, registry.authorizer(), clock);
         this.writeEndpoint = new WriteEndpoint(registry, blockingScheduler, subresources, reviews, clock);
         this.documentEndpoint = new DocumentEndpoint(
-                registry.catalog(), apiServiceController, new OpenIdMetadata(accounts), health, metrics);
+                registry.catalog(),
+                this::isServed,
+                apiServiceController,
+                new OpenIdMetadata(accounts),
+                health,
+                metrics);
         this.componentStatuses = new ComponentStatusEndpoint(registry, clock);
         this.connectEndpoint = new ConnectEndpoint(registry, nodes);
         this.snapshotEndpoint = new SnapshotEndpoint(registry.store(), task -> blockingScheduler.schedule(task));
@@ -121,6 +135,9 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         if (extension != null) {
             return extensionEndpoint.forward(request, extension);
         }
+        if (application != null && info.path().startsWith(HostedApplication.PATH_PREFIX)) {
+            return callApplication(request, application);
+        }
         ServedVersion servedVersion =
                 info.resourceRequest() ? registry.catalog().find(info.groupVersionResource()) : null;
         if (servedVersion == null) {
@@ -138,7 +155,9 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
             }
             return dispatch(request.withoutProtobuf(), servedVersion);
         }
-        if (!checkBuiltInRoute(request, servedVersion.definition())) {
+        boolean isLocalRead = info.isReadOnly() && request.exchange().getRequest() instanceof LocalRequest;
+        if (!(isLocalRead || isServed(servedVersion.definition()))
+                || !checkBuiltInRoute(request, servedVersion.definition())) {
             return documentEndpoint.handle(request);
         }
         if (ConnectEndpoint.SUBRESOURCES.contains(info.subresource())) {
@@ -147,6 +166,18 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
                     .subscribeOn(blockingScheduler);
         }
         return dispatch(request, servedVersion);
+    }
+
+    private boolean isServed(ResourceDefinition resource) {
+        return application == null || application.serves(resource);
+    }
+
+    private Mono<Void> callApplication(ApiRequest request, HostedApplication hosted) {
+        return RequestBodies.read(request, request.method().equals("POST") ? MAX_APPLICATION_BODY_BYTES : 0)
+                .publishOn(blockingScheduler)
+                .map(body -> hosted.handle(request.method(), request.info().path(), body))
+                .flatMap(response ->
+                        Responses.writeBytes(request, response.code(), response.contentType(), response.body()));
     }
 
     /** Duplicate warnings are sent only once. */

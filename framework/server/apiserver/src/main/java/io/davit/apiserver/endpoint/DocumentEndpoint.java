@@ -18,6 +18,7 @@ import io.davit.registry.resource.Catalog;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
@@ -46,6 +47,7 @@ final class DocumentEndpoint {
     private final Scheduler documentScheduler = Schedulers.fromExecutor(WorkerPools.LONG_TASK_EXECUTOR);
     private final Scheduler healthScheduler = Schedulers.fromExecutor(Executors.newVirtualThreadPerTaskExecutor());
     private final Catalog catalog;
+    private final Predicate<ResourceDefinition> isServed;
     private final Health health;
     private final ApiServiceAvailabilityController apiServiceController;
     private final OpenIdMetadata openIdMetadata;
@@ -56,11 +58,13 @@ final class DocumentEndpoint {
 
     DocumentEndpoint(
             Catalog catalog,
+            Predicate<ResourceDefinition> isServed,
             ApiServiceAvailabilityController apiServiceController,
             OpenIdMetadata openIdMetadata,
             Health health,
             Exposition metrics) {
         this.catalog = catalog;
+        this.isServed = isServed;
         this.apiServiceController = apiServiceController;
         this.openIdMetadata = openIdMetadata;
         this.health = health;
@@ -167,7 +171,8 @@ final class DocumentEndpoint {
         if (cached == null || !cached.isCurrent(catalog, apiServiceController)) {
             long generation = catalog.generation();
             long apiServicesGeneration = apiServiceController.generation();
-            List<ResourceDefinition> served = catalog.definitions();
+            List<ResourceDefinition> served =
+                    catalog.definitions().stream().filter(isServed).toList();
             cached = new CachedDocuments(
                     generation,
                     apiServicesGeneration,

@@ -34,22 +34,24 @@ public final class RequestBodies {
     private RequestBodies() {}
 
     static Mono<byte[]> read(ApiRequest request) {
+        return read(request, MAX_BODY_BYTES);
+    }
+
+    static Mono<byte[]> read(ApiRequest request, int limit) {
         if (request.exchange().getRequest() instanceof LocalRequest local) {
-            return local.bodyBytes().length > MAX_BODY_BYTES
-                    ? Mono.error(tooLargeError())
-                    : Mono.just(local.bodyBytes());
+            return local.bodyBytes().length > limit ? Mono.error(tooLargeError(limit)) : Mono.just(local.bodyBytes());
         }
         HttpServerRequest nativeRequest =
                 ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
         long contentLength = request.exchange().getRequest().getHeaders().getContentLength();
-        if (contentLength > MAX_BODY_BYTES) {
-            return Mono.error(tooLargeError());
+        if (contentLength > limit) {
+            return Mono.error(tooLargeError(limit));
         }
         Attribute<Boolean> bodyPending = ((Connection) nativeRequest).channel().attr(BODY_PENDING_ATTRIBUTE);
         bodyPending.set(true);
         return nativeRequest
                 .receive()
-                .collect(() -> new BodyBuffer((int) contentLength), BodyBuffer::append)
+                .collect(() -> new BodyBuffer((int) contentLength, limit), BodyBuffer::append)
                 .doOnTerminate(() -> bodyPending.set(false))
                 .map(BodyBuffer::bytes)
                 .timeout(
@@ -66,23 +68,25 @@ public final class RequestBodies {
     /** The bytes received so far. */
     private static final class BodyBuffer {
 
+        private final int limit;
         private byte[] bytes;
         private int length;
 
         /**
          * @param contentLength the content length, or -1 if unknown. Large buffers are only allocated as data arrives.
          */
-        BodyBuffer(int contentLength) {
+        BodyBuffer(int contentLength, int limit) {
+            this.limit = limit;
             this.bytes = new byte[Math.clamp(contentLength, 0, MAX_INITIAL_CAPACITY)];
         }
 
         void append(ByteBuf part) {
             int partLength = part.readableBytes();
-            if (partLength > MAX_BODY_BYTES - length) {
-                throw tooLargeError();
+            if (partLength > limit - length) {
+                throw tooLargeError(limit);
             }
             if (partLength > bytes.length - length) {
-                bytes = Arrays.copyOf(bytes, Math.max(length + partLength, Math.min(MAX_BODY_BYTES, 2 * length)));
+                bytes = Arrays.copyOf(bytes, Math.max(length + partLength, Math.min(limit, 2 * length)));
             }
             part.readBytes(bytes, length, partLength);
             length += partLength;
@@ -93,8 +97,7 @@ public final class RequestBodies {
         }
     }
 
-    private static ApiException tooLargeError() {
-        return new ApiException(
-                Reason.REQUEST_ENTITY_TOO_LARGE, "Request entity too large: limit is " + MAX_BODY_BYTES);
+    private static ApiException tooLargeError(int limit) {
+        return new ApiException(Reason.REQUEST_ENTITY_TOO_LARGE, "Request entity too large: limit is " + limit);
     }
 }

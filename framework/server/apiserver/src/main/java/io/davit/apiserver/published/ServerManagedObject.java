@@ -8,12 +8,10 @@ import io.davit.registry.Registry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Decoded;
-import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.watchcache.CachedObject;
 import io.davit.registry.write.DeleteRequest;
 import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,12 +22,19 @@ public final class ServerManagedObject {
 
     private final Registry registry;
     private final ResourceTarget target;
+    private final WriteOptions options;
 
     public ServerManagedObject(Registry registry, GroupVersionResource resource, String namespace, String name) {
+        this(
+                registry,
+                ResourceTarget.of(registry.catalog().require(resource), namespace, name),
+                WriteOptions.system(FIELD_MANAGER));
+    }
+
+    public ServerManagedObject(Registry registry, ResourceTarget target, WriteOptions options) {
         this.registry = registry;
-        ServedVersion servedVersion =
-                Objects.requireNonNull(registry.catalog().find(resource), () -> resource + " is not served");
-        this.target = ResourceTarget.of(servedVersion, namespace, name);
+        this.target = target;
+        this.options = options;
     }
 
     /** Creates or updates the object. Skips the write if nothing changes. */
@@ -51,7 +56,7 @@ public final class ServerManagedObject {
         ObjectNode created = Json.object();
         created.putObject("metadata").put("name", target.name());
         try {
-            registry.writer().create(target, Body.of(mutator.apply(created)), WriteOptions.system(FIELD_MANAGER));
+            registry.writer().create(target, Body.of(mutator.apply(created)), options);
             return true;
         } catch (ApiException e) {
             if (e.reason() != Reason.ALREADY_EXISTS) {
@@ -70,7 +75,7 @@ public final class ServerManagedObject {
                         existing -> Decoded.withoutErrors(mutator.apply(existing.deepCopy())),
                         Precondition.NONE,
                         false,
-                        WriteOptions.system(FIELD_MANAGER));
+                        options);
     }
 
     public void delete() {
@@ -78,7 +83,7 @@ public final class ServerManagedObject {
             return;
         }
         try {
-            registry.deleter().delete(target, DeleteRequest.DEFAULT, WriteOptions.system(FIELD_MANAGER));
+            registry.deleter().delete(target, DeleteRequest.DEFAULT, options);
         } catch (ApiException e) {
             if (e.reason() != Reason.NOT_FOUND) {
                 throw e;

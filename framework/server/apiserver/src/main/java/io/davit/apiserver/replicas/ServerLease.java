@@ -50,6 +50,7 @@ public final class ServerLease implements AutoCloseable {
 
     private final Registry registry;
     private final String address;
+    private final Map<String, String> additionalAnnotations;
     private final AccountKeys accountKeys;
     private final Clock clock;
     private final LongSupplier nanoTime;
@@ -65,8 +66,15 @@ public final class ServerLease implements AutoCloseable {
      * @param address the advertised address; its IP is empty if there is none
      * @param accountKeys the token signing keys, which the other servers must also have
      */
-    ServerLease(Registry registry, Address address, AccountKeys accountKeys, Clock clock, LongSupplier nanoTime) {
+    ServerLease(
+            Registry registry,
+            Address address,
+            Map<String, String> additionalAnnotations,
+            AccountKeys accountKeys,
+            Clock clock,
+            LongSupplier nanoTime) {
         this.registry = registry;
+        this.additionalAnnotations = additionalAnnotations;
         this.accountKeys = accountKeys;
         this.address = address.ip().isEmpty() ? "" : address.ip() + " " + address.port();
         this.clock = clock;
@@ -75,8 +83,14 @@ public final class ServerLease implements AutoCloseable {
     }
 
     /** Holds the Lease until closed. */
-    public static ServerLease acquire(Registry registry, Address address, AccountKeys accountKeys, Clock clock) {
-        ServerLease lease = new ServerLease(registry, address, accountKeys, clock, System::nanoTime);
+    public static ServerLease acquire(
+            Registry registry,
+            Address address,
+            Map<String, String> additionalAnnotations,
+            AccountKeys accountKeys,
+            Clock clock) {
+        ServerLease lease =
+                new ServerLease(registry, address, additionalAnnotations, accountKeys, clock, System::nanoTime);
         lease.tryToRenew();
         lease.thread.start();
         return lease;
@@ -89,6 +103,14 @@ public final class ServerLease implements AutoCloseable {
         return listLeases(registry)
                 .filter(lease -> isHeld(lease, now))
                 .map(lease -> annotation(lease, SIGNING_KEY_ID_ANNOTATION))
+                .toList();
+    }
+
+    /** Returns the annotations of each server whose Lease has not expired, the most recently renewed first. */
+    public static List<Map<String, String>> listAnnotations(Registry registry) {
+        return listLeases(registry)
+                .sorted(Comparator.comparingLong(CachedObject::revision).reversed())
+                .map(lease -> Meta.of(lease.tree()).annotations())
                 .toList();
     }
 
@@ -206,6 +228,7 @@ public final class ServerLease implements AutoCloseable {
         Meta meta = Meta.of(lease);
         meta.label(IDENTITY_LABEL, "kube-apiserver");
         ObjectNode annotations = meta.node().withObjectProperty("annotations");
+        additionalAnnotations.forEach(annotations::put);
         annotations.put(SIGNING_KEY_ID_ANNOTATION, accountKeys.fingerprint());
         if (!address.isEmpty()) {
             annotations.put(ADDRESS_ANNOTATION, address);

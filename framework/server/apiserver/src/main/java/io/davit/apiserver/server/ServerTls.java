@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the server's TLS context, with its serving certificate and optional client certificate authentication.
@@ -27,6 +28,9 @@ import javax.net.ssl.TrustManager;
  * hundreds of classes at startup.
  */
 public final class ServerTls {
+
+    /** The server name for which the server always presents the certificate of its own CA. */
+    public static final String INTERNAL_NAME = "kubernetes.default.svc";
 
     private static final ApplicationProtocolConfig ALPN_CONFIG = new ApplicationProtocolConfig(
             Protocol.ALPN,
@@ -38,14 +42,22 @@ public final class ServerTls {
     private ServerTls() {}
 
     /**
+     * @param publicCredential replaces the serving certificate for all names but {@link #INTERNAL_NAME}
      * @param additionalClientCas the client CAs in addition to the keyring's, such as those of proxies
      */
     public static SslContext createContext(
-            Keyring keyring, Supplier<Credential> servingCredential, List<X509Certificate> additionalClientCas) {
+            Keyring keyring,
+            Supplier<Credential> servingCredential,
+            @Nullable Supplier<Credential> publicCredential,
+            List<X509Certificate> additionalClientCas) {
         try {
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(
-                    new KeyManager[] {new ServingKeyManager(servingCredential)},
+                    new KeyManager[] {
+                        publicCredential == null
+                                ? new ServingKeyManager(servingCredential)
+                                : new SniKeyManager(INTERNAL_NAME, servingCredential, publicCredential)
+                    },
                     new TrustManager[] {new ClientTrustManager(keyring, additionalClientCas)},
                     null);
             return new JdkSslContext(

@@ -15,6 +15,7 @@ import io.davit.storage.memory.MemoryStore;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -99,7 +100,7 @@ class ServerLeaseTest {
 
     private ServerLease createLease(Registry registry, String ip) {
         return new ServerLease(
-                registry, new Address(ip, 6443), KEYRING.accountKeys(), Clock.systemUTC(), nanoTime::get);
+                registry, new Address(ip, 6443), Map.of(), KEYRING.accountKeys(), Clock.systemUTC(), nanoTime::get);
     }
 
     private static String endpointsJson(Registry registry) {

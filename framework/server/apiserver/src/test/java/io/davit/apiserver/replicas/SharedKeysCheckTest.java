@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +32,8 @@ class SharedKeysCheckTest {
                 Registry registry = Registry.open(store, CLOCK)) {
             ClusterAuthenticationTrust.publish(
                     registry, first.authority(), first.frontProxy().authority(), null);
-            new ServerLease(registry, new Address("", 0), first.accountKeys(), CLOCK, System::nanoTime).renew();
+            new ServerLease(registry, new Address("", 0), Map.of(), first.accountKeys(), CLOCK, System::nanoTime)
+                    .renew();
 
             copyKeyFiles("second", "ca.crt", "ca.key");
             assertThatThrownBy(() -> SharedKeysCheck.verify(registry, openKeyring("second"), CLOCK.instant()))

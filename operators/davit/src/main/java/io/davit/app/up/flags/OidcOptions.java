@@ -1,16 +1,15 @@
 package io.davit.app.up.flags;
 
 import io.davit.apiserver.files.TextFiles;
+import io.davit.apiserver.jwt.OidcIssuerSettings;
 import io.davit.app.cli.CommandException;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
-import io.davit.model.json.Json;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.node.ObjectNode;
 
 /** kube-apiserver's legacy {@code --oidc-*} flags, which configure a single issuer. */
 @OptionGroup(Heading.AUTHENTICATION)
@@ -72,31 +71,15 @@ final class OidcOptions {
         if (issuerUrl.isEmpty() || clientId.isEmpty()) {
             throw new CommandException("--oidc-issuer-url and --oidc-client-id must be specified together");
         }
-        ObjectNode root = Json.object()
-                .put("apiVersion", "apiserver.config.k8s.io/v1")
-                .put("kind", "AuthenticationConfiguration");
-        ObjectNode entry = root.putArray("jwt").addObject();
-        ObjectNode issuerNode = entry.putObject("issuer").put("url", issuerUrl);
-        issuerNode.putArray("audiences").add(clientId);
-        if (caFile != null) {
-            issuerNode.put("certificateAuthority", TextFiles.read("--oidc-ca-file", caFile));
-        }
-        ObjectNode mappings = entry.putObject("claimMappings");
-        mappings.putObject("username").put("claim", usernameClaim).put("prefix", effectiveUsernamePrefix());
-        if (!groupsClaim.isEmpty()) {
-            mappings.putObject("groups").put("claim", groupsClaim).put("prefix", groupsPrefix);
-        }
-        requiredClaims.forEach((claim, value) -> entry.withArrayProperty("claimValidationRules")
-                .addObject()
-                .put("claim", claim)
-                .put("requiredValue", value));
-        return Json.text(root);
-    }
-
-    private String effectiveUsernamePrefix() {
-        if (usernamePrefix.isEmpty()) {
-            return usernameClaim.equals("email") ? "" : issuerUrl + "#";
-        }
-        return usernamePrefix.equals("-") ? "" : usernamePrefix;
+        return new OidcIssuerSettings(
+                        issuerUrl,
+                        clientId,
+                        caFile == null ? null : TextFiles.read("--oidc-ca-file", caFile),
+                        usernameClaim,
+                        usernamePrefix,
+                        groupsClaim,
+                        groupsPrefix,
+                        requiredClaims)
+                .toConfigurationJson();
     }
 }

@@ -36,7 +36,8 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         this.catalog = catalog;
         this.authorizer = authorizer;
         this.client = webhooks.createClient(catalog, PLUGIN_NAME);
-        this.configurationCache = new WebhookConfigurationCache(catalog, "mutatingwebhookconfigurations");
+        this.configurationCache = new WebhookConfigurationCache(
+                catalog, "mutatingwebhookconfigurations", () -> webhooks.staticWebhooks(true));
     }
 
     @Override
@@ -46,8 +47,9 @@ public final class MutatingWebhooks implements AdmissionPlugin {
 
     @Override
     public void admit(Attributes attributes) {
-        List<AdmissionWebhook> webhooks = configurationCache.webhooks();
-        if (webhooks.isEmpty() || !WebhookInvocation.isSubjectToWebhooks(attributes)) {
+        List<AdmissionWebhook> webhooks =
+                WebhookInvocation.isSubjectToWebhooks(attributes) ? configurationCache.webhooks() : List.of();
+        if (webhooks.isEmpty()) {
             return;
         }
         VersionedAdmissionRequest request = new VersionedAdmissionRequest(attributes, catalog, authorizer);

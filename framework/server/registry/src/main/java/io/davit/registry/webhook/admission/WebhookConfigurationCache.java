@@ -2,6 +2,7 @@ package io.davit.registry.webhook.admission;
 
 import io.davit.model.GroupResource;
 import io.davit.model.GroupVersionResource;
+import io.davit.model.json.Json;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.watchcache.CachedObject;
@@ -9,10 +10,12 @@ import io.davit.registry.watchcache.WatchCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Caches the webhooks of all configurations of one kind, sorted by configuration name. Reloads them when a
- * configuration changes.
+ * configuration changes. The static webhooks come last.
  */
 final class WebhookConfigurationCache {
 
@@ -29,11 +32,18 @@ final class WebhookConfigurationCache {
 
     private final WatchCache cache;
     private final String prefix;
-    private volatile CacheSnapshot snapshot = new CacheSnapshot(-1, List.of());
+    private final Supplier<JsonNode> staticWebhooks;
+    private volatile CacheSnapshot snapshot = new CacheSnapshot(-1, Json.array(), List.of());
 
-    private record CacheSnapshot(long changeCount, List<AdmissionWebhook> webhooks) {}
+    private record CacheSnapshot(long changeCount, JsonNode staticWebhooks, List<AdmissionWebhook> webhooks) {
 
-    WebhookConfigurationCache(Catalog catalog, String resource) {
+        boolean isOf(long changes, JsonNode current) {
+            return changeCount == changes && staticWebhooks.equals(current);
+        }
+    }
+
+    WebhookConfigurationCache(Catalog catalog, String resource, Supplier<JsonNode> staticWebhooks) {
+        this.staticWebhooks = staticWebhooks;
         ServedVersion servedVersion = catalog.require(new GroupVersionResource(API_GROUP, "v1", resource));
         this.cache = servedVersion.storage().cache();
         this.prefix = servedVersion.storage().prefix();
@@ -45,13 +55,14 @@ final class WebhookConfigurationCache {
 
     List<AdmissionWebhook> webhooks() {
         CacheSnapshot cached = snapshot;
-        return cached.changeCount() == cache.changeCount() ? cached.webhooks() : reload();
+        JsonNode current = staticWebhooks.get();
+        return cached.isOf(cache.changeCount(), current) ? cached.webhooks() : reload(current);
     }
 
-    private synchronized List<AdmissionWebhook> reload() {
+    private synchronized List<AdmissionWebhook> reload(JsonNode current) {
         // read the counter first, so that a concurrent change invalidates the snapshot
         long changes = cache.changeCount();
-        if (snapshot.changeCount() != changes) {
+        if (!snapshot.isOf(changes, current)) {
             List<AdmissionWebhook> webhooks = new ArrayList<>();
             for (CachedObject configuration : cache.list(prefix).objects()) {
                 configuration
@@ -59,7 +70,8 @@ final class WebhookConfigurationCache {
                         .path("webhooks")
                         .forEach(webhook -> webhooks.add(AdmissionWebhook.of(configuration.name(), webhook)));
             }
-            snapshot = new CacheSnapshot(changes, List.copyOf(webhooks));
+            current.forEach(webhook -> webhooks.add(AdmissionWebhook.of("static", webhook)));
+            snapshot = new CacheSnapshot(changes, current, List.copyOf(webhooks));
         }
         return snapshot.webhooks();
     }
