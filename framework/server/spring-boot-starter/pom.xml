@@ -22,6 +22,11 @@
       <artifactId>davit-storage-embedded</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-storage-etcd</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
       <optional>true</optional>

@@ -11,6 +11,7 @@ import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.extension.AdmissionStep;
+import io.davit.storage.SharedStore;
 import io.davit.storage.Store;
 import io.davit.storage.compaction.CompactionSchedule;
 import io.davit.storage.embedded.EmbeddedStore;
@@ -29,12 +30,19 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.util.ClassUtils;
 
 /**
  * Starts an embedded API server with the application, and stops it on shutdown.
@@ -67,7 +75,18 @@ public final class DavitServerAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    Store davitStore(ObjectProvider<DataDirectory> data) {
+    Store davitStore(
+            ObjectProvider<DataDirectory> data, DavitServerProperties properties, ObjectProvider<SslBundles> bundles) {
+        if (!properties.etcd().servers().isEmpty()) {
+            if (!ClassUtils.isPresent(
+                    "io.davit.storage.etcd.EtcdStore", getClass().getClassLoader())) {
+                throw new StartFailure(
+                        "davit.server.etcd.servers is set, but the etcd store is not on the class path.",
+                        "Add the dependency io.davit:davit-storage-etcd.",
+                        null);
+            }
+            return StartFailure.createOrFail("davit.server.etcd", () -> EtcdStores.open(properties.etcd(), bundles));
+        }
         DataDirectory directory = data.getIfAvailable();
         return directory == null
                 ? MemoryStore.create()
@@ -77,8 +96,25 @@ public final class DavitServerAutoConfiguration {
 
     @Bean
     @Lazy(false)
-    CompactionSchedule davitCompaction(Store store, DavitServerProperties properties) {
-        return CompactionSchedule.start(store, properties.keepHistory());
+    AutoCloseable davitCompaction(Store store, DavitServerProperties properties) {
+        return store instanceof SharedStore shared
+                ? shared.compactKeeping(properties.keepHistory())
+                : CompactionSchedule.start(store, properties.keepHistory());
+    }
+
+    /** Waits until Spring Boot has declared the application live, which would overwrite an earlier failure. */
+    @Bean
+    ApplicationListener<ApplicationReadyEvent> davitStoreLiveness(Store store, ApplicationEventPublisher events) {
+        return ready -> {
+            if (store instanceof SharedStore shared) {
+                shared.whenLost(cause -> {
+                    LOG.error(
+                            "The API server has lost its store, and the application must restart: {}",
+                            cause.getMessage());
+                    AvailabilityChangeEvent.publish(events, cause, LivenessState.BROKEN);
+                });
+            }
+        };
     }
 
     @Bean
@@ -114,6 +150,8 @@ public final class DavitServerAutoConfiguration {
             Authorizer authorizer,
             ObjectProvider<AdmissionStep> steps,
             ObjectProvider<DavitServerCustomizer> customizers,
+            ObjectProvider<SslBundles> bundles,
+            ObjectProvider<ServerLauncher> launcher,
             ListableBeanFactory beans) {
         Clock time = clock.getIfUnique(Clock::systemUTC);
         List<Authenticator> additional =
@@ -137,11 +175,14 @@ public final class DavitServerAutoConfiguration {
                     rbac.setDelegate(stored);
                     return authorizer == rbac ? stored : authorizer;
                 });
+        options = new SecurityOptions(properties, bundles).applyTo(options);
         for (DavitServerCustomizer each : customizers.orderedStream().toList()) {
             options = each.customize(options);
         }
         DavitServerOptions all = options;
-        DavitServer server = StartFailure.createOrFail(properties, () -> DavitServer.start(all));
+        DavitServer server = StartFailure.createOrFail(
+                properties,
+                () -> launcher.getIfAvailable(() -> DavitServer::start).launch(all));
         try {
             writeKubeconfigAndLogUrl(server, properties.kubeconfig());
             return server;
@@ -159,7 +200,8 @@ public final class DavitServerAutoConfiguration {
 
     private static void writeKubeconfigAndLogUrl(DavitServer server, @Nullable Path kubeconfig) {
         if (kubeconfig == null) {
-            LOG.info("The Kubernetes API is at {}; set davit.server.kubeconfig to write a kubeconfig", server.url());
+            server.whenListening(() -> LOG.info(
+                    "The Kubernetes API is at {}; set davit.server.kubeconfig to write a kubeconfig", server.url()));
             return;
         }
         Path file = kubeconfig.toAbsolutePath().normalize();
@@ -167,7 +209,8 @@ public final class DavitServerAutoConfiguration {
             server.keepKubeconfig(file, server.url());
             return file;
         });
-        LOG.info("The Kubernetes API is at {}; for kubectl: {}", server.url(), Kubeconfig.export(file));
+        server.whenListening(
+                () -> LOG.info("The Kubernetes API is at {}; for kubectl: {}", server.url(), Kubeconfig.export(file)));
     }
 
     /** Applies if Spring Boot's health support is on the class path. */

@@ -1,11 +1,14 @@
 package io.davit.starter;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
 
 /**
  * Configuration properties for the embedded API server.
@@ -21,6 +24,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param authenticationManager Authentication with one of the application's Spring Security beans.
  * @param keepHistory Minimum time for which previous revisions of objects are retained.
  * @param eventTtl Time for which Events are retained after their last write. 0 retains them forever.
+ * @param etcd Storage of the objects in etcd, which several replicas can share.
+ * @param encryptionProviderConfig EncryptionConfiguration file for encryption at rest. It is reloaded when it changes.
+ * @param sslBundle Name of the SSL bundle with the serving certificate. By default the server's own CA issues one.
+ * @param oidc Authentication with the ID tokens of an OpenID Connect issuer.
+ * @param audit Audit logging.
  */
 @ConfigurationProperties("davit.server")
 record DavitServerProperties(
@@ -33,7 +41,12 @@ record DavitServerProperties(
         @Nullable Path tokenAuthFile,
         @DefaultValue AuthenticationManager authenticationManager,
         @DefaultValue("5m") Duration keepHistory,
-        @DefaultValue("1h") Duration eventTtl) {
+        @DefaultValue("1h") Duration eventTtl,
+        @DefaultValue Etcd etcd,
+        @Nullable Path encryptionProviderConfig,
+        @DefaultValue("") String sslBundle,
+        @DefaultValue Oidc oidc,
+        @DefaultValue Audit audit) {
 
     DavitServerProperties {
         require(port >= 0 && port <= 65535, "port must be between 0 and 65535, not " + port);
@@ -53,6 +66,77 @@ record DavitServerProperties(
      */
     record AuthenticationManager(
             @Nullable String beanName, @DefaultValue("app:") String prefix) {}
+
+    /**
+     * Storage of the objects in etcd.
+     *
+     * @param servers URLs of the members of an etcd cluster. Needs io.davit:davit-storage-etcd.
+     * @param prefix Prefix of all keys.
+     * @param sslBundle Name of the SSL bundle with etcd's CA and the client certificate.
+     */
+    record Etcd(
+            @DefaultValue List<URI> servers,
+            @DefaultValue("/registry") String prefix,
+            @DefaultValue("") String sslBundle) {
+
+        Etcd {
+            require(
+                    sslBundle.isEmpty() || servers.stream().allMatch(url -> "https".equals(url.getScheme())),
+                    "etcd.ssl-bundle needs https URLs in davit.server.etcd.servers");
+        }
+    }
+
+    /**
+     * Authentication with the ID tokens of an OpenID Connect issuer.
+     *
+     * @param issuerUri URL of the issuer.
+     * @param clientId Client ID that tokens must be issued for.
+     * @param sslBundle Name of the SSL bundle with the issuer's CA. Defaults to the JVM's trust store.
+     * @param usernameClaim JWT claim with the username.
+     * @param usernamePrefix Prefix for usernames, or - for none.
+     * @param groupsClaim JWT claim with the user's groups. By default users have none.
+     * @param groupsPrefix Prefix for groups, which keeps them apart from those of Kubernetes, such as system:masters.
+     * @param requiredClaims Claims and values that tokens must contain.
+     */
+    record Oidc(
+            @DefaultValue("") String issuerUri,
+            @DefaultValue("") String clientId,
+            @DefaultValue("") String sslBundle,
+            @DefaultValue("sub") String usernameClaim,
+            @DefaultValue("oidc:") String usernamePrefix,
+            @DefaultValue("") String groupsClaim,
+            @DefaultValue("oidc:") String groupsPrefix,
+            @DefaultValue Map<String, String> requiredClaims) {
+
+        Oidc {
+            require(
+                    issuerUri.isEmpty() == clientId.isEmpty(),
+                    "oidc.issuer-uri and davit.server.oidc.client-id must be set together");
+        }
+    }
+
+    /**
+     * Audit logging.
+     *
+     * @param policyFile File with the audit.k8s.io/v1 Policy that selects the requests to log.
+     * @param logPath File to write the events to, or - for standard output.
+     * @param maxSize Size at which the file is rotated.
+     * @param maxBackups Number of rotated files to retain. 0 retains all.
+     */
+    record Audit(
+            @Nullable Path policyFile,
+            @Nullable Path logPath,
+            @DefaultValue("100MB") DataSize maxSize,
+            @DefaultValue("0") int maxBackups) {
+
+        Audit {
+            require(
+                    (policyFile == null) == (logPath == null),
+                    "audit.policy-file and davit.server.audit.log-path must be set together");
+            require(maxSize.toMegabytes() >= 1, "audit.max-size must be at least 1MB, not " + maxSize);
+            require(maxBackups >= 0, "audit.max-backups must not be negative, but is " + maxBackups);
+        }
+    }
 
     private static void require(boolean condition, String rule) {
         if (!condition) {

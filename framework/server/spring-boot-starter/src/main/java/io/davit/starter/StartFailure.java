@@ -1,10 +1,14 @@
 package io.davit.starter;
 
+import io.davit.apiserver.audit.AuditException;
+import io.davit.apiserver.configuration.ConfigurationException;
 import io.davit.apiserver.files.UnusableFileException;
 import io.davit.pki.PkiException;
 import io.davit.storage.StoreException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.boot.web.server.WebServerException;
@@ -30,7 +34,7 @@ final class StartFailure extends RuntimeException {
     static <T> T createOrFail(String property, Supplier<T> factory) {
         try {
             return factory.get();
-        } catch (UnusableFileException | PkiException | StoreException e) {
+        } catch (UnusableFileException | PkiException | StoreException | AuditException | ConfigurationException e) {
             throw new StartFailure(
                     "The API server cannot start: " + e.getMessage() + ".",
                     "Correct " + property + ", or the file or setting that the message names.",
@@ -41,7 +45,13 @@ final class StartFailure extends RuntimeException {
     /** Starts the server, attributing a failure to the responsible property. */
     static <T> T createOrFail(DavitServerProperties properties, Supplier<T> server) {
         try {
-            return server.get();
+            return createOrFail("the davit.server properties", () -> {
+                try {
+                    return server.get();
+                } catch (BeanCreationException e) {
+                    throw causeOf(e);
+                }
+            });
         } catch (RuntimeException e) {
             if (!isWebServerFailure(e)) {
                 throw e;
@@ -52,6 +62,13 @@ final class StartFailure extends RuntimeException {
                     "Stop the process that uses the port, or change davit.server.port or davit.server.address; port 0 picks a free one.",
                     e);
         }
+    }
+
+    /** The server creates its components in a Spring context of its own. */
+    private static RuntimeException causeOf(RuntimeException failure) {
+        return failure instanceof BeansException && failure.getCause() instanceof RuntimeException cause
+                ? causeOf(cause)
+                : failure;
     }
 
     private static boolean isWebServerFailure(Throwable failure) {

@@ -1,6 +1,7 @@
 package io.davit.storage.embedded;
 
 import io.davit.storage.Archive;
+import io.davit.storage.CheckpointStore;
 import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
 import io.davit.storage.FutureRevisionException;
@@ -36,7 +37,7 @@ import org.rocksdb.RocksIterator;
  * store is reopened. Reads of acknowledged data continue.</li>
  * </ul>
  */
-public final class EmbeddedStore implements Store {
+public final class EmbeddedStore implements CheckpointStore {
 
     /* More writes than fit into the buffers that are not yet in sorted tables. Only those can have holes that RocksDB does not notice. */
     private static final long MAX_UNFLUSHED_REVISIONS = 500_000;
@@ -291,6 +292,11 @@ public final class EmbeddedStore implements Store {
         } finally {
             Archive.delete(temporary);
         }
+    }
+
+    @Override
+    public Store openCheckpoint(Path checkpoint) {
+        return open(checkpoint);
     }
 
     @Override

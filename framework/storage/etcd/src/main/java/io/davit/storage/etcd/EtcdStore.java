@@ -5,7 +5,7 @@ import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
 import io.davit.storage.Page;
-import io.davit.storage.Store;
+import io.davit.storage.SharedStore;
 import io.davit.storage.StoreException;
 import io.davit.storage.Subscription;
 import io.davit.storage.UnavailableException;
@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Reads are linearizable. A write is delivered to this process's watches before it returns, unless etcd's event
  * takes longer than {@link #MAX_DELIVERY_WAIT}.
  */
-public final class EtcdStore implements Store {
+public final class EtcdStore implements SharedStore {
 
     /** The name of the etcd snapshot file in a {@linkplain #checkpoint(Path) checkpoint}. */
     public static final String SNAPSHOT = "snapshot.db";
@@ -90,7 +91,11 @@ public final class EtcdStore implements Store {
      * @throws StoreException if etcd does not respond or rejects the request
      */
     public static EtcdStore open(EtcdOptions options) {
-        return open(options.connect(), new KeySpace(STORE_KEY_PREFIX, options.prefix() + "/"));
+        return open(options.connect(), keySpaceOf(options));
+    }
+
+    private static KeySpace keySpaceOf(EtcdOptions options) {
+        return new KeySpace(STORE_KEY_PREFIX, options.prefix() + "/");
     }
 
     /**
@@ -101,11 +106,17 @@ public final class EtcdStore implements Store {
      * @throws StoreException if etcd rejects the request or does not respond in time
      */
     public static EtcdStore open(EtcdOptions options, Duration timeout, Consumer<String> onWaiting) {
+        return open(options, options::connect, timeout, onWaiting);
+    }
+
+    /** Like {@link #open(EtcdOptions, Duration, Consumer)}, with connections whose certificates are not files. */
+    public static EtcdStore open(
+            EtcdOptions options, Supplier<Members> connector, Duration timeout, Consumer<String> onWaiting) {
         long start = System.nanoTime();
         boolean reported = false;
         while (true) {
             try {
-                return open(options);
+                return open(connector.get(), keySpaceOf(options));
             } catch (UnavailableException e) {
                 if (System.nanoTime() - start > timeout.toNanos()
                         || Thread.currentThread().isInterrupted()) {
@@ -143,6 +154,7 @@ public final class EtcdStore implements Store {
      *
      * @param retention the minimum time for which history stays readable
      */
+    @Override
     public AutoCloseable compactKeeping(Duration retention) {
         return EtcdCompactor.start(etcdClient, compactionTracker, retention);
     }
@@ -151,6 +163,7 @@ public final class EtcdStore implements Store {
      * Registers a callback that runs once if this store was disconnected for so long that etcd compacted changes it had
      * missed. The store then rejects all calls, and state derived from it must be rebuilt.
      */
+    @Override
     public void whenLost(Consumer<StoreException> callback) {
         var unused = fatalError.thenAccept(callback);
     }

@@ -11,13 +11,14 @@ import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A value that is loaded from files and reloaded when they change. While they are unreadable, the last valid value is
  * used.
  */
-final class ReloadingFiles<T> {
+final class ReloadingFiles<T> implements Supplier<T> {
 
     private static final Logger LOG = System.getLogger(ReloadingFiles.class.getName());
 
@@ -44,7 +45,8 @@ final class ReloadingFiles<T> {
         }
     }
 
-    synchronized T get() {
+    @Override
+    public synchronized T get() {
         try {
             List<FileTime> currentTimes = readModificationTimes();
             if (!currentTimes.equals(loadedModificationTimes)) {

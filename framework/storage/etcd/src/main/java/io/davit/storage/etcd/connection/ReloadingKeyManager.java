@@ -5,18 +5,19 @@ import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** A key manager that presents the current client certificate from its files at each handshake. */
+/** A key manager that presents the current client certificate at each handshake. */
 final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
     private static final String CLIENT_KEY_ALIAS = "client";
 
-    private final ReloadingFiles<Credential> credential;
+    private final Supplier<Credential> credential;
 
-    ReloadingKeyManager(ReloadingFiles<Credential> credential) {
+    ReloadingKeyManager(Supplier<Credential> credential) {
         this.credential = credential;
     }
 

@@ -3,15 +3,16 @@ package io.davit.storage.etcd.connection;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** A trust manager that uses the current CA bundle from its file at each handshake. */
+/** A trust manager that uses the current CA bundle at each handshake. */
 final class ReloadingTrustManager extends X509ExtendedTrustManager {
 
-    private final ReloadingFiles<X509ExtendedTrustManager> delegate;
+    private final Supplier<X509ExtendedTrustManager> delegate;
 
-    ReloadingTrustManager(ReloadingFiles<X509ExtendedTrustManager> delegate) {
+    ReloadingTrustManager(Supplier<X509ExtendedTrustManager> delegate) {
         this.delegate = delegate;
     }
 
