@@ -71,6 +71,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Runs the controllers of a control plane against one API server, like kube-controller-manager. */
 public final class ControlPlane implements AutoCloseable {
@@ -99,6 +100,23 @@ public final class ControlPlane implements AutoCloseable {
      */
     public static List<Controller> controllers() {
         MetadataInformers objects = new MetadataInformers();
+        return Stream.concat(
+                        genericControllers(objects).stream(),
+                        Stream.of(
+                                new PvcProtectionController(objects),
+                                new PvProtectionController(),
+                                new VacProtectionController(),
+                                new ServiceCidrController(),
+                                new TtlAfterFinishedController()))
+                .toList();
+    }
+
+    /** Returns those of the {@link #controllers} that a server without workloads needs. */
+    public static List<Controller> genericControllers() {
+        return genericControllers(new MetadataInformers());
+    }
+
+    private static List<Controller> genericControllers(MetadataInformers objects) {
         return List.of(
                 new CsrApprovingController(),
                 new CsrCleanerController(),
@@ -111,12 +129,7 @@ public final class ControlPlane implements AutoCloseable {
                 new RootCaPublisher(),
                 new ServiceAccountController(),
                 new ServiceAccountTokenController(),
-                new LegacyTokenCleaner(),
-                new PvcProtectionController(objects),
-                new PvProtectionController(),
-                new VacProtectionController(),
-                new ServiceCidrController(),
-                new TtlAfterFinishedController());
+                new LegacyTokenCleaner());
     }
 
     /** Returns the workload controllers, and those that pods depend on. */

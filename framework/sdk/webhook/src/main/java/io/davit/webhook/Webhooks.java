@@ -5,6 +5,7 @@ import io.davit.pki.ServingKeyManager;
 import io.davit.webhook.certificate.Certificates;
 import io.davit.webhook.registration.ConnectivityCheckException;
 import io.davit.webhook.registration.Registration;
+import io.davit.webhook.registration.WebhookEntry;
 import io.davit.webhook.server.ReviewLimits;
 import io.davit.webhook.server.ReviewServer;
 import io.davit.webhook.server.WebhookRequest;
@@ -95,6 +96,12 @@ public final class Webhooks implements SmartLifecycle {
         this.certificatesSupplier = certificatesSupplier;
         this.requestHandler = requestHandler;
         this.registrationFactory = registrationFactory;
+    }
+
+    /** Passes the webhooks to the application's own API server, instead of {@linkplain #start starting} a server for them. */
+    public void registerWith(InProcessRegistration server, Supplier<List<WebhookEntry>> entries) {
+        server.register(entries, requestHandler);
+        registeredLatch.countDown();
     }
 
     /** An application without webhooks opens no port. */

@@ -46,6 +46,8 @@ record OperatorTestCustomizer(Class<?> testClass, List<Class<?>> operators) impl
                 "",
                 "davit.operator.enabled",
                 true,
+                "davit.standalone.enabled",
+                false,
                 "davit.operator.storage-migration.enabled",
                 false,
                 "davit.operator.leader-election.enabled",

@@ -9,7 +9,6 @@ import io.davit.controllers.diagnosis.tree.ObjectTree.Relation;
 import io.davit.controllers.diagnosis.tree.OperatorPods;
 import io.davit.controllers.diagnosis.tree.TreeReader;
 import io.davit.model.internal.TextTable;
-import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ObjectSource;
 import io.davit.operator.runtime.explain.ResourceReport.Reconcile;
 import io.davit.operator.runtime.reconcile.rollout.RolloutProgress;
@@ -168,14 +167,15 @@ public final class ResourceDiagnosis {
     }
 
     private List<String> reconciles() {
-        record Entry(Key pod, Reconcile reconcile) {}
+        record Entry(String origin, Reconcile reconcile) {}
         List<String> lines = new ArrayList<>();
         operators.reports().stream()
-                .flatMap(each -> each.report().reconciles().stream().map(reconcile -> new Entry(each.pod(), reconcile)))
+                .flatMap(each ->
+                        each.report().reconciles().stream().map(reconcile -> new Entry(each.origin(), reconcile)))
                 .sorted(Comparator.comparing(each -> each.reconcile().at()))
                 .forEach(each -> {
                     Reconcile reconcile = each.reconcile();
-                    lines.add(reconcile.at() + " in Pod " + each.pod()
+                    lines.add(reconcile.at() + " in " + each.origin()
                             + (reconcile.count() > 1 ? ", the last of " + reconcile.count() + " alike" : "")
                             + (reconcile.trigger().isEmpty() ? "" : ", because " + reconcile.trigger()));
                     Stream.concat(reconcile.actions().stream(), reconcile.problems().stream())

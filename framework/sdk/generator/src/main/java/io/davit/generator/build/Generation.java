@@ -31,7 +31,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -102,7 +101,9 @@ public final class Generation {
                 warnings));
         List<Permission> permissions = new ArrayList<>(collectPermissions(generatorSettings, classes, warnings));
         WebhookClasses webhooks = WebhookClasses.scan(classes, loader);
-        boolean isLibrary = permissions.isEmpty() && !webhooks.hasWebhooks();
+        boolean isStandalone = StandaloneChart.isNeeded(loader);
+        // A library of types gets no chart.
+        boolean isLibrary = permissions.isEmpty() && !webhooks.hasWebhooks() && !isStandalone;
         MigratedKinds migrated = MigratedKinds.of(
                 isLibrary ? List.of() : crds,
                 generatorSettings.resourceDirectory().isPresent() ? classes : List.of());
@@ -125,16 +126,23 @@ public final class Generation {
                         .map(SourceCrd::toCrdWithRawSchemas)
                         .orElse(each))
                 .toList();
-        generateChart(generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, warnings)
-                .ifPresent(chart -> {
-                    AggregatedRoleWarnings.find(chart, classes).forEach(warnings);
-                    if (generatorSettings.chart() != null) {
-                        ChartDirectory.write(generatorSettings.chart(), chart);
-                    }
-                    warnAboutGitOps(crds, sources, webhooks, warnings);
-                    new ManifestAndBundleWriter(generatorSettings, chart, warnings)
-                            .write(() -> WebhookClasses.loadAdmissionWebhooks(classes, loader));
-                });
+        if (!isLibrary) {
+            Map<String, String> chart =
+                    generateChart(generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, warnings);
+            if (isStandalone) {
+                StandaloneChart.selectHostCluster(chart);
+            }
+            generatorSettings
+                    .resourceDirectory()
+                    .ifPresent(directory -> StandaloneChart.write(directory, isStandalone ? chart : Map.of()));
+            AggregatedRoleWarnings.find(chart, classes).forEach(warnings);
+            if (generatorSettings.chart() != null) {
+                ChartDirectory.write(generatorSettings.chart(), chart);
+            }
+            warnAboutGitOps(crds, sources, webhooks, warnings);
+            new ManifestAndBundleWriter(generatorSettings, chart, warnings)
+                    .write(() -> WebhookClasses.loadAdmissionWebhooks(classes, loader));
+        }
         return findBreakingChanges(generatorSettings, classes, crds, files);
     }
 
@@ -245,16 +253,12 @@ public final class Generation {
         }
     }
 
-    /** A project that needs no permissions and has no webhooks is a library of types and gets no chart. */
-    private static Optional<Map<String, String>> generateChart(
+    private static Map<String, String> generateChart(
             GeneratorSettings settings,
             List<CustomResourceDefinition> crds,
             List<Permission> permissions,
             WebhookClasses webhooks,
             Consumer<String> warnings) {
-        if (permissions.isEmpty() && !webhooks.hasWebhooks()) {
-            return Optional.empty();
-        }
         Map<String, String> chart = webhooks.hasWebhooks()
                 ? ChartWebhooks.generateChart(settings.application(), crds, permissions, webhooks.convertedCrds())
                 : Chart.generate(settings.application(), crds, permissions);
@@ -266,7 +270,7 @@ public final class Generation {
             warnings.accept("the chart's probes use the default paths: " + e.getMessage());
         }
         ChartDirectory.overlayProjectFiles(chart, settings.chartFiles());
-        return Optional.of(chart);
+        return chart;
     }
 
     private static List<String> findBreakingChanges(

@@ -40,6 +40,7 @@ public final class Operators implements SmartLifecycle {
     private final Map<String, String> startupErrorsByCluster = new ConcurrentSkipListMap<>();
     private final List<Thread> connectorThreads = new CopyOnWriteArrayList<>();
     private volatile boolean running;
+    private volatile boolean suspended;
 
     /**
      * @param clusterFactories the clusters by name; each supplier opens a new connection, and throws while the cluster is
@@ -55,6 +56,9 @@ public final class Operators implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
+        if (suspended) {
+            return;
+        }
         clusterFactories.forEach((name, connect) -> {
             Thread connector = clock.platform()
                     .newThread(Platform.ThreadType.USER, "operators-" + name, () -> connectWithRetry(name, connect));
@@ -92,6 +96,24 @@ public final class Operators implements SmartLifecycle {
         } finally {
             start();
         }
+    }
+
+    /** Keeps the operators stopped while those of another release are in charge, or lets them start again. */
+    public void setSuspended(boolean value) throws InterruptedException {
+        if (suspended != value) {
+            suspended = value;
+            if (running) {
+                reconnect(startupErrorsByCluster::clear);
+            }
+            if (value) {
+                onReady.run();
+            }
+        }
+    }
+
+    /** Returns whether the operators have started, or are not meant to. */
+    public boolean isReady() {
+        return suspended || isStarted();
     }
 
     @Override

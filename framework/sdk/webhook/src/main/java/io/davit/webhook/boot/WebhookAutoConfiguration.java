@@ -11,6 +11,7 @@ import io.davit.operator.runtime.boot.OperatorMode;
 import io.davit.operator.runtime.boot.OperatorProperties;
 import io.davit.operator.runtime.boot.StartFailure;
 import io.davit.operator.runtime.conversion.Conversions;
+import io.davit.webhook.InProcessRegistration;
 import io.davit.webhook.WebhookStatus;
 import io.davit.webhook.Webhooks;
 import io.davit.webhook.review.AdmissionWebhook;
@@ -72,6 +73,8 @@ public final class WebhookAutoConfiguration {
                         properties,
                         operators,
                         mode,
+                        beans.getBeanProvider(InProcessRegistration.class).stream()
+                                .findFirst(),
                         json.mapper(),
                         client::getObject,
                         application,

@@ -6,6 +6,7 @@ import io.davit.operator.runtime.boot.OperatorProperties;
 import io.davit.operator.runtime.boot.StartFailure;
 import io.davit.pki.HostNames;
 import io.davit.pki.ServerIdentity;
+import io.davit.webhook.InProcessRegistration;
 import io.davit.webhook.WebhookDispatcher;
 import io.davit.webhook.Webhooks;
 import io.davit.webhook.certificate.Certificates;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -40,6 +42,7 @@ record WebhookFactory(
         WebhookProperties properties,
         OperatorProperties operatorProperties,
         OperatorMode mode,
+        Optional<InProcessRegistration> inProcess,
         ObjectMapper mapper,
         Supplier<KubernetesClient> client,
         String applicationName,
@@ -94,7 +97,10 @@ record WebhookFactory(
                                 webhookLocation(port),
                                 () -> webhookEntries(webhooks, endpoints),
                                 properties.conversions() ? conversions.crdNames() : Set.of()));
-        endpoints.forEach(endpoint -> endpoint.onEntriesChanged(created::refresh));
+        Optional<Runnable> register =
+                inProcess.map(server -> () -> created.registerWith(server, () -> webhookEntries(webhooks, endpoints)));
+        register.ifPresent(Runnable::run);
+        endpoints.forEach(endpoint -> endpoint.onEntriesChanged(register.orElse(created::refresh)));
         return created;
     }
 
@@ -117,7 +123,7 @@ record WebhookFactory(
                     "Webhooks are not registered: they support only one cluster, but davit.operator.clusters lists several");
             return false;
         }
-        return hasWebhooks && mode == OperatorMode.ENABLED;
+        return hasWebhooks && mode == OperatorMode.ENABLED && inProcess.isEmpty();
     }
 
     private String configurationName() {

@@ -26,12 +26,19 @@ public final class OperatorPods {
     private static final ObjectMapper MAPPER =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
-    public record PodReport(Key pod, ResourceReport report) {}
+    /** @param pod without a namespace, the address of a standalone application's replica */
+    public record PodReport(Key pod, ResourceReport report) {
+
+        public String origin() {
+            return (pod.namespace() == null ? "replica " : "Pod ") + pod;
+        }
+    }
 
     /** @param failures a line for each pod that could not be asked, or why none was found */
     public record Responses(List<PodReport> reports, List<String> failures) {}
 
     private final PodConnection connection;
+    private final StandaloneReplicas replicas;
     private final Map<Key, Integer> portsByPod = new LinkedHashMap<>();
     private final List<String> searchFailures = new ArrayList<>();
     private final Map<Key, String> failuresByPod = new ConcurrentHashMap<>();
@@ -43,7 +50,9 @@ public final class OperatorPods {
             @Nullable String namespace,
             @Nullable String resourceNamespace) {
         this.connection = connection;
-        if (!findPods(cluster, namespace) && namespace == null && resourceNamespace != null) {
+        boolean hasPods = cluster.findType("v1", "Pod").isPresent();
+        this.replicas = new StandaloneReplicas(cluster.api(), MAPPER, hasPods);
+        if (hasPods && !findPods(cluster, namespace) && namespace == null && resourceNamespace != null) {
             findPods(cluster, resourceNamespace);
         }
     }
@@ -70,6 +79,10 @@ public final class OperatorPods {
     }
 
     Responses ask(LiveObject resource) {
+        return replicas.ask(resource).orElseGet(() -> askPods(resource));
+    }
+
+    private Responses askPods(LiveObject resource) {
         List<Key> pods = portsByPod.keySet().stream()
                 .filter(pod -> !failuresByPod.containsKey(pod))
                 .toList();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /** Resolves the client configuration of the operators' cluster. */
-final class ClusterConfigs {
+public final class ClusterConfigs {
 
     private ClusterConfigs() {}
 
@@ -79,7 +79,7 @@ final class ClusterConfigs {
         return config;
     }
 
-    static Config fromKubeconfig(Path kubeconfig, @Nullable String context) {
+    public static Config fromKubeconfig(Path kubeconfig, @Nullable String context) {
         if (!Files.isReadable(kubeconfig)) {
             throw new StartFailure(
                     "The kubeconfig %s cannot be read.".formatted(kubeconfig.toAbsolutePath()),

@@ -31,6 +31,7 @@ record ClusterFactory(
         OperatorClock clock,
         Telemetry telemetry,
         OperatorBeans operatorBeans,
+        Optional<OwnServer> ownServer,
         String applicationName) {
 
     private static final String DEFAULT_CLUSTER_NAME = "default";
@@ -112,7 +113,8 @@ record ClusterFactory(
         OperatorProperties.LeaderElection election = properties.leaderElection();
         boolean inPod = System.getenv("KUBERNETES_SERVICE_HOST") != null;
         boolean sharded = properties.sharding().enabled();
-        if (!Objects.requireNonNullElse(election.enabled(), inPod || sharded)) {
+        if (!Objects.requireNonNullElse(
+                election.enabled(), ownServer.map(OwnServer::sharedStore).orElse(inPod) || sharded)) {
             return Optional.empty();
         }
         String host = Objects.requireNonNullElse(System.getenv("HOSTNAME"), applicationName);

@@ -54,6 +54,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -123,11 +124,17 @@ public final class OperatorAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    Config davitKubernetesConfig(OperatorProperties properties, OperatorMode mode, TrainingRun trainingRun) {
+    Config davitKubernetesConfig(
+            OperatorProperties properties, OperatorMode mode, TrainingRun trainingRun, BeanFactory beans) {
         Path home = Path.of(System.getProperty("user.home"));
         boolean configured = properties.kubeconfig() != null || ClusterConfigs.isDiscoverable(System.getenv(), home);
         if (mode == OperatorMode.ISOLATED_TEST || (mode == OperatorMode.DISABLED && !configured)) {
             return NoCluster.placeholderConfig();
+        }
+        if (beans.containsBean("davitServer") && properties.kubeconfig() == null && properties.context() == null) {
+            LOG.warn(
+                    "The operators use the cluster of the environment, not the embedded API server. To use that server, add"
+                            + " io.davit:davit-standalone-spring-boot-starter. To name the cluster, set davit.operator.kubeconfig");
         }
         return trainingRun
                 .placeholderConfig()
@@ -308,6 +315,7 @@ public final class OperatorAutoConfiguration {
                         new AutowiredDependents(beans),
                         josdkCustomizers(beans),
                         externalCalls.getIfAvailable(() -> ExternalCallInterceptor.NONE)),
+                beans.getBeanProvider(OwnServer.class).stream().findFirst(),
                 environment.getProperty("spring.application.name", "operator"));
     }
 

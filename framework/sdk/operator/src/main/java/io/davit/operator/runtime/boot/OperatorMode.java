@@ -35,6 +35,7 @@ public enum OperatorMode {
     static OperatorMode of(
             OperatorProperties properties, ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
         if (environment.getProperty(TEST_MARKER_PROPERTY, Boolean.class, false)
+                && beans.getBeanNamesForType(OwnServer.class, true, false).length == 0
                 && !testSelectsCluster(environment)
                 && !testDefinesConfig(beans)) {
             return ISOLATED_TEST;

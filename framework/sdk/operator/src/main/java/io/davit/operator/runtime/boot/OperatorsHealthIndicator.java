@@ -18,7 +18,7 @@ final class OperatorsHealthIndicator extends AbstractHealthIndicator {
 
     @Override
     protected void doHealthCheck(Health.Builder health) {
-        boolean healthy = operators.isStarted() && operators.clusters().stream().allMatch(OperatorCluster::isHealthy);
+        boolean healthy = operators.isReady() && operators.clusters().stream().allMatch(OperatorCluster::isHealthy);
         health.status(healthy ? "UP" : "DOWN");
         operators
                 .clusters()

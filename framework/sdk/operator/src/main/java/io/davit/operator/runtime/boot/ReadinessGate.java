@@ -28,7 +28,7 @@ final class ReadinessGate implements ApplicationListener<AvailabilityChangeEvent
     public synchronized void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
         if (event.getSource() != this && event.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
             applicationReady = true;
-            if (!operators.getObject().isStarted()) {
+            if (!operators.getObject().isReady()) {
                 AvailabilityChangeEvent.publish(context, this, ReadinessState.REFUSING_TRAFFIC);
             }
         }

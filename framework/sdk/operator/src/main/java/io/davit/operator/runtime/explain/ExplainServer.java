@@ -28,6 +28,9 @@ public final class ExplainServer implements AutoCloseable {
     /** The label of an operator's pods whose value is the port. */
     public static final String PORT_LABEL = "davit.io/explain-port";
 
+    /** The prefix below which the API server of a standalone application serves the reports of all its replicas. */
+    public static final String STANDALONE_PATH = "/davit/application/explain";
+
     private static final Logger LOG = LoggerFactory.getLogger(ExplainServer.class);
     private static final String PATH_PREFIX = "/resources/";
 
@@ -65,17 +68,25 @@ public final class ExplainServer implements AutoCloseable {
         }
     }
 
+    /** Returns the reports as JSON, unless the argument is not a decoded {@link #path}. */
+    public Optional<byte[]> reportsAt(String path) throws IOException {
+        String[] uidAndKey = path.startsWith(PATH_PREFIX)
+                ? path.substring(PATH_PREFIX.length()).split("/", 2)
+                : new String[0];
+        return uidAndKey.length < 2
+                ? Optional.empty()
+                : Optional.of(mapper.writeValueAsBytes(reports.apply(Key.parse(uidAndKey[1]), uidAndKey[0])));
+    }
+
     private void respond(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String[] uidAndKey = exchange.getRequestURI()
-                    .getPath()
-                    .substring(PATH_PREFIX.length())
-                    .split("/", 2);
-            if (uidAndKey.length < 2 || !exchange.getRequestMethod().equals("GET")) {
+            byte[] body = exchange.getRequestMethod().equals("GET")
+                    ? reportsAt(exchange.getRequestURI().getPath()).orElse(null)
+                    : null;
+            if (body == null) {
                 exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_REQUEST, -1);
                 return;
             }
-            byte[] body = mapper.writeValueAsBytes(reports.apply(Key.parse(uidAndKey[1]), uidAndKey[0]));
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, body.length);
             exchange.getResponseBody().write(body);
