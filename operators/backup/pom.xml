@@ -112,6 +112,17 @@
         <directory>src/main/chart/files/shared</directory>
         <targetPath>io/davit/backup</targetPath>
       </resource>
+      <!-- what a standalone application installs -->
+      <resource>
+        <directory>../../charts/backup/files</directory>
+        <targetPath>META-INF/davit/charts/backup/files</targetPath>
+        <includes>
+          <include>crds/*</include>
+          <include>policies/*</include>
+          <include>rbac/*</include>
+          <include>shared/*</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -96,10 +96,24 @@
 
   <build>
     <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
       <!-- the chart's rules, also used by applications that embed the operators -->
       <resource>
         <directory>src/main/chart/files/policies</directory>
         <targetPath>io/davit/etcd</targetPath>
+      </resource>
+      <!-- what a standalone application installs -->
+      <resource>
+        <directory>../../charts/etcd-snapshot/files</directory>
+        <targetPath>META-INF/davit/charts/etcd-snapshot/files</targetPath>
+        <includes>
+          <include>crds/*</include>
+          <include>policies/*</include>
+          <include>rbac/*</include>
+          <include>shared/*</include>
+        </includes>
       </resource>
     </resources>
     <plugins>

@@ -107,6 +107,22 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- what a standalone application installs -->
+      <resource>
+        <directory>../../charts/hpa/files</directory>
+        <targetPath>META-INF/davit/charts/hpa/files</targetPath>
+        <includes>
+          <include>crds/*</include>
+          <include>policies/*</include>
+          <include>rbac/*</include>
+          <include>shared/*</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,0 +1,76 @@
+package io.davit.backup.application;
+
+import io.davit.backup.BackupController;
+import io.davit.backup.BackupLocationController;
+import io.davit.backup.BackupOperators;
+import io.davit.backup.BackupRunController;
+import io.davit.backup.BackupRunDeletionController;
+import io.davit.backup.OrphanedPodCleaner;
+import io.davit.backup.RestoreController;
+import io.davit.locations.location.DefaultLocation;
+import io.davit.operator.Events;
+import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Clock;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The beans of the backup operator. */
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties({BackupProperties.class, DataMoverProperties.class})
+class BackupConfiguration {
+
+    @Bean
+    BackupOperators backupOperators(
+            KubernetesClient client,
+            ClusterClient api,
+            Events events,
+            BackupProperties properties,
+            DataMoverProperties mover,
+            Clock clock,
+            ObjectProvider<MeterRegistry> meters) {
+        return BackupOperators.of(
+                client,
+                api,
+                events,
+                new DefaultLocation(properties.directory(), properties.keyFile()),
+                mover.toDataMover(),
+                properties.maxConcurrentRuns(),
+                clock,
+                meters.getIfAvailable(SimpleMeterRegistry::new));
+    }
+
+    @Bean(initMethod = "start")
+    OrphanedPodCleaner leftoverPods(KubernetesClient client, ClusterClient api) {
+        return new OrphanedPodCleaner(client, api);
+    }
+
+    @Bean
+    BackupController backupPlans(BackupOperators operators) {
+        return operators.backupController();
+    }
+
+    @Bean
+    BackupRunController backupRuns(BackupOperators operators) {
+        return operators.runController();
+    }
+
+    @Bean
+    RestoreController restores(BackupOperators operators) {
+        return operators.restoreController();
+    }
+
+    @Bean
+    BackupLocationController backupLocations(BackupOperators operators) {
+        return operators.locationController();
+    }
+
+    @Bean
+    BackupRunDeletionController backupRunDeletions(BackupOperators operators) {
+        return operators.deletionController();
+    }
+}

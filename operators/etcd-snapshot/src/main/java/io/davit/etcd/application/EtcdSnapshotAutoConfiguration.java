@@ -1,0 +1,13 @@
+package io.davit.etcd.application;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Import;
+
+/** Runs the etcd snapshot operator in a standalone application, which installs the chart's CRDs and permissions from this jar. */
+@AutoConfiguration
+@ConditionalOnClass(name = "io.davit.standalone.StandaloneAutoConfiguration")
+@ConditionalOnBooleanProperty("davit.standalone.enabled")
+@Import(EtcdSnapshotConfiguration.class)
+final class EtcdSnapshotAutoConfiguration {}
