@@ -46,6 +46,10 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-assembly</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-scheduler</artifactId>
     </dependency>
     <dependency>
@@ -286,6 +290,17 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-standalone-spring-boot-starter</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-operator-test</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -459,6 +474,16 @@
                 <artifactItem>
                   <groupId>io.davit</groupId>
                   <artifactId>davit-operator-spring-boot-starter</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>davit-spring-boot-starter</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>davit-standalone-spring-boot-starter</artifactId>
                   <version>${project.version}</version>
                 </artifactItem>
                 <artifactItem>

@@ -98,7 +98,12 @@ class ArchitectureTest {
     static final ArchRule lowerServerLayersDoNotUseSpring = noClasses()
             .that()
             .resideOutsideOfPackages(clientModulePackagesAnd(
-                    Module.APISERVER, Module.STARTER, Module.TEST, Module.DEVELOPMENT, Module.APPLICATION))
+                    Module.APISERVER,
+                    Module.STARTER,
+                    Module.STANDALONE,
+                    Module.TEST,
+                    Module.DEVELOPMENT,
+                    Module.APPLICATION))
             .and()
             .resideOutsideOfPackage("io.davit.console.oidc..")
             .should()
@@ -110,7 +115,12 @@ class ArchitectureTest {
     static final ArchRule serverModulesDoNotUseKubernetesClients = noClasses()
             .that()
             .resideOutsideOfPackages(clientModulePackagesAnd(
-                    Module.TEST, Module.DEVELOPMENT, Module.APPLICATION, Module.KINDS_GENERATOR))
+                    Module.TEST,
+                    Module.DEVELOPMENT,
+                    Module.ASSEMBLY,
+                    Module.STANDALONE,
+                    Module.APPLICATION,
+                    Module.KINDS_GENERATOR))
             .and()
             .resideOutsideOfPackage("io.davit.admin.client..")
             .should()

@@ -1,8 +1,8 @@
 package io.davit.app.kubeadm;
 
 import io.davit.admission.verdict.Result;
-import io.davit.app.server.BundledManifests;
 import io.davit.app.server.ClusterInfo;
+import io.davit.assembly.BundledManifests;
 import io.davit.kubelet.volumes.LocalVolumeProvisioner;
 import io.davit.model.meta.Meta;
 import io.davit.operator.cache.Cache;

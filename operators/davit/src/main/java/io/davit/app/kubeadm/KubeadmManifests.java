@@ -2,7 +2,7 @@ package io.davit.app.kubeadm;
 
 import io.davit.apiserver.discovery.ServerVersion;
 import io.davit.app.network.ClusterCidrs;
-import io.davit.app.server.BundledManifests;
+import io.davit.assembly.BundledManifests;
 import io.davit.registry.Registry;
 import java.io.IOException;
 import java.io.InputStream;

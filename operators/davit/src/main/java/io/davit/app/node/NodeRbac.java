@@ -1,7 +1,7 @@
 package io.davit.app.node;
 
 import io.davit.admin.client.RawApiClient;
-import io.davit.app.server.BundledManifests;
+import io.davit.assembly.BundledManifests;
 import io.davit.cri.linux.NodeException;
 import io.davit.kubelet.NodeIdentities;
 import io.davit.model.json.Json;

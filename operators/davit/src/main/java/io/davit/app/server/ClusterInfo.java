@@ -2,6 +2,7 @@ package io.davit.app.server;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.app.cli.CommandException;
+import io.davit.assembly.BundledManifests;
 import io.davit.kinds.codec.YamlBody;
 import io.davit.pki.Pem;
 import java.net.URI;

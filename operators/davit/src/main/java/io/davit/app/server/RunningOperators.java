@@ -2,10 +2,16 @@ package io.davit.app.server;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.security.StaticToken;
+import io.davit.assembly.Assembly;
+import io.davit.assembly.BackgroundStarter;
+import io.davit.assembly.BundledManifests;
+import io.davit.assembly.LeaderLeases;
+import io.davit.assembly.LocalClients;
 import io.davit.backup.BackupOperators;
 import io.davit.backup.OrphanedPodCleaner;
 import io.davit.crds.Manifests;
 import io.davit.etcd.EtcdOperators;
+import io.davit.etcd.repository.EmbeddedStoreSnapshotter;
 import io.davit.etcd.repository.EmbeddedStoreSource;
 import io.davit.locations.location.DefaultLocation;
 import io.davit.operator.Events;
@@ -21,22 +27,17 @@ import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
-import io.davit.pki.Pem;
 import io.davit.registry.request.Caller;
+import io.davit.storage.CheckpointStore;
 import io.davit.storage.Page;
 import io.davit.storage.Store;
 import io.davit.storage.Subscription;
-import io.davit.storage.embedded.EmbeddedStore;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,15 +68,13 @@ final class RunningOperators implements AutoCloseable {
 
     private final String token = UUID.randomUUID().toString();
     private final DefaultLocation defaultLocation;
-    private final SharedMeterRegistry meters;
     private final LeaderLeases leases;
     private final BackgroundStarter starter = new BackgroundStarter("operators");
     private final CompletableFuture<List<String>> crdInstallation = new CompletableFuture<>();
 
-    RunningOperators(DefaultLocation defaultLocation, LeaderLeases leases, SharedMeterRegistry meters) {
+    RunningOperators(DefaultLocation defaultLocation, LeaderLeases leases) {
         this.defaultLocation = defaultLocation;
         this.leases = leases;
-        this.meters = meters;
     }
 
     /** Returns the operators' bearer token, which is valid for the life of the process. */
@@ -84,14 +83,15 @@ final class RunningOperators implements AutoCloseable {
     }
 
     /** @return completes when the CRDs are installed, or with a description of them if that has failed */
-    CompletableFuture<List<String>> start(DavitServer server, Store store) {
+    CompletableFuture<List<String>> start(Assembly assembly, Store store) {
         starter.start(
-                () -> installAndStartOperators(server, store),
+                () -> installAndStartOperators(assembly, store),
                 () -> crdInstallation.complete(List.of("the backup CRDs")));
         return crdInstallation;
     }
 
-    private Runnable installAndStartOperators(DavitServer server, Store store) throws InterruptedException {
+    private Runnable installAndStartOperators(Assembly assembly, Store store) throws InterruptedException {
+        DavitServer server = assembly.server();
         Stream.of(
                         Manifests.ofBackups(),
                         Manifests.ofEtcdSnapshots(),
@@ -102,8 +102,8 @@ final class RunningOperators implements AutoCloseable {
         crdInstallation.complete(List.of());
         awaitFirstCustomResource(store);
         KubernetesJson json = new KubernetesJson();
-        KubernetesClient client =
-                Connections.clientBuilder(clientConfig(server), json).build();
+        KubernetesClient client = Connections.clientBuilder(LocalClients.config(server, token, "kube-system"), json)
+                .build();
         ClusterClient api = ClusterClient.of(client);
         OperatorCluster cluster = null;
         try {
@@ -111,8 +111,8 @@ final class RunningOperators implements AutoCloseable {
                     client,
                     api,
                     json,
-                    store instanceof EmbeddedStore embedded ? new EmbeddedStoreSnapshotter(embedded) : null,
-                    meters.registryFor(server));
+                    store instanceof CheckpointStore embedded ? new EmbeddedStoreSnapshotter(embedded) : null,
+                    assembly.meters());
             cluster.start();
             OrphanedPodCleaner podCleaner = new OrphanedPodCleaner(client, api);
             podCleaner.start();
@@ -185,16 +185,6 @@ final class RunningOperators implements AutoCloseable {
                 new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
                 leases.leaseSettings(OPERATOR_NAME),
                 ControllerTokens.NONE);
-    }
-
-    private Config clientConfig(DavitServer server) {
-        String caData = Pem.certificates(List.of(server.options().keyring().authority()));
-        return new ConfigBuilder(Config.empty())
-                .withMasterUrl(server.url().toString())
-                .withCaCertData(Base64.getEncoder().encodeToString(caData.getBytes(StandardCharsets.US_ASCII)))
-                .withOauthToken(token)
-                .withNamespace("kube-system")
-                .build();
     }
 
     @Override

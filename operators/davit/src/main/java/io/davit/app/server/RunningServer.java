@@ -3,15 +3,19 @@ package io.davit.app.server;
 import io.davit.admin.membership.ClusterMember;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
-import io.davit.apiserver.discovery.HealthCheck;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.app.cli.CommandException;
-import io.davit.controllers.certificates.CsrSigningController;
+import io.davit.assembly.Assembly;
+import io.davit.assembly.LeaderLeases;
+import io.davit.kubelet.KubeletController;
+import io.davit.kubelet.NodeIdentities;
 import io.davit.locations.location.DefaultLocation;
 import io.davit.operator.controller.Controller;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
+import io.davit.registry.request.Caller;
+import io.davit.storage.SharedStore;
 import io.davit.storage.Store;
 import io.davit.storage.StoreException;
 import io.davit.storage.compaction.CompactionSchedule;
@@ -32,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -176,34 +179,28 @@ public final class RunningServer implements AutoCloseable {
         Thread.ofPlatform().name("administrator").daemon().start(keyring::administrator);
         Store store = opening.join();
         registerCloseable(
-                store instanceof EtcdStore etcd
-                        ? monitorAndCompactEtcd(etcd, config.historyRetention())
+                store instanceof SharedStore database
+                        ? monitorAndCompact(database, config.historyRetention())
                         : CompactionSchedule.start(store, config.historyRetention()));
-        SharedMeterRegistry meters = new SharedMeterRegistry();
+
         LeaderLeases leases = config.sharedStore() == null
                 ? LeaderLeases.DISABLED
                 : config.sharedStore().leases();
-        if (store.isShared()) {
-            // generate the signing key now, so that joining servers can copy it
-            keyring.accountKeys().signing();
-        }
-        RunningControllers controllers = new RunningControllers(
-                CsrSigningController.withSigner(keyring.signer(), config.controllers()), leases, meters);
         RunningOperators operators =
-                config.backupLocation() == null ? null : new RunningOperators(config.backupLocation(), leases, meters);
-        List<StaticToken> tokens = new ArrayList<>(controllers.tokens());
+                config.backupLocation() == null ? null : new RunningOperators(config.backupLocation(), leases);
+        List<StaticToken> tokens = new ArrayList<>(nodeTokens(config.controllers()));
         if (operators != null) {
             tokens.add(operators.token());
         }
         DavitServerOptions options = config.optionsCustomizer()
                 .apply(new DavitServerOptions(
-                                store, config.addresses().bindAddress(), config.port(), keyring, tokens, clock)
+                                store, config.addresses().bindAddress(), config.port(), keyring, List.of(), clock)
                         .withAdvertised(config.addresses().advertiseAddress()));
         if (config.sharedStore() != null && config.sharedStore().member() != null) {
             options = options.withBootstrapTokens(); // other servers join with a bootstrap token
         }
-        DavitServer server = registerCloseable(DavitServer.start(options.withHealthCheck(HealthCheck.ofReadiness(
-                "poststarthook/start-controllers", () -> startupFuture.isDone() ? "" : "not finished"))));
+        Assembly assembly = Assembly.startServer(options, config.controllers(), leases, tokens);
+        DavitServer server = registerCloseable(assembly.server());
         Path file = config.kubeconfig() == null ? requireStarted(directory).kubeconfigFile() : config.kubeconfig();
         URI serverUrl = config.addresses().isLoopbackOnly() ? server.url() : server.advertisedUrl();
         server.keepKubeconfig(file, serverUrl);
@@ -213,18 +210,24 @@ public final class RunningServer implements AutoCloseable {
         this.kubeconfig = file.toAbsolutePath().normalize();
         this.address = serverUrl;
         this.davitServer = server;
-        var _ = registerCloseable(controllers)
-                .start(server)
-                .thenCombine(
+        var _ = registerCloseable(assembly)
+                .startControllers(
                         operators == null
-                                ? CompletableFuture.completedFuture(List.<String>of())
-                                : registerCloseable(operators).start(server, store),
-                        (some, more) ->
-                                Stream.concat(some.stream(), more.stream()).toList())
+                                ? CompletableFuture.completedFuture(List.of())
+                                : registerCloseable(operators).start(assembly, store))
                 .thenAccept(startupFuture::complete);
     }
 
-    private AutoCloseable monitorAndCompactEtcd(EtcdStore store, Duration retention) {
+    private static List<StaticToken> nodeTokens(List<Controller> controllers) {
+        return controllers.stream()
+                .filter(KubeletController.class::isInstance)
+                .flatMap(nodes -> ((KubeletController) nodes).nodeIdentities().tokensByNode().entrySet().stream())
+                .map(node -> new StaticToken(
+                        node.getValue(), Caller.of(NodeIdentities.userName(node.getKey()), NodeIdentities.NODES_GROUP)))
+                .toList();
+    }
+
+    private AutoCloseable monitorAndCompact(SharedStore store, Duration retention) {
         store.whenLost(storeFailure::complete);
         return store.compactKeeping(retention);
     }

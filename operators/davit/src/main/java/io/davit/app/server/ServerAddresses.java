@@ -2,14 +2,12 @@ package io.davit.app.server;
 
 import io.davit.app.cli.CommandException;
 import io.davit.app.network.HostNetwork;
+import io.davit.assembly.HostAddress;
 import io.davit.pki.HostNames;
 import java.io.IOException;
-import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -119,34 +117,13 @@ public record ServerAddresses(
         }
     }
 
-    /** Returns this machine's first externally usable address, preferring IPv4. Sends no traffic. */
     private static String detectHostAddress() {
         try {
-            List<InetAddress> usable = NetworkInterface.networkInterfaces()
-                    .filter(ServerAddresses::isUp)
-                    // On a node that runs containers, these interfaces carry the pod gateway address.
-                    .sorted(Comparator.comparing(each -> HostNetwork.isClusterInterface(each.getName())))
-                    .flatMap(NetworkInterface::inetAddresses)
-                    .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
-                    .toList();
-            return usable.stream()
-                    .filter(Inet4Address.class::isInstance)
-                    .findFirst()
-                    .or(() -> usable.stream().findFirst())
-                    .map(InetAddress::getHostAddress)
-                    .map(address -> address.replaceAll("%.*", ""))
-                    .orElse("");
+            // On a node that runs containers, these interfaces carry the pod gateway address.
+            return HostAddress.detect(HostNetwork::isClusterInterface);
         } catch (IOException e) {
             throw new CommandException(
                     "cannot determine this machine's address: specify it with --advertise-address", e);
-        }
-    }
-
-    private static boolean isUp(NetworkInterface network) {
-        try {
-            return network.isUp();
-        } catch (IOException e) {
-            return false;
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.app.server;
 
 import io.davit.admin.membership.MemberSettings;
+import io.davit.assembly.LeaderLeases;
 import io.davit.storage.etcd.EtcdOptions;
 import org.jspecify.annotations.Nullable;
 

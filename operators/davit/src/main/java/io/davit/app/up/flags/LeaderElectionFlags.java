@@ -4,7 +4,7 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DurationFlag;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
-import io.davit.app.server.LeaderLeases;
+import io.davit.assembly.LeaderLeases;
 import io.davit.operator.runtime.lead.LeaseTimes;
 import picocli.CommandLine.Option;
 

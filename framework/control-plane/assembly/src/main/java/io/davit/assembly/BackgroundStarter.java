@@ -1,4 +1,4 @@
-package io.davit.app.server;
+package io.davit.assembly;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -8,13 +8,13 @@ import org.slf4j.LoggerFactory;
  * Starts a component on its own thread after the server is already serving, and stops it on close. Retries if startup
  * fails, because the first requests can time out on a busy machine.
  */
-final class BackgroundStarter implements AutoCloseable {
+public final class BackgroundStarter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundStarter.class);
     private static final int MAX_ATTEMPTS = 10;
 
     /** One start attempt, which must leave nothing running if it fails. */
-    interface StartAttempt {
+    public interface StartAttempt {
 
         /**
          * @return a callback that stops the component
@@ -30,14 +30,14 @@ final class BackgroundStarter implements AutoCloseable {
     /**
      * @param componentName a plural noun for log messages
      */
-    BackgroundStarter(String componentName) {
+    public BackgroundStarter(String componentName) {
         this.componentName = componentName;
     }
 
     /**
      * @param onFailure called after the last failed attempt
      */
-    synchronized void start(StartAttempt attempt, Runnable onFailure) {
+    public synchronized void start(StartAttempt attempt, Runnable onFailure) {
         starterThread =
                 Thread.ofPlatform().name("start-" + componentName).start(() -> startWithRetries(attempt, onFailure));
     }

@@ -1,4 +1,4 @@
-package io.davit.app.server;
+package io.davit.assembly;
 
 import io.davit.apiserver.DavitServer;
 import io.micrometer.core.instrument.Clock;

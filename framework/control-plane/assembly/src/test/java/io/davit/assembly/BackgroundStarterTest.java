@@ -1,4 +1,4 @@
-package io.davit.app.server;
+package io.davit.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

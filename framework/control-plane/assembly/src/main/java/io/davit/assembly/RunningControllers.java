@@ -1,14 +1,11 @@
-package io.davit.app.server;
+package io.davit.assembly;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.discovery.HealthCheck;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.controllers.ControlPlane;
 import io.davit.controllers.ControllerAccounts;
-import io.davit.kubelet.KubeletController;
-import io.davit.kubelet.NodeIdentities;
 import io.davit.operator.controller.Controller;
-import io.davit.operator.runtime.connection.LocalClientFactory;
 import io.davit.pki.Pem;
 import io.davit.registry.request.Caller;
 import java.util.ArrayList;
@@ -50,15 +47,7 @@ final class RunningControllers implements AutoCloseable {
         List<StaticToken> tokens = new ArrayList<>();
         tokens.add(new StaticToken(informerToken, SHARED_INFORMER_IDENTITY));
         accounts.accounts().forEach(each -> tokens.add(new StaticToken(each.token(), toCaller(each))));
-        controllers.stream()
-                .filter(KubeletController.class::isInstance)
-                .flatMap(nodes -> ((KubeletController) nodes).nodeIdentities().tokensByNode().entrySet().stream())
-                .forEach(node -> tokens.add(new StaticToken(node.getValue(), nodeCaller(node.getKey()))));
         return tokens;
-    }
-
-    private static Caller nodeCaller(String name) {
-        return new Caller(NodeIdentities.userName(name), "", List.of(NodeIdentities.NODES_GROUP), Map.of());
     }
 
     private static Caller toCaller(ControllerAccounts.Account account) {
@@ -94,7 +83,7 @@ final class RunningControllers implements AutoCloseable {
                 server.url(),
                 Pem.certificates(List.of(server.options().keyring().authority())),
                 informerToken,
-                config -> new LocalClientFactory(server.localCalls(), config),
+                config -> LocalClients.factory(server, config),
                 accounts,
                 controllers,
                 leases.leaseSettings(ControlPlane.NAME),

@@ -1,4 +1,4 @@
-package io.davit.app.server;
+package io.davit.assembly;
 
 import io.davit.kinds.codec.YamlBody;
 import io.davit.model.GroupVersion;
@@ -36,7 +36,7 @@ public final class BundledManifests {
     }
 
     /** @param force whether to take over the fields of other field managers, instead of failing with a conflict */
-    static void apply(Registry registry, ObjectNode object, String fieldManager, boolean force) {
+    public static void apply(Registry registry, ObjectNode object, String fieldManager, boolean force) {
         registry.writer()
                 .apply(
                         resolveTarget(registry, object),
@@ -74,7 +74,7 @@ public final class BundledManifests {
                         meta.name());
     }
 
-    private static ResourceTarget resolveTarget(Registry registry, ObjectNode object) {
+    public static ResourceTarget resolveTarget(Registry registry, ObjectNode object) {
         GroupVersionKind kind = GroupVersion.parse(object.path("apiVersion").asString())
                 .kind(object.path("kind").asString());
         ServedVersion servedVersion =

@@ -1,4 +1,4 @@
-package io.davit.app.server;
+package io.davit.assembly;
 
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.lead.LeaseTimes;
@@ -39,7 +39,7 @@ public final class LeaderLeases {
     }
 
     /** Returns the settings for the named Lease, or empty if leader election is disabled. */
-    Optional<Settings.Lease> leaseSettings(String name) {
+    public Optional<Settings.Lease> leaseSettings(String name) {
         return Optional.ofNullable(times)
                 .map(times -> new Settings.Lease(LEASE_NAMESPACE, name, holderIdentity, times));
     }
