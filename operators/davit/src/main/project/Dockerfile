@@ -20,5 +20,9 @@ COPY src/main/image/jvm.options ./
 # The training run for the AOT cache. It creates all beans, but starts no operator and needs no cluster.
 # Without cached adapters, the cache has no machine code for the CPU of the build machine.
 RUN ["java", "@jvm.options", "-XX:+UseSerialGC", "-XX:-AOTRecordTraining", "-XX:-AOTAdapterCaching", "-Xlog:aot=error", "-XX:AOTCacheOutput=operator.aot", "-Dspring.context.exit=onRefresh", "-jar", "operator.jar"]
+#if standalone
+RUN ["install", "-d", "-o", "1000", "data"]
+ENV DAVIT_SERVER_ADDRESS=0.0.0.0
+#end
 USER 1000
 ENTRYPOINT ["java", "@jvm.options", "-XX:AOTCache=operator.aot", "-jar", "operator.jar"]

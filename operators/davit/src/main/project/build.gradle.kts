@@ -41,17 +41,22 @@ dependencies {
         implementation(platform(bom))
         developmentOnly(platform(bom))
     }
+#if standalone
+    implementation("io.davit:davit-standalone-spring-boot-starter")
+#else
     implementation("io.davit:davit-operator-spring-boot-starter")
+#end
 #if kotlin
     // The Kubernetes client uses Jackson 2.
     implementation("com.fasterxml.jackson.module:jackson-module-kotlin")
 #end
 
-
+#if hosted
     // An embedded API server and live reload. They are excluded from the packaged jar.
     developmentOnly("io.davit:davit-development")
     developmentOnly("org.springframework.boot:spring-boot-devtools")
 
+#end
     testImplementation("io.davit:davit-operator-test")
     testImplementation("org.springframework.boot:spring-boot-starter-test")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher")

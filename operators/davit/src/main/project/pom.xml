@@ -61,7 +61,11 @@
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>
+#if standalone
+      <artifactId>davit-standalone-spring-boot-starter</artifactId>
+#else
       <artifactId>davit-operator-spring-boot-starter</artifactId>
+#end
     </dependency>
 #if kotlin
     <!-- The Kubernetes client uses Jackson 2. -->
@@ -71,7 +75,7 @@
     </dependency>
 #end
 
-
+#if hosted
     <!-- For development: an embedded API server and live reload. Optional dependencies are excluded from the packaged jar. -->
     <dependency>
       <groupId>io.davit</groupId>
@@ -85,11 +89,14 @@
     </dependency>
 
     <!-- Also optional: both depend on the API server, which is only excluded from the packaged jar if every path to it is optional. -->
+#end
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-operator-test</artifactId>
       <scope>test</scope>
+#if hosted
       <optional>true</optional>
+#end
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -44,8 +44,11 @@ final class BundledLibraries {
     /** What an operator project may depend on directly. */
     private static final List<String> ROOT_ARTIFACT_IDS = List.of(
             "davit-operator-spring-boot-starter",
+            "davit-standalone-spring-boot-starter",
             "davit-webhook",
             "davit-crds",
+            "davit-backup",
+            "davit-etcd-snapshot",
             "davit-development",
             "davit-operator-test",
             "davit-image",

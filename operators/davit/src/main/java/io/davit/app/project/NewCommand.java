@@ -56,6 +56,11 @@ public final class NewCommand implements Callable<Integer> {
     @Option(names = "--kotlin", description = "Writes the sources in Kotlin instead of Java.")
     private boolean kotlin;
 
+    @Option(
+            names = "--standalone",
+            description = "Creates an application that is its own API server, and needs no cluster.")
+    private boolean standalone;
+
     @Spec
     private CommandSpec spec;
 
@@ -68,7 +73,11 @@ public final class NewCommand implements Callable<Integer> {
         }
         Optional<BundledLibraries> libraries = BundledLibraries.find(Instant.now());
         ProjectVariant variant = new ProjectVariant(
-                gradle, kotlin, crdFile == null ? List.of() : ExistingCrd.read(crdFile), libraries.isPresent());
+                gradle,
+                kotlin,
+                standalone,
+                crdFile == null ? List.of() : ExistingCrd.read(crdFile),
+                libraries.isPresent());
         ProjectNames names = projectNames(target, variant.crds());
         writeProject(new ProjectTemplate(names, variant), libraries, target);
         PrintWriter out = spec.commandLine().getOut();

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The template for new projects: a WebPage operator, or an operator for each of some existing CRDs.
+ * The template for new projects: a WebPage operator, a standalone Database operator, or an operator for each of some existing CRDs.
  *
  * <p>Its files form a project named {@code web-pages}, whose names are substituted. Lines between {@code #if CONDITION},
  * {@code #else} and {@code #end} depend on the {@link ProjectVariant}. A file named after {@code MyKind} is written once for each CRD.
@@ -33,7 +33,7 @@ final class ProjectTemplate {
 
     private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile(
             "com[./]example[./]webpages|com\\.example|example\\.com|web-pages|my\\.api\\.MyKind|MyKind|mykind"
-                    + "|WebPagesApplication|hello\\.yaml|target/davit");
+                    + "|WebPagesApplication|hello\\.yaml|target/davit|\\[webpages");
 
     private final ProjectNames names;
     private final ProjectVariant variant;
@@ -170,6 +170,15 @@ final class ProjectTemplate {
                 "com.example", names.groupId(),
                 "example.com", names.group(),
                 "web-pages", names.project()));
+        if (variant.standalone()) {
+            replacements.putAll(Map.of(
+                    "WebPagesApplication",
+                    "OperatorApplication",
+                    "hello.yaml",
+                    "orders.yaml",
+                    "[webpages",
+                    "[databases"));
+        }
         if (!variant.crds().isEmpty()) {
             replacements.put("WebPagesApplication", "OperatorApplication");
             replacements.put("hello.yaml", lowercaseKind(variant.crds().getFirst()) + ".yaml");

@@ -7,15 +7,18 @@ import java.util.Set;
 /**
  * The choices that select among the template's files and lines.
  *
- * @param crds the existing CRDs to write operators for; empty for the WebPage sample
+ * @param standalone whether the application hosts its own API server
+ * @param crds the existing CRDs to write operators for; empty for a sample
  * @param librariesBundled whether the project contains Davit's libraries
  */
-record ProjectVariant(boolean gradle, boolean kotlin, List<ExistingCrd> crds, boolean librariesBundled) {
+record ProjectVariant(
+        boolean gradle, boolean kotlin, boolean standalone, List<ExistingCrd> crds, boolean librariesBundled) {
 
     /** Returns the conditions that hold for {@code #if} lines. */
     Set<String> templateConditions() {
         Set<String> conditions = new HashSet<>(
                 Set.of(gradle ? "gradle" : "maven", kotlin ? "kotlin" : "java", crds.isEmpty() ? "sample" : "crd"));
+        conditions.add(standalone ? "standalone" : "hosted");
         if (librariesBundled) {
             conditions.add("bundled");
         }
@@ -30,8 +33,16 @@ record ProjectVariant(boolean gradle, boolean kotlin, List<ExistingCrd> crds, bo
         if (path.equals("pom.xml") || path.startsWith(".mvn/")) {
             return !gradle;
         }
-        boolean sample = path.matches(".*/(WebPage|WebPages|WebPagesTest|hello|aggregated)\\.\\w+");
-        return !path.endsWith(kotlin ? ".java" : ".kt") && (!sample || crds.isEmpty());
+        if (path.endsWith(kotlin ? ".java" : ".kt")) {
+            return false;
+        }
+        if (path.matches(".*/(WebPage|WebPages|WebPagesTest|hello)\\.\\w+")) {
+            return crds.isEmpty() && !standalone;
+        }
+        if (path.matches(".*/(Database|Databases|DatabasesTest|orders)\\.\\w+")) {
+            return crds.isEmpty() && standalone;
+        }
+        return crds.isEmpty() || !path.endsWith("/aggregated.yaml");
     }
 
     /** Returns the commands that test and run the project, on a system with this name separator. */
