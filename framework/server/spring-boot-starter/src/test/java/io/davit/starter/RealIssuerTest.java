@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -84,6 +87,21 @@ class RealIssuerTest {
                         .as("with another signature")
                         .contains("\"code\":401");
             }
+            Path ca = Files.writeString(tempDir.resolve("ca.crt"), Pem.certificates(List.of(keyring.authority())));
+            new ApplicationContextRunner()
+                    .withConfiguration(
+                            AutoConfigurations.of(DavitServerAutoConfiguration.class, SslAutoConfiguration.class))
+                    .withBean(Keyring.class, () -> keyring)
+                    .withPropertyValues(
+                            "davit.server.port=0",
+                            "davit.server.oidc.issuer-uri=" + issuer,
+                            "davit.server.oidc.client-id=ship",
+                            "davit.server.oidc.groups-claim=groups",
+                            "davit.server.oidc.ssl-bundle=issuer",
+                            "spring.ssl.bundle.pem.issuer.truststore.certificate=" + ca.toUri())
+                    .run(context -> assertThat(whoAmI(
+                                    client, context.getBean(DavitServer.class), fetchAccessToken(client, issuer)))
+                            .contains("\"oidc:ship\"", "\"oidc:fleet\""));
         }
     }
 
