@@ -135,7 +135,7 @@
     <profile>
       <id>main-jobs</id>
       <properties>
-        <it.test>UmbrellaChartIT</it.test>
+        <it.test>UmbrellaChartIT,StandaloneProjectIT</it.test>
         <groups>main-job</groups>
         <excludedGroups>none</excludedGroups>
       </properties>
