@@ -32,18 +32,22 @@ def build_go() -> Program:
 
 
 def build_davit(java_options: list[str], aot_cache: bool, overlay: str | None = None) -> Program:
-    """Creates a project and runs the commands of its Dockerfile, without a container. The overlay names additional sources."""
-    image = WORK / "image"
-    for directory in PROJECT, image:
-        shutil.rmtree(directory, ignore_errors=True)
+    """Creates and builds a project. The overlay names additional sources."""
+    shutil.rmtree(PROJECT, ignore_errors=True)
     run(CHECKOUT / "davit", "new", PROJECT)
     if overlay:
         shutil.copytree(TEST_SOURCES / "projects" / overlay, PROJECT, dirs_exist_ok=True)
+    return build_image(WORK / "image", java_options, aot_cache)
+
+
+def build_image(image: Path, java_options: list[str], aot_cache: bool) -> Program:
+    """Builds the project and runs the commands of its Dockerfile, without a container."""
+    shutil.rmtree(image, ignore_errors=True)
     run("./mvnw", "-q", "package", "-Dmaven.test.skip", cwd=PROJECT)
     (jar,) = PROJECT.glob("target/*.jar")
 
     java = run("sh", "-c", '. .mvn/find-jdk.sh && find_jdk25 && echo "$JAVA_HOME/bin/java"', cwd=CHECKOUT)
-    instructions = re.findall(r"^(?:RUN|ENTRYPOINT) (.*)", (PROJECT / "Dockerfile").read_text(), re.MULTILINE)
+    instructions = re.findall(r'^(?:RUN|ENTRYPOINT) (\["java".*)', (PROJECT / "Dockerfile").read_text(), re.MULTILINE)
     extract, train, entrypoint = ([java, *json.loads(instruction)[1:]] for instruction in instructions)
     image.mkdir()
     shutil.copy(jar, image / "operator.jar")

@@ -48,12 +48,19 @@ class Cluster:
             self._prepare(kubeconfig, crds)
             yield self
 
-    def _prepare(self, kubeconfig: Path, crds: list[bytes]) -> None:
+    def connect(self, kubeconfig: Path, token: str | None = None) -> None:
+        """Uses the server of a kubeconfig from now on, by default with its token."""
         config = json.loads(run("kubectl", "--kubeconfig", kubeconfig, "config", "view", "--flatten", "-o", "json"))
         self._address = urllib.parse.urlsplit(config["clusters"][0]["cluster"]["server"]).netloc
         self._ca = base64.b64decode(config["clusters"][0]["cluster"]["certificate-authority-data"]).decode()
-        self._token = config["users"][0]["user"]["token"]
+        self._token = token or config["users"][0]["user"]["token"]
 
+    def reconnect(self) -> None:
+        """Gives the calling thread a new connection."""
+        self._local.expiry = 0
+
+    def _prepare(self, kubeconfig: Path, crds: list[bytes]) -> None:
+        self.connect(kubeconfig)
         for crd in crds:
             self.call("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", crd, "application/yaml")
         time.sleep(6)  # kube-apiserver delays create requests during a CRD's first five seconds
@@ -70,7 +77,7 @@ class Cluster:
     def restart(self, signal: str) -> None:
         """Restarts kube-apiserver. Only the calling thread reconnects."""
         run(CONTROL_PLANE, "restart", self.directory, signal)
-        self._local.expiry = 0
+        self.reconnect()
 
     def call(self, method: str, path: str, body: Json = None, content_type: str = "application/json") -> Json:
         return json.load(self._send(method, path, body, content_type))
