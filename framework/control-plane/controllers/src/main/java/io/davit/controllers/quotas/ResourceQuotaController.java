@@ -35,10 +35,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ResourceQuotaController implements Controller {
 
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(5);
-    private static final Duration MIN_SYNC_INTERVAL = Duration.ofMillis(500);
-
-    /** Recalculation takes at most one part in this many of the elapsed time, regardless of churn. */
-    private static final int SYNC_DELAY_FACTOR = 10;
 
     /** The resources whose objects can use less quota after an update. */
     private static final Set<String> RESOURCES_REPLENISHED_ON_UPDATE = Set.of("services.", "pods.");
@@ -58,30 +54,32 @@ public final class ResourceQuotaController implements Controller {
     public Reconciler start(Cluster cluster) {
         Cache<ResourceQuota> quotas = cluster.watch(
                 ResourceQuota.class, quota -> new Key(null, quota.getMetadata().getNamespace()));
-        Map<String, Instant> nextSyncTimes = new ConcurrentHashMap<>();
+        Map<String, RecalculationSchedule> schedules = new ConcurrentHashMap<>();
         MetadataInformers.ClusterInformers started =
-                informers.register(cluster, new ReplenishmentListener(cluster, nextSyncTimes.keySet()));
+                informers.register(cluster, new ReplenishmentListener(cluster, schedules));
         return started.gateOnCacheSync(key -> {
             String namespace = key.name();
             List<ResourceQuota> existing = quotas.all().stream()
                     .filter(quota -> namespace.equals(quota.getMetadata().getNamespace()))
                     .toList();
             if (existing.isEmpty()) {
-                nextSyncTimes.remove(namespace);
+                schedules.remove(namespace);
                 return Result.done();
             }
-            Duration remainingDelay =
-                    Duration.between(cluster.now(), nextSyncTimes.computeIfAbsent(namespace, any -> cluster.now()));
+            RecalculationSchedule schedule =
+                    schedules.computeIfAbsent(namespace, any -> new RecalculationSchedule(cluster.now()));
+            Duration remainingDelay = schedule.tryStart(existing, cluster.now());
             if (remainingDelay.isPositive()) {
                 return Result.requeueAfter(remainingDelay);
             }
             Platform platform = ControlPlaneCluster.of(cluster).platform();
             long start = platform.nanoTime();
             boolean written = syncUsage(cluster, namespace, existing, started.servedResources());
-            Duration delay = Duration.ofNanos(platform.nanoTime() - start).multipliedBy(SYNC_DELAY_FACTOR);
-            nextSyncTimes.put(
-                    namespace, cluster.now().plus(delay.compareTo(MIN_SYNC_INTERVAL) < 0 ? MIN_SYNC_INTERVAL : delay));
-            return Result.requeueAfter(written ? RESYNC_PERIOD : MIN_SYNC_INTERVAL);
+            schedule.onFinished(Duration.ofNanos(platform.nanoTime() - start), cluster.now());
+            if (!written) {
+                schedule.onUsageReleased();
+            }
+            return Result.requeueAfter(written ? RESYNC_PERIOD : RecalculationSchedule.MIN_INTERVAL);
         });
     }
 
@@ -121,7 +119,7 @@ public final class ResourceQuotaController implements Controller {
     }
 
     /** Enqueues a namespace that has quotas when its usage may have decreased. */
-    private record ReplenishmentListener(Cluster cluster, Set<String> namespacesWithQuota)
+    private record ReplenishmentListener(Cluster cluster, Map<String, RecalculationSchedule> schedules)
             implements MetadataInformers.Listener {
 
         @Override
@@ -133,7 +131,9 @@ public final class ResourceQuotaController implements Controller {
 
         @Override
         public void onDelete(ServerResource resource, ObjectMeta object) {
-            if (object.getNamespace() != null && namespacesWithQuota.contains(object.getNamespace())) {
+            RecalculationSchedule schedule = object.getNamespace() == null ? null : schedules.get(object.getNamespace());
+            if (schedule != null) {
+                schedule.onUsageReleased();
                 cluster.enqueue(new Key(null, object.getNamespace()));
             }
         }
