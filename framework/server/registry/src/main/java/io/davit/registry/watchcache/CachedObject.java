@@ -44,10 +44,14 @@ public final class CachedObject {
     /** Creates an instance from a store entry. */
     static CachedObject of(Entry entry) {
         StoreException unreadable = entry.unreadable() == null ? errorIfEncrypted(entry) : entry.unreadable();
-        if (unreadable != null) {
-            return new CachedObject(entry.key(), new byte[0], entry.createRevision(), entry.modRevision(), unreadable);
+        byte[] stored = unreadable == null ? StoredJson.normalize(Unicode.json(entry.value())) : null;
+        if (stored == null) {
+            StoreException error = unreadable != null
+                    ? unreadable
+                    : new StoreException("the value of " + Json.quote(entry.key()) + " is not a Kubernetes object in JSON");
+            return new CachedObject(entry.key(), new byte[0], entry.createRevision(), entry.modRevision(), error);
         }
-        byte[] json = StoredJson.withRevision(Unicode.json(entry.value()), entry.modRevision());
+        byte[] json = StoredJson.withRevision(stored, entry.modRevision());
         return new CachedObject(entry.key(), json, entry.createRevision(), entry.modRevision());
     }
 

@@ -1,5 +1,7 @@
 package io.davit.registry.watchcache;
 
+import io.davit.model.json.Json;
+import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import tools.jackson.databind.node.ObjectNode;
@@ -117,6 +119,28 @@ public final class StoredJson {
 
     /** Returns the offset of {@code "metadata":}, which only apiVersion and kind precede. */
     public static int metadataOffset(byte[] json) {
+        int offset = findMetadata(json);
+        if (offset < 0) {
+            throw new IllegalStateException("a stored object has no metadata");
+        }
+        return offset;
+    }
+
+    /** Returns a value in the stored form, even if another program has written it; null if it is not an object with metadata. */
+    static byte @Nullable [] normalize(byte[] value) {
+        if (findMetadata(value) >= 0) {
+            return value;
+        }
+        try {
+            return Json.parse(value) instanceof ObjectNode object && object.path("metadata").isObject()
+                    ? Json.bytes(inStorageOrder(object))
+                    : null;
+        } catch (RuntimeException notJson) {
+            return null;
+        }
+    }
+
+    private static int findMetadata(byte[] json) {
         int last = json.length - METADATA_PREFIX.length;
         for (int i = 1; i <= last; i++) {
             if (json[i] == '"'
@@ -124,6 +148,6 @@ public final class StoredJson {
                 return i;
             }
         }
-        throw new IllegalStateException("a stored object has no metadata");
+        return -1;
     }
 }
