@@ -4,6 +4,7 @@ import static io.davit.standalone.RunningShop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.concurrent.CompletableFuture;
 import io.davit.apiserver.DavitServer;
 import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
@@ -130,13 +131,13 @@ class StandaloneApplicationTest {
     @Test
     @Tag("slow")
     void thePortOpensLastAndClosesFirst() throws IOException {
-        AtomicReference<DavitServer> server = new AtomicReference<>();
+        CompletableFuture<DavitServer> server = new CompletableFuture<>();
         List<Boolean> observed = new ArrayList<>();
         BeanPostProcessor capture = new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
                 if (bean instanceof DavitServer started) {
-                    server.set(started);
+                    server.complete(started);
                 }
                 return bean;
             }
@@ -149,12 +150,12 @@ class StandaloneApplicationTest {
 
             @Override
             public void start() {
-                observed.add(acceptsConnections(server.get()));
+                observed.add(acceptsConnections(server.resultNow()));
             }
 
             @Override
             public void stop() {
-                observed.add(acceptsConnections(server.get()));
+                observed.add(acceptsConnections(server.resultNow()));
             }
 
             @Override
@@ -164,7 +165,7 @@ class StandaloneApplicationTest {
         };
 
         try (RunningShop running = build.start(List.of(capture, lateBean))) {
-            observed.add(acceptsConnections(server.get()));
+            observed.add(acceptsConnections(server.resultNow()));
         }
 
         assertThat(observed).containsExactly(false, true, false);
