@@ -14,6 +14,12 @@ public interface WatchListener {
      */
     default void progress(long revision) {}
 
+    /**
+     * Reports that the store has skipped the revisions between these two, because its database may have lost them. This watch
+     * has missed nothing, but a client that has seen one of them on another server must list again.
+     */
+    default void skipped(long after, long next) {}
+
     /** Reports that the watch ended for a reason other than {@link Subscription#close()}. No further calls follow. */
     default void failed(StoreException cause) {}
 }

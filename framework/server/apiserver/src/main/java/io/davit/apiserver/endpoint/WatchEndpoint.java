@@ -76,7 +76,7 @@ final class WatchEndpoint {
             Responses.sendGoAway(request);
             throw new ApiException(
                     Reason.SERVICE_UNAVAILABLE,
-                    "this server cannot watch for changes: etcd is unreachable or has no leader",
+                    "this server cannot watch for changes: its store is unreachable or has no leader",
                     Details.NONE.withRetryAfter(1));
         }
         NegotiatedFormat format = request.negotiation().watchFormat();

@@ -81,6 +81,10 @@ public final class CacheWatcher implements AutoCloseable {
         return remainingBytes >= 0 && replayBuffer.isEmpty();
     }
 
+    long startRevision() {
+        return startRevision;
+    }
+
     /** The last event of the log that was read. */
     CacheEvent lastReadEvent() {
         return lastReadEvent;

@@ -15,8 +15,11 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,9 @@ public final class WatchCache implements AutoCloseable {
 
     /** The revision of the last restart. Watches cannot resume from before it. */
     private volatile long restartRevision;
+
+    /** The ranges of revisions that the store has skipped: the next revision, by the one before the range. */
+    private final NavigableMap<Long, Long> gaps = new ConcurrentSkipListMap<>();
 
     /** The revision up to which all changes are in the log, and which a watcher may report as its progress. */
     private volatile long changeLogRevision;
@@ -199,7 +205,7 @@ public final class WatchCache implements AutoCloseable {
     public CacheWatcher watch(long after, Runnable onEvent) {
         requireHistorySince(after);
         CacheWatcher watcher = register(createWatcher(after, onEvent));
-        if (after < restartRevision) {
+        if (after < oldestResumableFrom(after)) {
             watcher.close();
             requireHistorySince(after);
         }
@@ -207,9 +213,15 @@ public final class WatchCache implements AutoCloseable {
     }
 
     private void requireHistorySince(long after) {
-        if (after < restartRevision) {
-            throw StoreHistory.tooOldError(after, restartRevision);
+        long oldest = oldestResumableFrom(after);
+        if (after < oldest) {
+            throw StoreHistory.tooOldError(after, oldest);
         }
+    }
+
+    private long oldestResumableFrom(long revision) {
+        Map.Entry<Long, Long> gap = gaps.lowerEntry(revision);
+        return Math.max(restartRevision, gap == null ? 0 : gap.getValue());
     }
 
     /**
@@ -353,6 +365,14 @@ public final class WatchCache implements AutoCloseable {
                 state = new State(current.objects(), current.latestEvent(), reached);
                 changeLogRevision = reached;
             }
+        }
+
+        @Override
+        public void skipped(long after, long next) {
+            gaps.put(after, next);
+            watchers.stream()
+                    .filter(watcher -> watcher.startRevision() > after && watcher.startRevision() < next)
+                    .forEach(CacheWatcher::terminate);
         }
 
         @Override

@@ -41,6 +41,50 @@ class CacheWatcherTest {
     }
 
     @Test
+    void aValueFromAnotherProgramAffectsOnlyItself() {
+        try (MemoryStore store = MemoryStore.create();
+                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+            store.compareAndSet("/registry/things/a", 0, "{oops".getBytes(StandardCharsets.UTF_8));
+            store.compareAndSet(
+                    "/registry/things/b",
+                    0,
+                    "{\"metadata\": {\"name\": \"b\"}, \"kind\": \"Thing\"}".getBytes(StandardCharsets.UTF_8));
+
+            List<CachedObject> objects = cache.list("/registry/things/").objects();
+
+            assertThatThrownBy(objects.getFirst()::json).hasMessageContaining("is not a Kubernetes object");
+            assertThat(objects.getLast().json())
+                    .asString()
+                    .isEqualTo("{\"kind\":\"Thing\",\"metadata\":{\"resourceVersion\":\"3\",\"name\":\"b\"}}");
+        }
+    }
+
+    @Test
+    void expiresOnlyTheWatchesFromASkippedRevision() {
+        List<WatchListener> listeners = new ArrayList<>();
+        try (Store store = new ForwardingStore(MemoryStore.create()) {
+                    @Override
+                    public Subscription watch(String prefix, long revision, WatchListener listener) {
+                        listeners.add(listener);
+                        return () -> {};
+                    }
+                };
+                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+            CacheWatcher current = cache.watch(1, () -> {});
+            CacheWatcher ahead = cache.watch(7, () -> {});
+
+            listeners.getFirst().skipped(1, 100);
+            listeners.getFirst().progress(100);
+
+            assertThat(current.isTerminated()).isFalse();
+            assertThat(ahead.isTerminated()).isTrue();
+            assertThatThrownBy(() -> cache.watch(7, () -> {})).hasMessage("too old resource version: 7 (100)");
+            assertThat(cache.watch(1, () -> {}).revision()).isEqualTo(100);
+            assertThat(cache.watch(100, () -> {}).isTerminated()).isFalse();
+        }
+    }
+
+    @Test
     void reportsWhetherBacklogIsWithinByteLimit() {
         try (MemoryStore store = MemoryStore.create();
                 WatchCache cache = WatchCache.open(store, "/registry/things/")) {

@@ -4,9 +4,7 @@ import io.davit.storage.Change;
 import io.davit.storage.Entry;
 import io.davit.storage.StoreException;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,39 +25,26 @@ import org.jspecify.annotations.Nullable;
  */
 record MemoryCheckpoint(long revision, long compactedRevision, List<Entry> baseEntries, List<Change> log) {
 
-    private static final String FILE_NAME = "davit-memory-store";
-    private static final int FORMAT_VERSION = 1;
+    static final String FILE_NAME = "davit-memory-store";
+
+    /** Format 1 has no checksum. */
+    static final int FORMAT_VERSION = 2;
 
     void write(Path directory) {
-        try {
-            Files.createDirectory(directory);
-            try (var out = new DataOutputStream(
-                    new BufferedOutputStream(Files.newOutputStream(directory.resolve(FILE_NAME))))) {
-                out.writeInt(FORMAT_VERSION);
-                out.writeLong(revision);
-                out.writeLong(compactedRevision);
-                out.writeInt(baseEntries.size());
-                for (Entry entry : baseEntries) {
-                    writeEntry(out, entry);
-                }
-                out.writeInt(log.size());
-                for (Change change : log) {
-                    writeChange(out, change);
-                }
-            }
-        } catch (IOException e) {
-            throw new StoreException(
-                    "cannot write a checkpoint into " + directory + ": " + e
-                            + "; specify a directory that does not exist yet",
-                    e);
+        try (CheckpointWriter writer = new CheckpointWriter(directory, revision, compactedRevision)) {
+            writer.writeCount(baseEntries.size());
+            baseEntries.forEach(writer::writeEntry);
+            writer.writeCount(log.size());
+            log.forEach(writer::writeChange);
         }
     }
 
     static MemoryCheckpoint read(Path directory) {
-        try (var in =
-                new DataInputStream(new BufferedInputStream(Files.newInputStream(directory.resolve(FILE_NAME))))) {
+        CRC32C checksum = new CRC32C();
+        try (var in = new DataInputStream(new CheckedInputStream(
+                new BufferedInputStream(Files.newInputStream(directory.resolve(FILE_NAME))), checksum))) {
             int format = in.readInt();
-            if (format != FORMAT_VERSION) {
+            if (format < 1 || format > FORMAT_VERSION) {
                 throw new StoreException(
                         directory + " has format " + format + "; this version reads format " + FORMAT_VERSION);
             }
@@ -74,28 +61,12 @@ record MemoryCheckpoint(long revision, long compactedRevision, List<Entry> baseE
             for (int left = in.readInt(); left > 0; left--) {
                 log.add(readChange(in, latestByKey));
             }
+            if (format > 1 && checksum.getValue() != in.readLong()) {
+                throw new IOException("the checksum does not match");
+            }
             return new MemoryCheckpoint(revision, compacted, before, log);
-        } catch (IOException e) {
-            throw new StoreException(
-                    directory + " does not contain a readable checkpoint of the in-memory store: " + e, e);
-        }
-    }
-
-    private static void writeEntry(DataOutputStream out, Entry entry) throws IOException {
-        writeBytes(out, entry.key().getBytes(StandardCharsets.UTF_8));
-        writeBytes(out, entry.value());
-        out.writeLong(entry.createRevision());
-        out.writeLong(entry.modRevision());
-    }
-
-    private static void writeChange(DataOutputStream out, Change change) throws IOException {
-        Entry entry = change.entry();
-        out.writeLong(change.revision());
-        writeBytes(out, change.key().getBytes(StandardCharsets.UTF_8));
-        out.writeBoolean(entry != null);
-        if (entry != null) {
-            writeBytes(out, entry.value());
-            out.writeLong(entry.createRevision());
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StoreException(directory + " does not contain a readable checkpoint: " + e, e);
         }
     }
 
@@ -105,11 +76,6 @@ record MemoryCheckpoint(long revision, long compactedRevision, List<Entry> baseE
         @Nullable Entry entry = in.readBoolean() ? new Entry(key, readBytes(in), in.readLong(), revision) : null;
         @Nullable Entry previous = entry == null ? latestByKey.remove(key) : latestByKey.put(key, entry);
         return new Change(key, revision, entry, previous);
-    }
-
-    private static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
-        out.writeInt(bytes.length);
-        out.write(bytes);
     }
 
     private static byte[] readBytes(DataInputStream in) throws IOException {

@@ -12,6 +12,7 @@ import io.davit.storage.StoreException;
 import io.davit.storage.Subscription;
 import io.davit.storage.WatchListener;
 import io.davit.storage.watch.Watches;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,11 @@ public final class MemoryStore implements Store {
      */
     static MemoryStore withHistoryLimit(long limitBytes) {
         return new MemoryStore(1, 0, limitBytes);
+    }
+
+    /** Returns whether a directory has a checkpoint that {@link #open} reads. */
+    public static boolean isCheckpoint(Path directory) {
+        return Files.exists(directory.resolve(MemoryCheckpoint.FILE_NAME));
     }
 
     /** Opens the store that {@link #checkpoint} wrote to this directory. */

@@ -70,6 +70,16 @@ public final class Watches {
         }
     }
 
+    /** Reports that the revisions between these two are {@linkplain WatchListener#skipped skipped}. */
+    public void publishGap(long after, long next) {
+        deliveryLock.lock();
+        try {
+            activeWatches.forEach(watch -> watch.runGuarded(() -> watch.listener.skipped(after, next)));
+        } finally {
+            deliveryLock.unlock();
+        }
+    }
+
     /** Starts a watch, first replaying the history after {@code revision}. */
     public Subscription start(String prefix, long revision, WatchListener listener) {
         Watch watch = new Watch(prefix, revision, listener);

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.storage.Store;
 import io.davit.storage.StoreContract;
 import io.davit.storage.StoreException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class MemoryStoreTest extends StoreContract {
@@ -32,6 +35,23 @@ class MemoryStoreTest extends StoreContract {
             assertThat(store.get("a", store.compactedRevision() + 1)).isPresent();
             assertThat(store.get("a")).isPresent();
         }
+    }
+
+    @Test
+    void detectsADamagedValueAndStillReadsTheFormatWithoutAChecksum() throws IOException {
+        store.compareAndSet("a", 0, new byte[100]);
+        Path directory = tempDir.resolve("checkpoint");
+        store.checkpoint(directory);
+        Path file = directory.resolve("davit-memory-store");
+        byte[] bytes = Files.readAllBytes(file);
+
+        bytes[bytes.length - 50] = 1;
+        Files.write(file, bytes);
+        assertThatThrownBy(() -> MemoryStore.open(directory)).hasMessageContaining("the checksum does not match");
+
+        bytes[3] = 1;
+        Files.write(file, Arrays.copyOf(bytes, bytes.length - Long.BYTES));
+        assertThat(MemoryStore.open(directory).get("a")).isPresent();
     }
 
     @Test

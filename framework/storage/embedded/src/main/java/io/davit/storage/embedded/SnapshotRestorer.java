@@ -1,7 +1,9 @@
 package io.davit.storage.embedded;
 
 import io.davit.storage.Archive;
+import io.davit.storage.StoreCopier;
 import io.davit.storage.StoreException;
+import io.davit.storage.memory.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +30,9 @@ final class SnapshotRestorer {
     }
 
     static EmbeddedStore.Restored restore(Path snapshotDirectory, Path dataDirectory) {
-        if (!Files.isRegularFile(snapshotDirectory.resolve("format"))
-                || !Files.isDirectory(snapshotDirectory.resolve("db"))) {
+        if (!MemoryStore.isCheckpoint(snapshotDirectory)
+                && (!Files.isRegularFile(snapshotDirectory.resolve("format"))
+                        || !Files.isDirectory(snapshotDirectory.resolve("db")))) {
             throw new StoreException(snapshotDirectory
                     + " is not a snapshot of the embedded store; specify a directory that contains one");
         }
@@ -61,21 +64,34 @@ final class SnapshotRestorer {
     }
 
     private long prepareDirectory(Path prepared) throws IOException {
-        Files.createDirectory(prepared);
-        DatabaseFiles.copy(checkpoint.resolve("db"), prepared.resolve("db"));
-        for (String file : new String[] {"format", "newest"}) {
-            Files.copy(checkpoint.resolve(file), prepared.resolve(file));
-        }
-        long revision;
-        try (EmbeddedStore store = EmbeddedStore.open(prepared)) {
-            revision = store.revision();
-        }
+        long revision = MemoryStore.isCheckpoint(checkpoint) ? importObjects(prepared) : copyFiles(prepared);
         try (RocksDatabase rocks = RocksDatabase.open(prepared.resolve("db"), false)) {
             StoreRecovery.bumpRevision(rocks, Math.max(revision, StoreRecovery.readAcknowledgedRevision(directory)));
         } catch (RocksDBException e) {
             throw new StoreException("cannot write to " + prepared + ": " + e.getMessage(), e);
         }
         return revision;
+    }
+
+    /** Returns the snapshot's revision. */
+    private long copyFiles(Path prepared) throws IOException {
+        Files.createDirectory(prepared);
+        DatabaseFiles.copy(checkpoint.resolve("db"), prepared.resolve("db"));
+        for (String file : new String[] {"format", "newest"}) {
+            Files.copy(checkpoint.resolve(file), prepared.resolve(file));
+        }
+        try (EmbeddedStore store = EmbeddedStore.open(prepared)) {
+            return store.revision();
+        }
+    }
+
+    /** Copies the objects of another engine's snapshot, and returns the revision of the last one. */
+    private long importObjects(Path prepared) {
+        try (MemoryStore snapshot = MemoryStore.open(checkpoint);
+                EmbeddedStore store = EmbeddedStore.createAfter(prepared, snapshot.revision())) {
+            StoreCopier.copy(snapshot, store);
+            return store.revision();
+        }
     }
 
     /** Moves the current store aside, in a form that can be restored. */

@@ -103,6 +103,11 @@ final class EncryptedStore extends ForwardingStore {
             }
 
             @Override
+            public void skipped(long after, long next) {
+                listener.skipped(after, next);
+            }
+
+            @Override
             public void failed(StoreException cause) {
                 listener.failed(cause);
             }

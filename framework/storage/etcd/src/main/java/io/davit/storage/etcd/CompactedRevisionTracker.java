@@ -5,6 +5,7 @@ import io.davit.storage.CompactedException;
 import io.davit.storage.FutureRevisionException;
 import io.davit.storage.etcd.connection.Members;
 import io.davit.storage.etcd.connection.RevisionRefusedException;
+import io.davit.storage.watch.WatchProgress;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;

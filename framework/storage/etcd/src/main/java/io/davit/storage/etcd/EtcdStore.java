@@ -12,6 +12,7 @@ import io.davit.storage.UnavailableException;
 import io.davit.storage.WatchListener;
 import io.davit.storage.etcd.connection.Members;
 import io.davit.storage.etcd.connection.SnapshotDownload;
+import io.davit.storage.watch.WatchProgress;
 import io.davit.storage.watch.Watches;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,6 @@ public final class EtcdStore implements SharedStore {
 
     private static final Duration MAX_DELIVERY_WAIT = Duration.ofSeconds(2);
     private static final Duration MAX_WATCH_LAG = Duration.ofSeconds(5);
-    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     private static final long MAX_RECENT_CHANGES_BYTES =
             Math.max(4L << 20, Runtime.getRuntime().maxMemory() / 64);
 
@@ -112,23 +111,7 @@ public final class EtcdStore implements SharedStore {
     /** Like {@link #open(EtcdOptions, Duration, Consumer)}, with connections whose certificates are not files. */
     public static EtcdStore open(
             EtcdOptions options, Supplier<Members> connector, Duration timeout, Consumer<String> onWaiting) {
-        long start = System.nanoTime();
-        boolean reported = false;
-        while (true) {
-            try {
-                return open(connector.get(), keySpaceOf(options));
-            } catch (UnavailableException e) {
-                if (System.nanoTime() - start > timeout.toNanos()
-                        || Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-                if (!reported) {
-                    onWaiting.accept(e.getMessage());
-                    reported = true;
-                }
-                LockSupport.parkNanos(RETRY_DELAY.toNanos());
-            }
-        }
+        return SharedStore.openWhenAvailable(() -> open(connector.get(), keySpaceOf(options)), timeout, onWaiting);
     }
 
     static EtcdStore open(Members members, KeySpace keySpace) {

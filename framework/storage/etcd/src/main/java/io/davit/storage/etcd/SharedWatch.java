@@ -8,6 +8,7 @@ import io.davit.storage.etcd.connection.Member;
 import io.davit.storage.etcd.connection.Members;
 import io.davit.storage.etcd.connection.RevisionRefusedException;
 import io.davit.storage.etcd.connection.WatchStream;
+import io.davit.storage.watch.WatchProgress;
 import io.etcd.jetcd.api.Event;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

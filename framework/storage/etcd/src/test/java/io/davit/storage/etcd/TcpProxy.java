@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** A TCP proxy that can block all traffic while its connections stay open. */
-final class TcpProxy implements AutoCloseable {
+public final class TcpProxy implements AutoCloseable {
 
     private static final int CHUNK_SIZE = 1 << 16;
 
@@ -28,7 +28,7 @@ final class TcpProxy implements AutoCloseable {
         this.upstreamUrl = upstreamUrl;
     }
 
-    static TcpProxy start(URI server) {
+    public static TcpProxy start(URI server) {
         try {
             TcpProxy relay = new TcpProxy(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), server);
             Thread.ofVirtual().start(relay::acceptConnections);
@@ -38,16 +38,16 @@ final class TcpProxy implements AutoCloseable {
         }
     }
 
-    URI url() {
+    public URI url() {
         return URI.create("http://127.0.0.1:" + serverSocket.getLocalPort());
     }
 
-    void blockTraffic() {
+    public void blockTraffic() {
         forwardingLock.writeLock().lock();
     }
 
     /** Accepts new connections. Blocked ones are closed, and their pending data is lost. */
-    void resetAndUnblockTraffic() {
+    public void resetAndUnblockTraffic() {
         openSockets.forEach(TcpProxy::closeSocket);
         forwardingLock.writeLock().unlock();
     }
@@ -56,14 +56,22 @@ final class TcpProxy implements AutoCloseable {
         try {
             while (true) {
                 Socket client = serverSocket.accept();
-                Socket upstream = new Socket(upstreamUrl.getHost(), upstreamUrl.getPort());
                 openSockets.add(client);
-                openSockets.add(upstream);
-                Thread.ofVirtual().start(() -> forward(client, upstream));
-                Thread.ofVirtual().start(() -> forward(upstream, client));
+                connect(client);
             }
         } catch (IOException e) {
-            // The proxy is closed, or the server is down.
+            // The proxy is closed.
+        }
+    }
+
+    private void connect(Socket client) {
+        try {
+            Socket upstream = new Socket(upstreamUrl.getHost(), upstreamUrl.getPort());
+            openSockets.add(upstream);
+            Thread.ofVirtual().start(() -> forward(client, upstream));
+            Thread.ofVirtual().start(() -> forward(upstream, client));
+        } catch (IOException serverIsDown) {
+            closeSocket(client);
         }
     }
 

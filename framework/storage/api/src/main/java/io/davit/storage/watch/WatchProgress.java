@@ -1,4 +1,4 @@
-package io.davit.storage.etcd;
+package io.davit.storage.watch;
 
 import java.time.Duration;
 import java.util.Map;
@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 
-/** Tracks the etcd revision that this process has reached, and lets threads wait for a revision. */
-final class WatchProgress {
+/** Tracks the revision of a shared store that this process has reached, and lets threads wait for a revision. */
+public final class WatchProgress {
 
     private final ConcurrentNavigableMap<Long, CompletableFuture<Void>> waitersByRevision =
             new ConcurrentSkipListMap<>();
@@ -16,23 +16,23 @@ final class WatchProgress {
     private volatile long revision;
     private volatile long deliveredRevision;
 
-    WatchProgress(long revision) {
+    public WatchProgress(long revision) {
         this.revision = revision;
         this.deliveredRevision = revision;
     }
 
     /** Returns the latest revision that is visible to readers. */
-    long revision() {
+    public long revision() {
         return revision;
     }
 
     /** Makes a revision visible to readers while it is being delivered to the watches. */
-    void markVisible(long next) {
+    public void markVisible(long next) {
         revision = next;
     }
 
     /** Records that all changes up to this revision have been delivered. */
-    void markDelivered(long to) {
+    public void markDelivered(long to) {
         deliveredRevision = to;
         Map<Long, CompletableFuture<Void>> reached = waitersByRevision.headMap(to, true);
         reached.values().forEach(each -> each.complete(null));
@@ -40,7 +40,7 @@ final class WatchProgress {
     }
 
     /** Waits until the revision has been delivered to the watches; returns false on timeout. */
-    boolean await(long minRevision, Duration timeout) {
+    public boolean await(long minRevision, Duration timeout) {
         if (deliveredRevision < minRevision) {
             CompletableFuture<Void> arrival =
                     waitersByRevision.computeIfAbsent(minRevision, unused -> new CompletableFuture<>());
