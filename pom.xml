@@ -44,6 +44,7 @@
     <module>framework/storage/encryption</module>
     <module>framework/storage/etcd-file</module>
     <module>framework/storage/etcd</module>
+    <module>framework/storage/postgresql</module>
     <module>framework/server/kinds-generator</module>
     <module>framework/server/kinds</module>
     <module>framework/server/builtin</module>
@@ -135,6 +136,7 @@
     <google-http-client.version>2.2.1</google-http-client.version>
     <guava.version>33.8.0-jre</guava.version>
     <error-prone-annotations.version>2.54.0</error-prone-annotations.version>
+    <checker-qual.version>3.55.1</checker-qual.version>
     <spotless.version>3.11.0</spotless.version>
   </properties>
 
