@@ -48,6 +48,14 @@ public final class AccountKeys {
         return new AccountKeys(null);
     }
 
+    static AccountKeys inMemory(byte[] signingPem, byte[] trustedPem) throws GeneralSecurityException {
+        AccountKeys keys = inMemory();
+        keys.signingKey = parseSigningKey(signingPem);
+        keys.trustedKeys = Pem.decodePublicKeys(trustedPem);
+        keys.modifiedTimes = keys.readModifiedTimes();
+        return keys;
+    }
+
     /** Returns the current signing key. */
     public synchronized RSAPrivateCrtKey signing() {
         List<RSAPublicKey> currentKeys = trusted();

@@ -46,7 +46,7 @@ public final class FrontProxy {
         return clientCredential;
     }
 
-    private synchronized CertificateAuthority issuer() {
+    synchronized CertificateAuthority issuer() {
         if (ca == null) {
             ca = caSupplier.get();
         }

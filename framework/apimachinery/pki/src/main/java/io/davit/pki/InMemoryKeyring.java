@@ -12,10 +12,9 @@ final class InMemoryKeyring {
     private CertificateAuthority ca;
     private @Nullable KeyPair adminKeyPair;
 
-    InMemoryKeyring(Clock clock) {
-
+    InMemoryKeyring(CertificateAuthority ca, Clock clock) {
         this.clock = clock;
-        this.ca = CertificateAuthority.create(KeyringFiles.CA_COMMON_NAME, clock.instant());
+        this.ca = ca;
     }
 
     Keyring.CertificateSet issueCertificates(HostNames hosts) {

@@ -97,11 +97,21 @@ public final class Keyring {
 
     /** Creates a keyring that is not persisted. */
     public static Keyring inMemory(HostNames hosts, Clock clock) {
-        InMemoryKeyring inMemoryKeyring = new InMemoryKeyring(clock);
+        return inMemory(
+                CertificateAuthority.create(KeyringFiles.CA_COMMON_NAME, clock.instant()),
+                createInMemoryFrontProxy(clock),
+                AccountKeys.inMemory(),
+                hosts,
+                clock);
+    }
+
+    static Keyring inMemory(
+            CertificateAuthority ca, FrontProxy frontProxy, AccountKeys accountKeys, HostNames hosts, Clock clock) {
+        InMemoryKeyring inMemoryKeyring = new InMemoryKeyring(ca, clock);
         return new Keyring(
                 clock,
-                AccountKeys.inMemory(),
-                createInMemoryFrontProxy(clock),
+                accountKeys,
+                frontProxy,
                 inMemoryKeyring.issueCertificates(hosts),
                 added -> inMemoryKeyring.issueCertificates(hosts.and(added)),
                 null);
@@ -142,6 +152,10 @@ public final class Keyring {
         return currentCertificates
                 .issuer()
                 .issueClientCertificate(CertificateAuthority.newKeyPair(), user, groups, clock.instant());
+    }
+
+    CertificateAuthority issuer() {
+        return currentCertificates.issuer();
     }
 
     /** Returns the signer for certificate signing requests. */
