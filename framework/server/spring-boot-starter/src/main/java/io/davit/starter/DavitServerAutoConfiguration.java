@@ -4,6 +4,7 @@ import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.apiserver.files.TokenFile;
+import io.davit.apiserver.replicas.StoredKeys;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.pki.HostNames;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -35,13 +37,16 @@ import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -63,6 +68,8 @@ public final class DavitServerAutoConfiguration {
     private static final String KUBERNETES_SERVICE_IP = "10.0.0.1";
 
     private static final String DATA_DIRECTORY_PROPERTY = "davit.server.data";
+    private static final String POSTGRESQL_PROPERTY = "davit.server.postgresql.enabled";
+    private static final String PASSPHRASE_PROPERTY = "davit.server.postgresql.passphrase";
 
     /** Locked while the application runs. */
     @Bean
@@ -78,20 +85,24 @@ public final class DavitServerAutoConfiguration {
     Store davitStore(
             ObjectProvider<DataDirectory> data, DavitServerProperties properties, ObjectProvider<SslBundles> bundles) {
         if (!properties.etcd().servers().isEmpty()) {
-            if (!ClassUtils.isPresent(
-                    "io.davit.storage.etcd.EtcdStore", getClass().getClassLoader())) {
-                throw new StartFailure(
-                        "davit.server.etcd.servers is set, but the etcd store is not on the class path.",
-                        "Add the dependency io.davit:davit-storage-etcd.",
-                        null);
-            }
+            requireClass("io.davit.storage.etcd.EtcdStore", "davit.server.etcd.servers", "io.davit:davit-storage-etcd");
             return StartFailure.createOrFail("davit.server.etcd", () -> EtcdStores.open(properties.etcd(), bundles));
         }
         DataDirectory directory = data.getIfAvailable();
-        return directory == null
-                ? MemoryStore.create()
-                : StartFailure.createOrFail(
-                        DATA_DIRECTORY_PROPERTY, () -> EmbeddedStore.open(directory.storeDirectory()));
+        if (directory == null) {
+            return MemoryStore.create();
+        }
+        requireClass("org.rocksdb.RocksDB", DATA_DIRECTORY_PROPERTY, "org.rocksdb:rocksdbjni");
+        return StartFailure.createOrFail(DATA_DIRECTORY_PROPERTY, () -> EmbeddedStore.open(directory.storeDirectory()));
+    }
+
+    private static void requireClass(String name, String property, String dependency) {
+        if (!ClassUtils.isPresent(name, DavitServerAutoConfiguration.class.getClassLoader())) {
+            throw new StartFailure(
+                    property + " is set, but its store is not on the class path.",
+                    "Add the dependency " + dependency + ".",
+                    null);
+        }
     }
 
     @Bean
@@ -119,11 +130,23 @@ public final class DavitServerAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    Keyring davitKeyring(ObjectProvider<DataDirectory> data, DavitServerProperties properties) {
+    Keyring davitKeyring(
+            ObjectProvider<DataDirectory> data,
+            DavitServerProperties properties,
+            ObjectProvider<Store> store,
+            Environment environment) {
         List<String> extraHostNames = new ArrayList<>(properties.hostNames());
         extraHostNames.add(properties.address());
         HostNames hosts = HostNames.ofApiServer(KUBERNETES_SERVICE_IP).and(HostNames.of(extraHostNames));
         DataDirectory directory = data.getIfAvailable();
+        if (properties.postgresql().enabled()) {
+            // Unlike the bound property, this rejects a placeholder that cannot be resolved.
+            String passphrase = environment.getProperty(PASSPHRASE_PROPERTY, "");
+            Path pki = directory == null ? null : directory.pkiDirectory();
+            return StartFailure.createOrFail(
+                    PASSPHRASE_PROPERTY,
+                    () -> new StoredKeys(passphrase).openKeyring(store.getObject(), pki, hosts, Clock.systemUTC()));
+        }
         return directory == null
                 ? Keyring.inMemory(hosts, Clock.systemUTC())
                 : StartFailure.createOrFail(
@@ -211,6 +234,25 @@ public final class DavitServerAutoConfiguration {
         });
         server.whenListening(
                 () -> LOG.info("The Kubernetes API is at {}; for kubectl: {}", server.url(), Kubeconfig.export(file)));
+    }
+
+    /** Takes precedence over {@code davitStore}, because a nested configuration is processed first. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnBooleanProperty(POSTGRESQL_PROPERTY)
+    static class PostgresqlConfiguration {
+
+        /** Waits for Flyway or Liquibase, which may create the schema. */
+        @Bean
+        @ConditionalOnMissingBean
+        @DependsOnDatabaseInitialization
+        Store davitPostgresqlStore(DavitServerProperties properties, ApplicationContext context) {
+            requireClass(
+                    "io.davit.storage.postgresql.PostgresqlStore",
+                    POSTGRESQL_PROPERTY,
+                    "io.davit:davit-storage-postgresql");
+            return StartFailure.createOrFail(
+                    "spring.datasource", () -> PostgresqlStores.open(properties.postgresql(), context));
+        }
     }
 
     /** Applies if Spring Boot's health support is on the class path. */

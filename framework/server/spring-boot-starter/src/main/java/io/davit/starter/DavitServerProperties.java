@@ -25,6 +25,7 @@ import org.springframework.util.unit.DataSize;
  * @param keepHistory Minimum time for which previous revisions of objects are retained.
  * @param eventTtl Time for which Events are retained after their last write. 0 retains them forever.
  * @param etcd Storage of the objects in etcd, which several replicas can share.
+ * @param postgresql Storage of the objects in the PostgreSQL database of spring.datasource, which several replicas can share.
  * @param encryptionProviderConfig EncryptionConfiguration file for encryption at rest. It is reloaded when it changes.
  * @param sslBundle Name of the SSL bundle with the serving certificate. By default the server's own CA issues one.
  * @param oidc Authentication with the ID tokens of an OpenID Connect issuer.
@@ -43,12 +44,16 @@ record DavitServerProperties(
         @DefaultValue("5m") Duration keepHistory,
         @DefaultValue("1h") Duration eventTtl,
         @DefaultValue Etcd etcd,
+        @DefaultValue Postgresql postgresql,
         @Nullable Path encryptionProviderConfig,
         @DefaultValue("") String sslBundle,
         @DefaultValue Oidc oidc,
         @DefaultValue Audit audit) {
 
     DavitServerProperties {
+        require(
+                !postgresql.enabled() || etcd.servers().isEmpty(),
+                "postgresql.enabled and davit.server.etcd.servers are mutually exclusive");
         require(port >= 0 && port <= 65535, "port must be between 0 and 65535, not " + port);
         require(keepHistory.isPositive(), "keep-history must be positive, not " + keepHistory);
         require(
@@ -83,6 +88,24 @@ record DavitServerProperties(
             require(
                     sslBundle.isEmpty() || servers.stream().allMatch(url -> "https".equals(url.getScheme())),
                     "etcd.ssl-bundle needs https URLs in davit.server.etcd.servers");
+        }
+    }
+
+    /**
+     * Storage of the objects in PostgreSQL.
+     *
+     * @param enabled Whether to store the objects in the database of spring.datasource. Needs io.davit:davit-storage-postgresql.
+     * @param schema Name of the store's schema, which is created unless it exists.
+     * @param passphrase Passphrase that encrypts the CA's key and the other private keys in the database.
+     */
+    record Postgresql(
+            @DefaultValue("false") boolean enabled,
+            @DefaultValue("davit") String schema,
+            @DefaultValue("") String passphrase) {
+
+        @Override
+        public String toString() {
+            return "Postgresql[enabled=" + enabled + ", schema=" + schema + "]";
         }
     }
 

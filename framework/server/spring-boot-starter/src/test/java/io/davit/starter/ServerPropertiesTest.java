@@ -11,6 +11,8 @@ import io.davit.pki.Pem;
 import io.davit.storage.Store;
 import io.davit.storage.etcd.EtcdStore;
 import io.davit.storage.etcd.LocalEtcd;
+import io.davit.storage.postgresql.LocalPostgresql;
+import io.davit.storage.postgresql.Schema;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,10 +20,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.sql.Connection;
 import java.time.Clock;
 import java.util.List;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,11 +33,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleRegistry;
 import org.springframework.boot.ssl.pem.PemSslStore;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 class ServerPropertiesTest {
 
@@ -115,12 +123,50 @@ class ServerPropertiesTest {
         }
     }
 
+    @Test
+    @Tag("e2e")
+    void storesObjectsInTheSchemaThatFlywayCreatesWithoutTheApplicationsConnections() throws IOException {
+        write("V1__davit.sql", Schema.ddl("davit"));
+        try (LocalPostgresql postgresql = LocalPostgresql.start()) {
+            runner.withConfiguration(
+                            AutoConfigurations.of(DataSourceAutoConfiguration.class, FlywayAutoConfiguration.class))
+                    .withPropertyValues(
+                            "spring.datasource.url=jdbc:postgresql://127.0.0.1:" + postgresql.port() + "/shop",
+                            "spring.datasource.username=shop",
+                            "spring.datasource.password=" + LocalPostgresql.PASSWORD,
+                            "spring.datasource.hikari.maximum-pool-size=2",
+                            "spring.flyway.locations=filesystem:" + temp,
+                            "davit.server.postgresql.enabled=true",
+                            "davit.server.postgresql.passphrase=a-passphrase-for-tests")
+                    .run(context -> {
+                        DataSource pool = context.getBean(DataSource.class);
+                        Store store = context.getBean(Store.class);
+                        try (Connection held = pool.getConnection()) {
+                            new TransactionTemplate(new DataSourceTransactionManager(pool))
+                                    .executeWithoutResult(transaction -> {
+                                        store.compareAndSet("/registry/a", 0, new byte[1]);
+                                        transaction.setRollbackOnly();
+                                    });
+                            try (Connection last = pool.getConnection()) {
+                                assertThat(createSecret(context.getBean(DavitServer.class)))
+                                        .isEqualTo(201);
+                            }
+                        }
+                        assertThat(store.get("/registry/a")).isPresent();
+                    });
+
+            assertThat(postgresql.sql("SELECT script FROM flyway_schema_history WHERE success"))
+                    .isEqualTo("V1__davit.sql");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ssl-bundle=none                      | The SSL bundle "none" does not exist
             audit.log-path=audit.log             | must be set together
             oidc.client-id=kubectl               | must be set together
             encryption-provider-config=none.yaml | The API server cannot start
+            postgresql.enabled=true              | the application has no database
             etcd.servers=ftp://127.0.0.1         | is not a valid URL
             """)
     void rejectsAnInvalidProperty(String property, String message) {
