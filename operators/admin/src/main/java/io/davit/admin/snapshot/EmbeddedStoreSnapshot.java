@@ -5,8 +5,10 @@ import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
 import io.davit.storage.FutureRevisionException;
 import io.davit.storage.Page;
+import io.davit.storage.Store;
 import io.davit.storage.StoreException;
 import io.davit.storage.embedded.EmbeddedStore;
+import io.davit.storage.memory.MemoryStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot of Davit's embedded store, opened in the same way as by a server. */
+/** A snapshot of Davit's embedded store or of its store in PostgreSQL, opened in the same way as by a server. */
 final class EmbeddedStoreSnapshot implements Snapshot {
 
     /** The file that identifies a directory as a Davit store. */
@@ -27,12 +29,12 @@ final class EmbeddedStoreSnapshot implements Snapshot {
     private static final int PAGE_SIZE = 500;
 
     private final Path path;
-    private final EmbeddedStore store;
+    private final Store store;
 
     /** A temporary directory that is deleted when the snapshot is closed. */
     private final @Nullable Path temporaryDirectory;
 
-    private EmbeddedStoreSnapshot(Path path, EmbeddedStore store, @Nullable Path temporaryDirectory) {
+    private EmbeddedStoreSnapshot(Path path, Store store, @Nullable Path temporaryDirectory) {
         this.path = path;
         this.store = store;
         this.temporaryDirectory = temporaryDirectory;
@@ -40,8 +42,8 @@ final class EmbeddedStoreSnapshot implements Snapshot {
 
     static EmbeddedStoreSnapshot openDirectory(Path directory) {
         for (Path location : List.of(directory, directory.resolve("store"))) {
-            if (Files.exists(location.resolve(FORMAT_FILE))) {
-                return new EmbeddedStoreSnapshot(directory, EmbeddedStore.open(location), null);
+            if (isStore(location)) {
+                return new EmbeddedStoreSnapshot(directory, open(location), null);
             }
         }
         throw new SnapshotException(directory + " is neither a Davit snapshot nor a Davit data directory");
@@ -51,14 +53,22 @@ final class EmbeddedStoreSnapshot implements Snapshot {
         Path location = Files.createTempDirectory("davit-snapshot-");
         try (InputStream in = Files.newInputStream(archive)) {
             Archive.read(in, location);
-            if (Files.notExists(location.resolve(FORMAT_FILE))) {
+            if (!isStore(location)) {
                 throw new SnapshotException(archive + " is an archive, but not a Davit snapshot");
             }
-            return new EmbeddedStoreSnapshot(archive, EmbeddedStore.open(location), location);
+            return new EmbeddedStoreSnapshot(archive, open(location), location);
         } catch (IOException | RuntimeException e) {
             Archive.delete(location);
             throw e;
         }
+    }
+
+    private static boolean isStore(Path directory) {
+        return Files.exists(directory.resolve(FORMAT_FILE)) || MemoryStore.isCheckpoint(directory);
+    }
+
+    private static Store open(Path directory) {
+        return MemoryStore.isCheckpoint(directory) ? MemoryStore.open(directory) : EmbeddedStore.open(directory);
     }
 
     @Override

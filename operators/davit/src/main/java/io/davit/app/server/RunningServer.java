@@ -23,6 +23,8 @@ import io.davit.storage.embedded.EmbeddedStore;
 import io.davit.storage.etcd.EtcdOptions;
 import io.davit.storage.etcd.EtcdStore;
 import io.davit.storage.memory.MemoryStore;
+import io.davit.storage.postgresql.PostgresqlOptions;
+import io.davit.storage.postgresql.PostgresqlStore;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -51,8 +53,8 @@ public final class RunningServer implements AutoCloseable {
     /** The default cluster IP of the {@code kubernetes} Service. If it has another, the server adds that to its certificate. */
     private static final String DEFAULT_KUBERNETES_SERVICE_IP = "10.0.0.1";
 
-    /** How long to wait for etcd, which may start later when machines boot together. */
-    private static final Duration ETCD_TIMEOUT = Duration.ofMinutes(1);
+    /** How long to wait for etcd or PostgreSQL, which may start later when machines boot together. */
+    private static final Duration DATABASE_TIMEOUT = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningServer.class);
 
@@ -75,7 +77,7 @@ public final class RunningServer implements AutoCloseable {
      * @param backupLocation the default backup location; null to disable the backup operator
      * @param openDamaged whether to open a corrupt store at its last readable revision
      * @param optionsCustomizer all other server options
-     * @param sharedStore the etcd settings; null to store objects in the data directory
+     * @param sharedStore the settings for etcd or PostgreSQL; null to store objects in the data directory
      */
     public record StartupConfig(
             @Nullable Path dataDirectory,
@@ -170,11 +172,19 @@ public final class RunningServer implements AutoCloseable {
         Path configured = config.dataDirectory();
         DataDirectory directory =
                 configured == null ? null : registerCloseable(DataDirectory.open(configured, "--data"));
-        EtcdOptions shared = config.sharedStore() == null ? null : prepareEtcd(config.sharedStore(), configured);
-        CompletableFuture<Store> opening = openStoreAsync(() -> openStore(config, directory, shared));
-        Keyring keyring = directory == null
-                ? Keyring.inMemory(hosts, clock)
-                : Keyring.open(directory.pkiDirectory(), hosts, clock);
+        SharedStoreSettings shared = config.sharedStore();
+        SharedStoreSettings.Postgresql postgresql = shared == null ? null : shared.postgresql();
+        EtcdOptions etcd = shared == null || postgresql != null ? null : prepareEtcd(shared, configured);
+        CompletableFuture<Store> opening = openStoreAsync(
+                () -> postgresql == null ? openStore(config, directory, etcd) : openPostgresql(postgresql.options()));
+        Keyring keyring;
+        if (directory == null) {
+            keyring = Keyring.inMemory(hosts, clock);
+        } else if (postgresql == null) {
+            keyring = Keyring.open(directory.pkiDirectory(), hosts, clock);
+        } else {
+            keyring = postgresql.keys().openKeyring(opening.join(), directory.pkiDirectory(), hosts, clock);
+        }
         // Generate the admin key in the background: RSA is slow, and the kubeconfig only needs it at the end.
         Thread.ofPlatform().name("administrator").daemon().start(keyring::administrator);
         Store store = opening.join();
@@ -242,19 +252,26 @@ public final class RunningServer implements AutoCloseable {
         member.onFailure(storeFailure::complete);
         if (member.isImportPending()) {
             LOG.warn("Importing the objects in {} into the new cluster", data);
-            try (EtcdStore cluster = EtcdStore.open(member.etcdOptions())) {
-                StoreCopier.copyToEtcd(requireStarted(data).resolve("store"), cluster);
+            try (Store embedded = EmbeddedStore.open(requireStarted(data).resolve("store"))) {
+                new StoreLocation.Etcd(member.etcdOptions()).copyFrom(embedded);
             }
             member.finishImport();
         }
         return member.etcdOptions();
     }
 
+    private static Store openPostgresql(PostgresqlOptions options) {
+        return SharedStore.openWhenAvailable(
+                () -> PostgresqlStore.open(options),
+                DATABASE_TIMEOUT,
+                reason -> LOG.warn("Waiting up to a minute for PostgreSQL: {}", reason));
+    }
+
     private static Store openStore(
             StartupConfig config, @Nullable DataDirectory directory, @Nullable EtcdOptions etcd) {
         if (etcd != null) {
             return EtcdStore.open(
-                    etcd, ETCD_TIMEOUT, reason -> LOG.warn("Waiting up to a minute for etcd: {}", reason));
+                    etcd, DATABASE_TIMEOUT, reason -> LOG.warn("Waiting up to a minute for etcd: {}", reason));
         }
         if (directory == null || config.inMemory()) {
             return MemoryStore.create();

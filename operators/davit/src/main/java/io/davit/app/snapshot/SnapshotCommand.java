@@ -2,6 +2,7 @@ package io.davit.app.snapshot;
 
 import io.davit.admin.client.ClientConfig;
 import io.davit.admin.client.RawApiClient;
+import io.davit.admin.snapshot.Snapshot;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
@@ -11,6 +12,7 @@ import io.davit.model.file.PortableFiles;
 import io.davit.storage.Archive;
 import io.davit.storage.embedded.EmbeddedStore;
 import io.davit.storage.etcd.EtcdStore;
+import io.davit.storage.postgresql.PostgresqlStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -79,7 +81,7 @@ public final class SnapshotCommand implements Runnable {
                 saved = true;
                 return;
             }
-            if (Files.notExists(directory.resolve("format"))) {
+            if (Files.notExists(directory.resolve("format")) && !PostgresqlStore.isCheckpoint(directory)) {
                 throw new CommandException(
                         clientConfig.server() + " keeps its objects in memory only: there is nothing to save");
             }
@@ -117,7 +119,7 @@ public final class SnapshotCommand implements Runnable {
 
     /** Returns the snapshot's revision. Opening it also validates it. */
     private static long readRevision(Path snapshot) {
-        try (EmbeddedStore store = EmbeddedStore.open(snapshot)) {
+        try (Snapshot store = Snapshot.open(snapshot)) {
             return store.revision();
         }
     }

@@ -1,13 +1,10 @@
 package io.davit.app.store;
 
-import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.cli.Logging;
-import io.davit.app.server.StoreCopier;
+import io.davit.app.server.StoreLocation;
 import io.davit.app.up.flags.EtcdClientFlags;
-import io.davit.storage.Store;
-import io.davit.storage.embedded.EmbeddedStore;
-import io.davit.storage.etcd.EtcdStore;
-import java.nio.file.Files;
+import io.davit.app.up.flags.PostgresqlSchemaFlag;
+import io.davit.storage.postgresql.Schema;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,12 +13,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit store}: migrates objects between the embedded store and etcd. */
+/** {@code davit store}: migrates objects between the embedded store, etcd and PostgreSQL. */
 @Command(
         name = "store",
-        description = "Migrates all objects between a data directory and etcd.",
+        description = "Migrates all objects between a data directory, etcd and PostgreSQL.",
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "copy")
+        synopsisSubcommandLabel = "copy|schema")
 public final class StoreCommand implements Runnable {
 
     @Spec
@@ -29,7 +26,7 @@ public final class StoreCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: copy");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: copy or schema");
     }
 
     @Command(
@@ -37,40 +34,56 @@ public final class StoreCommand implements Runnable {
             description = "Copies all objects into an empty store. No server may be running on either side.",
             footer = {
                 "",
-                "One side is a data directory, the other the URLs of an etcd cluster. Clients see the same objects afterwards; watchers have to relist."
+                "Each side is a data directory, the URLs of an etcd cluster, or a JDBC URL of PostgreSQL. The source may also be a snapshot of PostgreSQL. Clients see the same objects afterwards; watchers have to relist."
             },
             mixinStandardHelpOptions = true)
     void copy(
             @Option(names = "--from", required = true, paramLabel = "DIR|URL", description = "The source.") String from,
             @Option(names = "--to", required = true, paramLabel = "DIR|URL", description = "The destination.")
                     String to,
-            @Mixin EtcdClientFlags access) {
+            @Mixin EtcdClientFlags etcd,
+            @Mixin PostgresqlSchemaFlag schema) {
         Logging.setVerbosity(0);
-        if (isUrl(from) == isUrl(to)) {
+        StoreLocation source = parseLocation(from, etcd, schema);
+        StoreLocation destination = parseLocation(to, etcd, schema);
+        if (source.getClass() == destination.getClass()) {
             throw new ParameterException(
-                    spec.commandLine(), "one of --from and --to must be a data directory, and the other etcd URLs");
+                    spec.commandLine(),
+                    "--from and --to must be of different kinds: a data directory, etcd URLs or a PostgreSQL URL");
         }
-        String path = isUrl(from) ? to : from;
-        if (!isUrl(from) && !Files.isDirectory(Path.of(from, "store"))) {
+        if (source instanceof StoreLocation.Directory directory && !directory.hasStore()) {
             throw new ParameterException(spec.commandLine(), "--from: " + from + " contains no Davit store");
         }
-        try (DataDirectory directory = DataDirectory.open(Path.of(path), isUrl(from) ? "--to" : "--from");
-                EtcdStore etcd = EtcdStore.open(access.toOptions(isUrl(from) ? from : to))) {
-            long copied = isUrl(from)
-                    ? copyToDirectory(etcd, directory.storeDirectory())
-                    : StoreCopier.copyToEtcd(directory.storeDirectory(), etcd);
-            spec.commandLine().getOut().println("Copied " + copied + " objects from " + from + " to " + to);
-            spec.commandLine().getOut().flush();
-        }
+        long copied = source.read(destination::copyFrom);
+        print("Copied " + copied + " objects from " + describe(source, from) + " to " + describe(destination, to));
     }
 
-    private static long copyToDirectory(EtcdStore etcd, Path directory) {
-        try (Store store = EmbeddedStore.createAfter(directory, etcd.revision())) {
-            return StoreCopier.copy(etcd, store);
-        }
+    @Command(
+            name = "schema",
+            description = "Prints the SQL that creates the store in PostgreSQL, for a migration tool such as Flyway.",
+            mixinStandardHelpOptions = true)
+    void schema(@Mixin PostgresqlSchemaFlag schema) {
+        print(Schema.ddl(schema.name()).stripTrailing());
     }
 
-    private static boolean isUrl(String location) {
-        return location.startsWith("http://") || location.startsWith("https://");
+    private static StoreLocation parseLocation(String location, EtcdClientFlags etcd, PostgresqlSchemaFlag schema) {
+        if (location.startsWith("http://") || location.startsWith("https://")) {
+            return new StoreLocation.Etcd(etcd.toOptions(location));
+        }
+        return location.startsWith("jdbc:") || location.contains("://")
+                ? new StoreLocation.Postgresql(schema.toOptions(location))
+                : new StoreLocation.Directory(Path.of(location));
+    }
+
+    /** The URL of a database may contain its password. */
+    private static String describe(StoreLocation location, String argument) {
+        return location instanceof StoreLocation.Postgresql database
+                ? database.options().toString()
+                : argument;
+    }
+
+    private void print(String text) {
+        spec.commandLine().getOut().println(text);
+        spec.commandLine().getOut().flush();
     }
 }

@@ -202,7 +202,8 @@ public final class UpCommand implements Callable<Integer> {
                 sharedStoreFlags.toSharedStoreSettings(inMemory ? null : directory, accessOptions.serverAddresses());
         if (shared != null && salvage) {
             throw new ParameterException(
-                    spec.commandLine(), "--open-damaged only applies to a store in a data directory, not to etcd");
+                    spec.commandLine(),
+                    "--open-damaged only applies to a store in a data directory, not to etcd or PostgreSQL");
         }
         Duration events = DurationFlag.parseWithDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
         UnaryOperator<DavitServerOptions> customizer = accessOptions.toCustomizer();

@@ -18,6 +18,9 @@ public final class SharedStoreFlags {
     private EtcdFlags etcdFlags = new EtcdFlags();
 
     @Mixin
+    private PostgresqlFlags postgresqlFlags = new PostgresqlFlags();
+
+    @Mixin
     private ClusterFlags clusterFlags = new ClusterFlags();
 
     @Mixin
@@ -29,6 +32,11 @@ public final class SharedStoreFlags {
      */
     public @Nullable SharedStoreSettings toSharedStoreSettings(@Nullable Path data, ServerAddresses serverAddresses) {
         EtcdOptions external = etcdFlags.toEtcdOptions();
+        SharedStoreSettings.Postgresql postgresql = postgresqlFlags.toSettings();
+        if (postgresql != null && (external != null || clusterFlags.isClusterRequested() || data == null)) {
+            throw new CommandException(
+                    "--postgresql-url cannot be combined with --etcd-servers, --cluster, --join or --in-memory");
+        }
         if (external != null && clusterFlags.isClusterRequested()) {
             throw new CommandException("--cluster and --join start their own etcd: omit --etcd-servers");
         }
@@ -39,11 +47,12 @@ public final class SharedStoreFlags {
             throw new CommandException("a cluster member needs persistent storage: omit --in-memory");
         }
         LeaseTimes times = leaderElectionFlags.parseLeaseTimes();
-        MemberSettings member =
-                data == null || external != null ? null : clusterFlags.toMemberSettings(data, serverAddresses);
-        return external == null && member == null
+        MemberSettings member = data == null || external != null || postgresql != null
                 ? null
-                : new SharedStoreSettings(external, member, leaderElectionFlags.toLeaderLeases(times));
+                : clusterFlags.toMemberSettings(data, serverAddresses);
+        return external == null && member == null && postgresql == null
+                ? null
+                : new SharedStoreSettings(external, member, postgresql, leaderElectionFlags.toLeaderLeases(times));
     }
 
     /** Prints the join command, if a new cluster was just created. */
