@@ -73,7 +73,8 @@ public final class TreeReader {
     private Found expand(LiveObject object, Relation relation, List<OperatorPods.PodReport> reports) {
         List<ObjectTree> children = new ArrayList<>(readAll(Stream.concat(owned(object), tracked(object, reports))));
         // Last, so that a PVC is shown below its pod.
-        children.addAll(readAll(claims(object)));
+        children.addAll(readAll(
+                cluster.findType("v1", "PersistentVolumeClaim").stream().flatMap(type -> claims(object, type))));
         children.addAll(readAll(remainingContent(object)));
         children.addAll(readAll(reports.stream()
                 .flatMap(each -> each.report().related().stream())
@@ -217,8 +218,7 @@ public final class TreeReader {
     }
 
     /** Returns a pod's PVCs, or those of a StatefulSet, which keeps them after their pods are gone. */
-    private Stream<Target> claims(LiveObject object) {
-        ServerResource type = cluster.coreType("PersistentVolumeClaim");
+    private Stream<Target> claims(LiveObject object, ServerResource type) {
         Stream<String> used = object.is("Pod")
                 ? object.json()
                         .at("/spec/volumes")
