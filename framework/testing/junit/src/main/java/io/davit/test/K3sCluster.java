@@ -16,9 +16,10 @@ final class K3sCluster extends SharedCluster {
         this.config = Config.fromKubeconfig(container.getKubeConfigYaml());
     }
 
-    /** @param image such as {@code rancher/k3s:v1.35.1-k3s1} */
+    /** @param image such as {@code rancher/k3s:v1.35.1-k3s1}, or its copy in a mirror */
     static K3sCluster start(String image, TestSettings settings) {
-        K3sContainer container = new K3sContainer(DockerImageName.parse(image));
+        K3sContainer container =
+                new K3sContainer(DockerImageName.parse(image).asCompatibleSubstituteFor("rancher/k3s"));
         container.withExtraHost(WebhookAddress.DOCKER_HOST.host(), "host-gateway");
         container.start();
         return new K3sCluster(container, settings);
