@@ -87,7 +87,8 @@ spec:
       (variables.minorVersion >= 27 && it.name == 'net.ipv4.ip_local_reserved_ports') ||
       (variables.minorVersion >= 29 && it.name in ['net.ipv4.tcp_fin_timeout', 'net.ipv4.tcp_keepalive_intvl',
       'net.ipv4.tcp_keepalive_probes', 'net.ipv4.tcp_keepalive_time']) ||
-      (variables.minorVersion >= 32 && it.name in ['net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem'])
+      (variables.minorVersion >= 32 && it.name in ['net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem']) ||
+      (variables.minorVersion >= 37 && it.name in ['net.ipv4.tcp_notsent_lowat', 'net.ipv4.tcp_slow_start_after_idle'])
     message: securityContext.sysctls must only contain safe sysctls
     offender: it.name
     values:
