@@ -16,3 +16,6 @@ runs:
     # The checkout belongs to the runner's user, and the scripts run as root.
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       shell: bash
+    # In a container, HOME is /github/home, but Java takes the home directory from /etc/passwd.
+    - run: mkdir -p "$HOME/.m2" && ln -sT "$HOME/.m2" /root/.m2
+      shell: bash
