@@ -84,7 +84,25 @@ class ReleasedRecoveryTest {
         }
     }
 
+    @Test
+    void restoresAwaitedDumpsIntoRunningDatabasesOnlyWithANewApproval() throws IOException {
+        try (Cluster cluster = new Cluster("aad822a5/awaited-dumps")) {
+            SimulatedCluster.Output repeated = cluster.tryToRecover("--namespace=shop");
+
+            assertThat(repeated.exitCode()).as(repeated.text()).isOne();
+            assertThat(repeated.text()).contains("Earlier attempts used run default/nightly/last");
+            assertThat(cluster.dumpStates("shop")).containsExactly("Awaited", "Awaited");
+
+            cluster.recover("--namespace=shop", "--overwrite");
+
+            assertThat(cluster.dumpStates("shop")).containsExactly("Done", "Done");
+            assertThat(cluster.exec("shop", "orders", "cat /data/rows")).isEqualTo("backed up orders");
+            assertThat(cluster.exec("shop", "users", "cat /data/rows")).isEqualTo("backed up users");
+        }
+    }
+
     private final class Cluster implements AutoCloseable {
+        private final Path location = RepositoryFixture.extract(FIXTURE, temp.resolve("fixture"));
         private final RunningServer server;
         private final KubernetesClient client;
 
@@ -119,11 +137,16 @@ class ReleasedRecoveryTest {
         }
 
         void recover(String... flags) {
+            SimulatedCluster.Output output = tryToRecover(flags);
+            assertThat(output.exitCode()).as(output.text()).isZero();
+        }
+
+        SimulatedCluster.Output tryToRecover(String... flags) {
             List<String> arguments = new ArrayList<>(List.of(
                     "backup",
                     "recover",
                     "--yes",
-                    "--location=" + RepositoryFixture.extract(FIXTURE, temp.resolve("fixture")),
+                    "--location=" + location,
                     "--key-file=" + FIXTURE.resolve("backup.key"),
                     "--kubeconfig=" + server.kubeconfig()));
             arguments.addAll(List.of(flags));
@@ -131,7 +154,13 @@ class ReleasedRecoveryTest {
             PrintWriter writer = new PrintWriter(output, true);
             int exitCode =
                     Davit.commandLine("backup").setOut(writer).setErr(writer).execute(arguments.toArray(String[]::new));
-            assertThat(exitCode).as("%s", output).isZero();
+            return new SimulatedCluster.Output(exitCode, output.toString());
+        }
+
+        List<String> dumpStates(String namespace) {
+            return client.leases().inNamespace(namespace).list().getItems().stream()
+                    .map(lease -> lease.getMetadata().getLabels().get("davit.io/dump-state"))
+                    .toList();
         }
 
         /** Waits until a pod of the Deployment accepts the command. */

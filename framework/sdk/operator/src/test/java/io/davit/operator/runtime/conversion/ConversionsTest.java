@@ -18,7 +18,9 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -202,6 +204,23 @@ class ConversionsTest {
         assertThat(read.withObjectProperty("spec").remove("zone")).isEqualTo(json("'x'"));
 
         assertThat(to("v1", read)).isEqualTo(note("v1", "{}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            missing-fields | v2 | {zone: 'x', tags: ['b', 'a'], scale: {replicas: 1, surge: 2}}
+            list-elements  | v2 | {endpoints: [{name: 'a', zone: 'x'}, {number: 1, zone: 'y'}], extra: [{name: 'b'}]}
+            spelling       | v1 | {at: '04:00', legacy: 'x'}
+            unconvertible  | v1 | {at: 'noon'}
+            two-steps      | v1 | {size: 5, legacy: 'x'}
+            """)
+    void restoresTheValuesThatReleaseAad822a5Preserved(String name, String version, String spec) throws IOException {
+        ObjectNode stored = (ObjectNode) MAPPER.readTree(Path.of("src/test/resources/releases/aad822a5/converted.json")
+                        .toFile())
+                .required(name);
+        assertThat(stored.at("/metadata/annotations")).isNotEmpty();
+
+        assertThat(to(version, stored)).isEqualTo(note(version, spec));
     }
 
     @Test

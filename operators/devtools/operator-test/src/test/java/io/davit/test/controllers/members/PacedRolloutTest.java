@@ -55,6 +55,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Upgrades an operator with several resources. Each release is a new process, and each test has its own namespace. */
@@ -287,9 +289,10 @@ class PacedRolloutTest {
         awaitSettled("a");
     }
 
-    @Test
-    void rolloutThatReleaseC958256bHaltedStaysHalted() throws IOException {
-        load("halted");
+    @ParameterizedTest
+    @ValueSource(strings = {"c958256b", "aad822a5"})
+    void rolloutThatAnEarlierReleaseHaltedStaysHalted(String release) throws IOException {
+        load(release + "/halted");
 
         upgrade(BAD);
         edit("b", "storage", "3Gi");
@@ -305,7 +308,7 @@ class PacedRolloutTest {
 
     @Test
     void rolloutThatReleaseC958256bBeganGoesOn() throws IOException {
-        load("begun");
+        load("c958256b/begun");
 
         upgrade(GOOD);
 
@@ -401,7 +404,7 @@ class PacedRolloutTest {
     private void load(String fixture) throws IOException {
         client.secrets().withName("shared").delete();
         try (InputStream file = new GZIPInputStream(
-                Objects.requireNonNull(getClass().getResourceAsStream("/releases/c958256b/" + fixture + ".json.gz")))) {
+                Objects.requireNonNull(getClass().getResourceAsStream("/releases/" + fixture + ".json.gz")))) {
             JsonNode objects = new ObjectMapper()
                     .readTree(new String(file.readAllBytes(), UTF_8).replaceAll("old-[01]", namespace));
             // Owners come first, or the garbage collector would delete their dependents.
