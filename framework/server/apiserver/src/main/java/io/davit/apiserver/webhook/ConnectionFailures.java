@@ -3,7 +3,13 @@ package io.davit.apiserver.webhook;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.PKIXReason;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import org.apache.hc.core5.http.NoHttpResponseException;
 
@@ -41,9 +47,12 @@ public final class ConnectionFailures {
     }
 
     private static String describeTlsFailure(CertificateException e) {
-        String message = e.getMessage() == null ? "" : e.getMessage();
-        return message.contains("unable to find valid certification path") || message.contains("trust anchors")
-                ? "certificate signed by unknown authority"
-                : message;
+        if (e instanceof CertificateExpiredException || e instanceof CertificateNotYetValidException) {
+            return "certificate has expired or is not yet valid: " + e.getMessage();
+        }
+        boolean unknownAuthority = e.getCause() instanceof CertPathBuilderException
+                || (e.getCause() instanceof CertPathValidatorException invalid
+                        && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR);
+        return unknownAuthority ? "certificate signed by unknown authority" : Objects.toString(e.getMessage(), "");
     }
 }
