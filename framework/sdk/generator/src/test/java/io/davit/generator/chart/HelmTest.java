@@ -164,7 +164,7 @@ class HelmTest {
                         chart,
                         "--set",
                         "webhooks.certManager.enabled=true,webhooks.certManager.issuerRef.name=ours"))
-                .contains("name: ours\n")
+                .contains("name: ours\n", "subject:\n    organizations:\n    - shop-versions-webhook\n")
                 .doesNotContain("isCA");
         assertThat(helm.runExpectingFailure("template", chart, "--set", "webhooks.enabled=false"))
                 .contains("cronjobs.batch.example.com has multiple versions and requires a conversion webhook");

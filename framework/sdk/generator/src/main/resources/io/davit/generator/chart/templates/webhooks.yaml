@@ -77,6 +77,10 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 spec:
   secretName: {{ $clusterName }}-webhook-tls
+  # Java clients reject a self-signed certificate without a subject. Some issuers require a common name to be a DNS name.
+  subject:
+    organizations:
+    - {{ $name }}
   dnsNames:
   - {{ $name }}.{{ .Release.Namespace }}.svc
   issuerRef: {{- toYaml $issuer | nindent 4 }}
