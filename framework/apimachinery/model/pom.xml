@@ -38,6 +38,7 @@
             <configuration>
               <includes>
                 <include>io/davit/await/**</include>
+                <include>io/davit/certificate/**</include>
                 <include>io/davit/port/**</include>
                 <include>io/davit/rsa/**</include>
                 <include>META-INF/services/*</include>

@@ -33,6 +33,7 @@ import io.davit.app.store.StoreCommand;
 import io.davit.app.up.TrainCommand;
 import io.davit.app.up.UpCommand;
 import io.davit.model.proxy.DefaultTrustStore;
+import io.davit.model.x509.EmptyNameProvider;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
@@ -102,6 +103,7 @@ public final class Davit implements Runnable {
     public static void main(String... arguments) {
         ensureMinCarrierThreads();
         NativeLibraryDirectory.configure();
+        EmptyNameProvider.register();
         try {
             DefaultTrustStore.extendFromEnvironment();
         } catch (IllegalArgumentException e) {

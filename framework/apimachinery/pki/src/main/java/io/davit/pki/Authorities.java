@@ -1,11 +1,10 @@
 package io.davit.pki;
 
-import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
+import io.davit.model.x509.EmptyNameProvider;
+import io.davit.model.x509.EmptyNames;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
-import javax.net.ssl.TrustManagerFactory;
+import java.util.List;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Creates trust managers that trust only the given CAs. */
@@ -14,20 +13,13 @@ public final class Authorities {
     private Authorities() {}
 
     /**
-     * @throws PkiException if the CA certificates cannot be used
+     * Returns a trust manager for these CAs and self-signed certificates, each of which counts only while it is valid. If
+     * one has an empty subject, this registers a security provider, without which no handshake could use it.
      */
     public static X509ExtendedTrustManager trusting(Collection<X509Certificate> caCertificates) {
-        try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            for (X509Certificate ca : caCertificates) {
-                store.setCertificateEntry("authority-" + store.size(), ca);
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
-        } catch (GeneralSecurityException | IOException e) {
-            throw new PkiException("the CA certificates cannot be used: " + e.getMessage(), e);
+        if (caCertificates.stream().anyMatch(EmptyNames::inCertificatesIssuedBy)) {
+            EmptyNameProvider.register();
         }
+        return new CaBundleTrustManager(List.copyOf(caCertificates));
     }
 }

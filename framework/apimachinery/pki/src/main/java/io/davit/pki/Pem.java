@@ -1,12 +1,11 @@
 package io.davit.pki;
 
-import java.io.ByteArrayInputStream;
+import io.davit.model.x509.CertificateParser;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.InvalidKeySpecException;
@@ -63,10 +62,7 @@ public final class Pem {
 
     /** Parses all certificates in PEM data, which must contain at least one. */
     public static List<X509Certificate> certificates(byte[] text) throws GeneralSecurityException {
-        List<X509Certificate> certificates =
-                CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(text)).stream()
-                        .map(X509Certificate.class::cast)
-                        .toList();
+        List<X509Certificate> certificates = CertificateParser.parse(text);
         if (certificates.isEmpty()) {
             throw new GeneralSecurityException("no PEM certificate found");
         }

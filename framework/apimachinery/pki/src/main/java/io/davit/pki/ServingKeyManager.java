@@ -1,5 +1,6 @@
 package io.davit.pki;
 
+import io.davit.model.x509.EmptyNames;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
@@ -54,6 +55,9 @@ public final class ServingKeyManager extends X509ExtendedKeyManager {
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
         CredentialHistory current = currentHistory();
+        if (engine != null) {
+            EmptyNames.keepOutOfSessionTickets(current.latest().chain(), engine.getHandshakeSession());
+        }
         return current.latest().key().getAlgorithm().equals(keyType) ? current.alias() : null;
     }
 

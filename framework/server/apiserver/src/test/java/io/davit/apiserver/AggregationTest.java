@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsExchange;
 import io.davit.await.Await;
+import io.davit.certificate.TestCertificate;
 import io.davit.model.json.Json;
+import io.davit.pki.Credential;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpRequest;
@@ -18,6 +20,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -162,6 +166,27 @@ class AggregationTest {
         assertThat(received.path("method").asString()).isEqualTo("POST");
         assertThat(received.path("uri").asString()).isEqualTo(WEATHER_API_PATH + "/namespaces/sky/winds?watch=0&x=%2F");
         assertThat(received.path("body").asString()).isEqualTo("{}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void acceptsACertificateWithEmptyNames(boolean verified) throws Exception {
+        TestCertificate selfSigned =
+                TestCertificate.withSubject("").onlyFor("weather.sky.svc").selfSigned();
+        extensionServer.close();
+        extensionServer = new TlsServer(
+                new Credential(selfSigned.key(), List.of(selfSigned.certificate())),
+                selfSigned.certificate(),
+                List.of(server.keyring().frontProxy().authority()),
+                AggregationTest::serveWeatherApi);
+
+        registerApiService(verified ? caBundleField() : "'insecureSkipTLSVerify': true");
+        awaitAvailable();
+
+        assertThat(sendAsAdmin("GET", WEATHER_API_PATH + "/winds", "")
+                        .path("client")
+                        .asString())
+                .isEqualTo("CN=front-proxy-client");
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.pki.ClientTls;
+import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
@@ -22,7 +23,7 @@ import javax.net.ssl.SSLParameters;
 /** A TLS server on loopback, with its own CA. */
 public final class TlsServer implements AutoCloseable {
 
-    private final Keyring keyring;
+    private final X509Certificate caCertificate;
     private final HttpsServer server;
 
     public TlsServer(HttpHandler handler) throws IOException {
@@ -35,9 +36,18 @@ public final class TlsServer implements AutoCloseable {
      * @param host the host name in the server's certificate
      */
     TlsServer(String host, List<X509Certificate> clientCas, HttpHandler handler) throws IOException {
-        keyring = Keyring.inMemory(HostNames.of(List.of(host)), Clock.systemUTC());
+        this(Keyring.inMemory(HostNames.of(List.of(host)), Clock.systemUTC()), clientCas, handler);
+    }
+
+    private TlsServer(Keyring keyring, List<X509Certificate> clientCas, HttpHandler handler) throws IOException {
+        this(keyring.serving(), keyring.authority(), clientCas, handler);
+    }
+
+    TlsServer(Credential serving, X509Certificate caCertificate, List<X509Certificate> clientCas, HttpHandler handler)
+            throws IOException {
+        this.caCertificate = caCertificate;
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(ClientTls.trusting(clientCas, keyring.serving())) {
+        server.setHttpsConfigurator(new HttpsConfigurator(ClientTls.trusting(clientCas, serving)) {
             @Override
             public void configure(HttpsParameters parameters) {
                 SSLParameters sslParameters = getSSLContext().getDefaultSSLParameters();
@@ -63,7 +73,7 @@ public final class TlsServer implements AutoCloseable {
     }
 
     public X509Certificate caCertificate() {
-        return keyring.authority();
+        return caCertificate;
     }
 
     public String caPem() {

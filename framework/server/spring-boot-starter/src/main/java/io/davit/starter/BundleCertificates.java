@@ -1,10 +1,12 @@
 package io.davit.starter;
 
+import io.davit.model.x509.EmptyNameProvider;
 import io.davit.pki.Authorities;
 import io.davit.pki.Credential;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.core.NestedExceptionUtils;
 
 /** The current certificates of an SSL bundle, which Spring Boot may reload. */
 final class BundleCertificates {
@@ -56,11 +59,28 @@ final class BundleCertificates {
 
     private static Content read(SslBundle bundle, String property, String name) {
         try {
-            return new Content(
-                    readCredential(bundle), readAuthorities(bundle.getStores().getTrustStore()));
+            return readWithEmptyNames(bundle);
         } catch (GeneralSecurityException | IllegalStateException e) {
             throw failure(property, name, "cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /** Spring Boot parses with the JVM's providers, which stay unchanged unless they reject a certificate. */
+    private static Content readWithEmptyNames(SslBundle bundle) throws GeneralSecurityException {
+        try {
+            return readContent(bundle);
+        } catch (IllegalStateException e) {
+            if (!(NestedExceptionUtils.getMostSpecificCause(e) instanceof CertificateParsingException)) {
+                throw e;
+            }
+            EmptyNameProvider.register();
+            return readContent(bundle);
+        }
+    }
+
+    private static Content readContent(SslBundle bundle) throws GeneralSecurityException {
+        return new Content(
+                readCredential(bundle), readAuthorities(bundle.getStores().getTrustStore()));
     }
 
     private static Optional<Credential> readCredential(SslBundle bundle) throws GeneralSecurityException {

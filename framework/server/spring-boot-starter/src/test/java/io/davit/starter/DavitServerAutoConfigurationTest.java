@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.Identity;
+import io.davit.certificate.TestCertificate;
 import io.davit.model.meta.Meta;
 import io.davit.pki.ClientTls;
 import io.davit.pki.Credential;
@@ -32,13 +33,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Provider;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
@@ -90,6 +96,42 @@ class DavitServerAutoConfigurationTest {
                 });
         assertThatThrownBy(() -> address.getFirst().toURL().openConnection().connect())
                 .isInstanceOf(ConnectException.class);
+    }
+
+    @Test
+    void servesAnSslBundleWithEmptyNamesAndOnlyThenAddsASecurityProvider() {
+        Security.removeProvider("DavitEmptyNames");
+        Provider[] providers = Security.getProviders();
+
+        assertServes(TestCertificate.withSubject("CN=server").selfSigned());
+        assertThat(Security.getProviders()).containsExactly(providers);
+
+        assertServes(TestCertificate.ofKubebuilder());
+    }
+
+    /** Connects twice with TLS 1.2, because the second handshake resumes the session. */
+    private void assertServes(TestCertificate certificate) {
+        contextRunner
+                .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
+                .withPropertyValues(
+                        "davit.server.ssl-bundle=api",
+                        "spring.ssl.bundle.pem.api.keystore.certificate=file:"
+                                + writeFile("tls.crt", certificate.pem()),
+                        "spring.ssl.bundle.pem.api.keystore.private-key=file:"
+                                + writeFile("tls.key", certificate.keyPem()))
+                .run(context -> {
+                    URI url = context.getBean(DavitServer.class).url();
+                    SSLContext client = ClientTls.trusting(List.of(certificate.certificate()), null);
+                    for (int connection = 0; connection < 2; connection++) {
+                        try (SSLSocket socket =
+                                (SSLSocket) client.getSocketFactory().createSocket(url.getHost(), url.getPort())) {
+                            socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+                            socket.startHandshake();
+                            assertThat(socket.getSession().getPeerCertificates()[0])
+                                    .isEqualTo(certificate.certificate());
+                        }
+                    }
+                });
     }
 
     /** An application that provides its own beans. */

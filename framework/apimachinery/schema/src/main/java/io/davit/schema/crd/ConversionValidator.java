@@ -4,10 +4,9 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.name.Names;
 import io.davit.model.text.WebhookUrl;
-import java.io.ByteArrayInputStream;
+import io.davit.model.x509.CertificateParser;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -154,9 +153,7 @@ final class ConversionValidator {
             return "unable to parse bytes as PEM block";
         }
         try {
-            boolean none = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(bytes))
-                    .isEmpty();
+            boolean none = CertificateParser.parse(bytes).isEmpty();
             return none ? "data does not contain any valid RSA or ECDSA certificates" : null;
         } catch (CertificateException e) {
             return "failed to parse certificate: " + e.getMessage();

@@ -1,13 +1,12 @@
 package io.davit.network.ingress;
 
+import io.davit.model.x509.CertificateParser;
 import io.davit.network.state.NetworkState;
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressTLS;
-import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Collection;
@@ -67,9 +66,10 @@ public record IngressCertificate(@Nullable Key secretKey, String problem) {
             return "the Secret " + key + " lacks tls.crt or tls.key";
         }
         try {
-            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(
-                            new ByteArrayInputStream(Base64.getMimeDecoder().decode(data.get("tls.crt"))));
+            X509Certificate certificate =
+                    CertificateParser.parse(Base64.getMimeDecoder().decode(data.get("tls.crt"))).stream()
+                            .findFirst()
+                            .orElseThrow(CertificateException::new);
             List<String> names = dnsNames(certificate);
             return names.stream().anyMatch(name -> matchesHost(name, host))
                     ? ""

@@ -3,6 +3,7 @@ package io.davit.webhook.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.certificate.TestCertificate;
 import io.davit.operator.Check;
 import io.davit.operator.Webhook;
 import io.davit.webhook.ApiServer;
@@ -11,6 +12,7 @@ import io.davit.webhook.BoatV2;
 import io.davit.webhook.BoatVersions;
 import io.davit.webhook.Boats;
 import io.davit.webhook.Webhooks;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.authentication.TokenReview;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,12 +20,16 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -53,6 +59,10 @@ class ApplicationTest {
     }
 
     private static ConfigurableApplicationContext startApplication(Class<?>... beans) {
+        return buildApplication(beans).run();
+    }
+
+    private static SpringApplicationBuilder buildApplication(Class<?>... beans) {
         return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties("spring.application.name=harbour", "davit.webhook.start-timeout=60s")
@@ -61,8 +71,7 @@ class ApplicationTest {
                     beanFactory.registerBean(Config.class, server::config);
                     beanFactory.registerBean(MeterRegistry.class, SimpleMeterRegistry::new);
                     Stream.of(beans).forEach(beanFactory::registerBean);
-                })
-                .run();
+                });
     }
 
     private static Boat newBoat(String name, int length) {
@@ -99,6 +108,38 @@ class ApplicationTest {
                     .isEqualTo(1);
         }
         assertThat(client.resource(newBoat("eve", 101)).create()).isNotNull();
+    }
+
+    @Test
+    void servesAndPublishesACertificateWithEmptyNames(@TempDir Path directory) throws IOException {
+        TestCertificate selfSigned = TestCertificate.ofKubebuilder();
+        Files.writeString(directory.resolve("tls.crt"), selfSigned.pem());
+        Files.writeString(directory.resolve("ca.crt"), selfSigned.pem());
+        Files.writeString(directory.resolve("tls.key"), selfSigned.keyPem());
+        KubernetesClient client = server.client();
+
+        try (ConfigurableApplicationContext ignored = buildApplication(Boats.class, BoatVersions.class)
+                .run("--davit.webhook.certificates=file:" + directory)) {
+            client.resource(newBoat("unnamed", 9)).create();
+
+            assertThat(client.resources(BoatV2.class)
+                            .inNamespace("default")
+                            .withName("unnamed")
+                            .require()
+                            .getSpec())
+                    .isEqualTo(new BoatV2.Spec("Ada", new BoatV2.Size(9), "white", null));
+            assertThatThrownBy(() -> client.resource(newBoat("long", 101)).create())
+                    .hasMessageContaining("no berth is longer than 100");
+            assertThat(client.admissionRegistration()
+                            .v1()
+                            .validatingWebhookConfigurations()
+                            .list()
+                            .getItems())
+                    .flatExtracting(ValidatingWebhookConfiguration::getWebhooks)
+                    .extracting(webhook -> webhook.getClientConfig().getCaBundle())
+                    .containsOnly(
+                            Base64.getEncoder().encodeToString(selfSigned.pem().getBytes(StandardCharsets.US_ASCII)));
+        }
     }
 
     @Test
