@@ -10,7 +10,7 @@ import sys
 from . import builds, classlist, comparison, cycle, soak
 from .servers import SERVERS
 
-PEERS = ["go", "josdk", "josdk-tuned", "josdk-conditions", "libraries", "baseline", "davit-unpaced"]
+PEERS = ["go", "josdk", "josdk-tuned", "josdk-conditions", "libraries", "baseline", "davit-paced"]
 
 
 def main() -> None:

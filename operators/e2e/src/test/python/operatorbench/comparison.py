@@ -35,8 +35,8 @@ def build_peer(name: str, davit: Program) -> Program:
         return builds.build_tuned_josdk(davit, _train)
     if name == "josdk-conditions":
         return builds.build_josdk_with_conditions(davit, _train)
-    if name == "davit-unpaced":
-        return davit._replace(environment=davit.environment | {"DAVIT_OPERATOR_ROLLOUT_PACED": "false"})
+    if name == "davit-paced":
+        return davit._replace(environment=davit.environment | {"DAVIT_OPERATOR_ROLLOUT_PACED": "true"})
     if name == "baseline":
         return builds.build_baseline(davit, _train)
     if name == "libraries":
