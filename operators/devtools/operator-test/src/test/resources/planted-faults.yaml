@@ -98,5 +98,5 @@
   faulty: "return moves ||"
 - name: edit-passes-the-release
   file: reconcile/rollout/RolloutTransitions
-  correct: "held.edit() && !release"
-  faulty: "held.edit()"
+  correct: "Request.NOW || (granted"
+  faulty: "Request.NOW || held.isEdited() || (granted"

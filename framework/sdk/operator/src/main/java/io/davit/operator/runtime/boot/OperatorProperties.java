@@ -89,7 +89,11 @@ public record OperatorProperties(
 
     Pacing pacing() {
         return new Pacing(
-                maxConcurrentDisruptions, rollout.paced(), rollout.minReadyTime(), rollout.progressDeadline());
+                maxConcurrentDisruptions,
+                rollout.paced(),
+                rollout.minReadyTime(),
+                rollout.progressDeadline(),
+                rollout.paced() ? Release.idOf(rollout.release()) : rollout.release());
     }
 
     /**
@@ -98,11 +102,14 @@ public record OperatorProperties(
      * @param paced Whether such updates reach a few resources at a time, and halt if one does not become ready again.
      * @param minReadyTime Time for which an updated resource must be ready before the next one starts.
      * @param progressDeadline Time after which an updated resource that is not ready halts the rollout.
+     * @param release Name that tells releases with the same build apart. The chart sets it to a hash of its image and
+     *     configuration.
      */
     public record Rollout(
             @DefaultValue("false") boolean paced,
             @DefaultValue("1m") Duration minReadyTime,
-            @DefaultValue("10m") Duration progressDeadline) {
+            @DefaultValue("10m") Duration progressDeadline,
+            @DefaultValue("") String release) {
         public Rollout {
             if (minReadyTime.isNegative()) {
                 throw new IllegalArgumentException("davit.operator.rollout.min-ready-time must not be negative");

@@ -86,6 +86,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -205,7 +206,7 @@ final class OperatorFactory {
                 new MethodTimer(plan.name(), observations));
     }
 
-    RunningOperator newOperator(SharedRuntime shared, Object bean, Pacing pacing) {
+    RunningOperator newOperator(SharedRuntime shared, Pacing pacing) {
         ObjectSteps objects = newObjectSteps();
         ResourceStates states = new ResourceStates();
         ResultReporter reporter = new ResultReporter(
@@ -221,7 +222,7 @@ final class OperatorFactory {
                         shared.leaderGuard()::isLeading));
         DisruptionSlots slots = newSlots(pacing);
         RolloutCoordinator coordinator = new RolloutCoordinator(
-                plan, bean, pacing, caches.resources(), api, shared.selectedNamespaces(), shared.clock());
+                plan, pacing, caches.resources(), api, shared.selectedNamespaces(), shared.clock());
         Reconciliation reconciliation = new Reconciliation(
                 plan,
                 new Preparation(plan, checks, finalizer, calls),
@@ -360,7 +361,7 @@ final class OperatorFactory {
         Forecaster forecaster = new Forecaster(
                 plan,
                 resolver,
-                objects::runReadOnly,
+                scope -> arguments -> objects.runReadOnly(arguments, scope),
                 newObserver(),
                 objects.desired().planner(),
                 objects.guarded(),
@@ -368,16 +369,16 @@ final class OperatorFactory {
         return new Rollouts(
                 plan,
                 pacing,
-                new Rollouts.Parts(
-                        api,
-                        caches.resources(),
-                        dependents,
-                        related,
-                        statusWriter,
-                        events,
-                        slots,
-                        forecaster,
-                        coordinator));
+                api,
+                caches.resources(),
+                dependents,
+                related,
+                statusWriter,
+                events,
+                slots,
+                forecaster,
+                coordinator,
+                new ConcurrentHashMap<>());
     }
 
     private Procedures newProcedures(DisruptionSlots slots) {

@@ -96,6 +96,6 @@ public record SharedRuntime(
                 OperatorFactory.newInvoker(plan, bean, api, leaderGuard, externalCalls, telemetry.observations());
         return new OperatorFactory(
                         plan, invoker, api, informerFactory.newView(), namespaces, stateKeySecret, eventRecorder, clock)
-                .newOperator(this, bean, pacing);
+                .newOperator(this, pacing);
     }
 }

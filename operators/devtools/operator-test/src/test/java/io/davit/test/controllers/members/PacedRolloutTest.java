@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.await.Await;
 import io.davit.generator.crd.CrdGenerator;
 import io.davit.operator.Resources;
@@ -49,6 +50,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,6 +69,7 @@ class PacedRolloutTest {
     private static final Tenants.Release FIRST = Tenants.Release.of("1", "app:1");
     private static final Tenants.Release GOOD = Tenants.Release.of("2", "app:2");
     private static final Tenants.Release BAD = Tenants.Release.of("bad", QuorumTests.BAD_IMAGE);
+    private static final String RELEASE = "davit.operator.rollout.release=";
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
     private static final ReleasedCluster CLUSTER = new ReleasedCluster(STORE);
 
@@ -362,6 +365,154 @@ class PacedRolloutTest {
     }
 
     @Test
+    void settingThatNoNameCoversIsPacedAndItsHaltSurvivesReplacedResources() {
+        properties.addAll(List.of(RELEASE + "same", "davit.operator.rollout.progress-deadline=2s"));
+        install("a", "b", "c");
+
+        upgrade(BAD);
+        awaitHalt("b", "a");
+        awaitHalt("c", "a");
+        Stream.of("a", "b", "c").forEach(this::replace);
+        eventually(() -> assertThat(stateOf("a")).contains("FAILED"));
+        eventually(() -> assertThat(List.of(stateOf("b"), stateOf("c"))).allMatch(it -> it.contains("PENDING")));
+        assertThat(updates).containsExactly("a " + BAD.image());
+
+        replicas.getFirst().close();
+        Stream.of("a", "b", "c").forEach(this::replace);
+        upgrade(BAD);
+        eventually(() -> assertThat(gauge("davit.operator.rollout.halted")).isEqualTo(1));
+        awaitHalt("b", "a");
+        assertThat(updates).isEmpty();
+    }
+
+    @Test
+    void externalResultIsJudgedAfterAHarmlessChange() {
+        properties.add("davit.operator.rollout.progress-deadline=2s");
+        setSecret("shared", FIRST.image());
+        upgrade(new Applications.Resolving(), "1");
+        Stream.of("a", "b", "c").forEach(this::create);
+        awaitSettled("a", "b", "c");
+
+        setSecret("shared", BAD.image());
+
+        awaitHalt("b", "a");
+        awaitHalt("c", "a");
+        assertThat(updates).containsExactly("a " + BAD.image());
+    }
+
+    @Test
+    void editsNeitherWaitForAProvenReleaseNorHaltIt() {
+        install("a", "broken", "hotfix", "updating");
+        Stream.of("broken", "hotfix", "updating").forEach(name -> annotate(name, "davit.io/rollout", "skip"));
+        upgrade(GOOD);
+        awaitUpdates("a app:2");
+        awaitSettled("a");
+        properties.add("davit.operator.rollout.min-ready-time=1h");
+        upgrade(GOOD);
+        annotate("updating", "davit.io/rollout", "now");
+        awaitUpdates("updating app:2");
+        Stream.of("broken", "hotfix").forEach(name -> annotate(name, "davit.io/rollout", null));
+        Stream.of("broken", "hotfix").forEach(this::awaitPending);
+
+        edit("updating", "image", BAD.image());
+        awaitUpdates("updating app:2", "updating " + BAD.image());
+        properties.add("davit.operator.rollout.progress-deadline=1s");
+        upgrade(GOOD);
+        edit("broken", "image", BAD.image());
+        awaitUpdates("broken " + BAD.image());
+        edit("hotfix", "image", "hotfix:1");
+
+        awaitUpdates("broken " + BAD.image(), "hotfix hotfix:1");
+        eventually(() -> assertThat(condition("hotfix", "Ready")).startsWith("True"));
+        assertThat(gauge("davit.operator.rollout.halted")).isZero();
+    }
+
+    @Test
+    void releaseThatChangesNothingBlocksNoFix() {
+        upgrade(new Applications.Migrating(), "1");
+        Stream.of("a", "b", "c").forEach(this::create);
+        awaitSettled("a", "b", "c");
+        for (String name : List.of("a", "b")) {
+            edit(name, "image", "fails:1");
+            eventually(() -> assertThat(condition(name, "Ready")).contains("MigrationFailed"));
+        }
+        upgrade(new Applications.Migrating(), "2");
+
+        edit("a", "image", "fails:2");
+        eventually(() -> assertThat(client.configMaps().withName("a").require().getData())
+                .containsValue("fails:2"));
+        edit("b", "image", "fixed:1");
+
+        awaitUpdates("b fixed:1");
+    }
+
+    @Test
+    void releaseThatNoResourceCanProveHalts() {
+        install("a", "b");
+        for (String name : List.of("a", "b")) {
+            annotate(name, Tenants.UNHEALTHY, "true");
+            eventually(() -> assertThat(condition(name, "Ready")).startsWith("False"));
+        }
+        properties.add("davit.operator.rollout.progress-deadline=2s");
+
+        upgrade(GOOD);
+        awaitHalt("b", "a");
+        assertThat(gauge("davit.operator.rollout.halted.by")).isEqualTo(1);
+        assertThat(updates).containsExactly("a app:2");
+
+        annotate("a", Tenants.UNHEALTHY, null);
+        awaitUpdates("a app:2", "b app:2");
+    }
+
+    @Test
+    void waitingResourceIsNotScaledToASizeThatItsOwnerHasTakenBack() {
+        install("a");
+        edit("a", "replicas", 3);
+        awaitSettled("a");
+        properties.add("davit.operator.rollout.min-ready-time=1h");
+        upgrade(GOOD);
+        awaitPending("a");
+        replicas.getFirst().close();
+        long generation = client.apps()
+                .deployments()
+                .withName("a")
+                .require()
+                .getMetadata()
+                .getGeneration();
+        // The operator has recorded an edit to two replicas, and has stopped before it could scale.
+        assertThat(stateOf("a")).contains("/a\":3}");
+        annotate("a", "tenants/rollout-state", stateOf("a").replace("/a\":3}", "/a\":2}"));
+        annotate("a", "davit.io/rollout", "skip");
+
+        upgrade(GOOD);
+
+        eventually(() -> assertThat(condition("a", "UpdatePending")).startsWith("True Skipped"));
+        assertThat(client.apps()
+                        .deployments()
+                        .withName("a")
+                        .require()
+                        .getMetadata()
+                        .getGeneration())
+                .isEqualTo(generation);
+    }
+
+    @Test
+    void editTakesASharedSecretWithItUnlessTheResourceIsSkipped() {
+        properties.add("davit.operator.rollout.min-ready-time=1h");
+        install("a", "b");
+        annotate("a", "davit.io/rollout", "skip");
+        setSecret("shared", "2");
+        awaitPending("b");
+
+        edit("a", "storage", "3Gi");
+        awaitBlocked("a", "the edit waits");
+        edit("b", "storage", "3Gi");
+
+        awaitUpdates("b app:1");
+        assertThat(quorum("a").require().getMetadata().getAnnotations()).containsEntry("davit.io/rollout", "skip");
+    }
+
+    @Test
     void limitHoldsAcrossShards() {
         install("a", "b", "c", "d", "e", "f");
         properties.addAll(List.of(
@@ -373,7 +524,7 @@ class PacedRolloutTest {
                 "davit.operator.rollout.min-ready-time=4s"));
 
         upgrade(BAD);
-        replicas.add(startReplica(BAD));
+        replicas.add(startReplica(new Tenants(BAD), BAD.name() + BAD.image()));
         eventually(() -> assertThat(replicas).allMatch(replica -> gauge(replica, "davit.sharding.resources") > 0));
         Stream.of("c", "d", "e", "f").forEach(name -> awaitHalt(name, "a"));
 
@@ -442,20 +593,33 @@ class PacedRolloutTest {
         client.resource(Quorum.of("tenants", name, 1, "")).create();
     }
 
+    /** Does what {@code kubectl replace} does to the operator's annotations. */
+    private void replace(String name) {
+        quorum(name).patch(MERGE, "{\"metadata\": {\"annotations\": null}}");
+    }
+
+    private String stateOf(String name) {
+        return quorum(name).require().getMetadata().getAnnotations().getOrDefault("tenants/rollout-state", "");
+    }
+
     private void upgrade(Tenants.Release release) {
+        upgrade(new Tenants(release), release.name() + release.image());
+    }
+
+    private void upgrade(Object operator, String release) {
         replicas.forEach(ConfigurableApplicationContext::close);
         replicas.clear();
         updates.clear();
-        replicas.add(startReplica(release));
+        replicas.add(startReplica(operator, release));
     }
 
-    private ConfigurableApplicationContext startReplica(Tenants.Release release) {
+    private ConfigurableApplicationContext startReplica(Object operator, String release) {
         return CLUSTER.start(
                 beans -> {
-                    beans.registerBean(Tenants.class, () -> new Tenants(release));
+                    beans.getBeanFactory().registerSingleton("operator", operator);
                     beans.registerBean(MeterRegistry.class, SimpleMeterRegistry::new);
                 },
-                properties.toArray(String[]::new));
+                Stream.concat(Stream.of(RELEASE + release), properties.stream()).toArray(String[]::new));
     }
 
     private void onWrite(Change change) {
@@ -549,8 +713,10 @@ class PacedRolloutTest {
                 .patch(MERGE, "{\"metadata\": {\"labels\": {\"davit.io/rollout-order\": \"%s\"}}}".formatted(order));
     }
 
-    private void annotate(String name, String annotation, String value) {
-        quorum(name).patch(MERGE, "{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}}".formatted(annotation, value));
+    private void annotate(String name, String annotation, @Nullable String value) {
+        ObjectNode patch = new ObjectMapper().createObjectNode();
+        patch.withObject("/metadata/annotations").put(annotation, value);
+        quorum(name).patch(MERGE, patch.toString());
     }
 
     private Resource<GenericKubernetesResource> quorum(String name) {

@@ -89,7 +89,11 @@ record Tenants(Release release) {
                 """)
                 .with("labels", Resources.labels(quorum))
                 .with("edit", quorum.getSpec().storage())
-                .with("image", release.image())
+                .with(
+                        "image",
+                        quorum.getSpec().image().isEmpty()
+                                ? release.image()
+                                : quorum.getSpec().image())
                 .with("settings", Resources.name(settings))
                 .with(
                         "replicas",

@@ -4,6 +4,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.ApplyForecast;
+import io.davit.operator.runtime.apply.ApplyForecast.Effect;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
 import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
@@ -28,26 +29,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Finds out whether updating a resource would restart pods or recreate an object. It must know that before the first
  * write, because a ConfigMap is applied before the method of its workload is called. So it calls the remaining methods
  * with the results of dry runs. It calls none that has side effects.
+ *
+ * @param valueSteps runs {@code @Related} and {@code @Derived} methods
  */
 public record Forecaster(
         OperatorPlan plan,
         ArgumentResolver resolver,
-        ValueSteps valueSteps,
+        Function<StepScope, ArgumentResolver.Body> valueSteps,
         Observer observer,
         ChangePlanner planner,
         GuardedObjects guarded,
         Pruner pruner) {
-
-    /** Runs {@code @Related} and {@code @Derived} methods. */
-    @FunctionalInterface
-    public interface ValueSteps {
-        StepOutcome run(Arguments arguments, StepScope scope) throws Exception;
-    }
 
     /** In increasing order of consequence. */
     enum Verdict {
@@ -57,15 +55,39 @@ public record Forecaster(
         DISRUPTIVE
     }
 
-    /** @param unchanged the digests of the objects that are as desired, by name */
-    record Forecast(Verdict verdict, String revision, Map<String, String> unchanged) {}
+    /**
+     * @param restarting the calls whose result has changed so that pods would restart
+     * @param scope the results that the methods would have
+     * @param unchanged the digests of the objects that are as desired, by name
+     */
+    record Forecast(
+            Verdict verdict,
+            List<Arguments> restarting,
+            StepScope scope,
+            String revision,
+            Map<String, Fingerprint> unchanged) {}
 
     /**
      * @param returned what the methods have returned so far in this reconciliation
      * @param applied the digests of the objects that the resource has received
      */
-    Forecast forecast(HasMetadata owner, StepScope scope, ObjectDigests returned, Map<String, String> applied) {
+    Forecast forecast(HasMetadata owner, StepScope scope, ObjectDigests returned, Map<String, Fingerprint> applied) {
         return new Run(owner, scope, returned.copy(), applied).run();
+    }
+
+    ApplyForecast dryRun(Step step, DesiredObject<?> desired) {
+        return plan.isGuarded(step)
+                ? guarded.forecast(step, desired)
+                : planner.applier().forecast(desired);
+    }
+
+    /** A dry run that has failed may have done so by chance. */
+    static boolean mayRestart(Step step, ApplyForecast forecast) {
+        return forecast.effect() == Effect.DISRUPTS || (forecast.effect() == Effect.REJECTED && step.canDisrupt());
+    }
+
+    static boolean runsServers(HasMetadata object) {
+        return Step.isWorkload(object.getClass()) && !(object instanceof Job);
     }
 
     private final class Run {
@@ -75,13 +97,14 @@ public record Forecaster(
         private final StepScope live;
 
         private final ObjectDigests digests;
-        private final Map<String, String> applied;
-        private final Map<String, String> unchanged = new HashMap<>();
-        private final Set<ApplyForecast.Effect> effects = EnumSet.noneOf(ApplyForecast.Effect.class);
+        private final Map<String, Fingerprint> applied;
+        private final Map<String, Fingerprint> unchanged = new HashMap<>();
+        private final Set<Effect> effects = EnumSet.noneOf(Effect.class);
         private final DesiredRound round = DesiredRound.ungated();
+        private final List<Arguments> restarting = new ArrayList<>();
         private boolean workloadUnknown;
 
-        Run(HasMetadata owner, StepScope scope, ObjectDigests digests, Map<String, String> applied) {
+        Run(HasMetadata owner, StepScope scope, ObjectDigests digests, Map<String, Fingerprint> applied) {
             this.owner = owner;
             this.planned = scope.copy();
             this.live = scope.copy();
@@ -92,23 +115,21 @@ public record Forecaster(
         Forecast run() {
             Observations observations = observer.begin(live);
             MethodWalk.ofAll(plan).run(planned, step -> visit(step, observations));
-            return new Forecast(verdict(pruner.undesired(owner, planned)), digests.revision(), unchanged);
+            return new Forecast(
+                    verdict(pruner.undesired(owner, planned)), restarting, planned, digests.revision(), unchanged);
         }
 
         private Optional<StepOutcome> visit(Step step, Observations observations) {
             StepResult actual = planned.resultOf(step.name());
             if (step.role() == Role.DESIRED && !(actual instanceof StepResult.Objects)) {
-                StepOutcome outcome = resolver.withArguments(step, planned, Gates.WAIVED, this::dryRun);
+                StepOutcome outcome = resolver.withArguments(step, planned, Gates.WAIVED, this::call);
                 workloadUnknown |=
                         step.canDisrupt() && !outcome.result().permit().allows(Permit.DELETE);
                 return Optional.of(outcome);
             }
             if (actual == null && (step.role() == Role.RELATED || step.role() == Role.DERIVED)) {
-                live.put(
-                        step,
-                        resolver.withArguments(
-                                        step, planned, Gates.WAIVED, arguments -> valueSteps.run(arguments, planned))
-                                .result());
+                StepOutcome outcome = resolver.withArguments(step, planned, Gates.WAIVED, valueSteps.apply(planned));
+                live.put(step, outcome.result());
             } else if (actual == null && step.role() == Role.OBSERVED && feedsWorkload(step)) {
                 observations.observe(step);
             }
@@ -116,33 +137,49 @@ public record Forecaster(
         }
 
         private Verdict verdict(List<HasMetadata> undesired) {
-            if (effects.contains(ApplyForecast.Effect.DISRUPTS)
-                    || undesired.stream().anyMatch(Run::runsServers)) {
+            if (effects.contains(Effect.DISRUPTS) || undesired.stream().anyMatch(Forecaster::runsServers)) {
                 return Verdict.DISRUPTIVE;
             }
-            boolean changes = effects.contains(ApplyForecast.Effect.CHANGES) || !undesired.isEmpty();
-            return effects.contains(ApplyForecast.Effect.REJECTED) || (changes && workloadUnknown)
+            boolean changes = effects.contains(Effect.CHANGES) || !undesired.isEmpty();
+            return effects.contains(Effect.REJECTED) || (changes && workloadUnknown)
                     ? Verdict.UNKNOWN
                     : Verdict.HARMLESS;
         }
 
-        private StepOutcome dryRun(Arguments arguments) throws Exception {
+        private StepOutcome call(Arguments arguments) throws Exception {
+            Step step = arguments.step();
             List<HasMetadata> objects = new ArrayList<>();
+            boolean restarts = false;
             for (DesiredObject<?> desired : planner.call(arguments, planned, owner, round)) {
                 if (planner.optionalKinds().isMissing(desired.object())) {
                     continue;
                 }
-                ApplyForecast forecast = plan.isGuarded(arguments.step())
-                        ? guarded.forecast(arguments.step(), desired)
-                        : planner.applier().forecast(desired);
+                ApplyForecast forecast = dryRun(step, desired);
+                String name = ObjectDigests.nameOf(desired);
                 digests.add(desired);
-                effects.add(changesLostWorkload(desired) ? ApplyForecast.Effect.DISRUPTS : forecast.effect());
-                if (forecast.effect() == ApplyForecast.Effect.NONE) {
-                    unchanged.put(ObjectDigests.nameOf(desired), digests.compute(desired));
+                boolean lost = changesLostWorkload(desired);
+                effects.add(lost ? Effect.DISRUPTS : forecast.effect());
+                // A lost member may need other arguments to join the running system again.
+                restarts |= lost
+                        ? !plan.dependsOnObservation(step) && applied.get(name) instanceof Fingerprint.Hash
+                        : mayRestart(step, forecast)
+                                && !digests.compute(desired).equals(applied.get(name));
+                if (forecast.effect() == Effect.NONE) {
+                    unchanged.put(name, digests.compute(desired));
                 }
                 objects.add(forecast.object());
             }
+            if (restarts || (arguments.permit().allows(Permit.DELETE) && removesWorkload(step))) {
+                restarting.add(arguments);
+            }
             return StepOutcome.of(new StepResult.Objects(objects, arguments.permit()));
+        }
+
+        private boolean removesWorkload(Step step) {
+            return planner.caches().listDependents(owner, step).stream()
+                    .filter(Forecaster::runsServers)
+                    .map(ObjectDigests::nameOf)
+                    .anyMatch(name -> applied.containsKey(name) && !digests.contains(name));
         }
 
         /** To create it again would restart nothing, but its pods would have the update. */
@@ -152,12 +189,8 @@ public record Forecaster(
                             .get(desired.key())
                             .filter(object -> !object.isMarkedForDeletion())
                             .isEmpty()
-                    && applied.get(ObjectDigests.nameOf(desired)) instanceof String digest
+                    && applied.get(ObjectDigests.nameOf(desired)) instanceof Fingerprint digest
                     && !digest.equals(digests.compute(desired));
-        }
-
-        private static boolean runsServers(HasMetadata object) {
-            return Step.isWorkload(object.getClass()) && !(object instanceof Job);
         }
 
         private boolean feedsWorkload(Step source) {

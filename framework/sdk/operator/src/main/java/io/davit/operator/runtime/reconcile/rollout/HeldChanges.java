@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.rollout;
 
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Edit;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Held;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Need;
 import java.util.HashMap;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,19 +22,16 @@ final class HeldChanges {
     private final OperatorPlan plan;
     private final Held before;
     private final Supplier<Inputs> inputs;
-    private final Predicate<Step> provesRelease;
     private final Set<String> methods;
-    private final Map<String, String> objects;
+    private final Map<String, Fingerprint> objects;
 
     /** The changes that new inputs have caused. They wait until it is known what else those inputs change. */
-    private final Map<String, String> postponed = new HashMap<>();
+    private final Map<String, Fingerprint> postponed = new HashMap<>();
 
     private boolean touched;
     private Need need = Need.NONE;
 
-    /** @param provesRelease selects the methods whose result can differ only because of another release */
-    HeldChanges(OperatorPlan plan, Held before, Supplier<Inputs> inputs, Predicate<Step> provesRelease) {
-        this.provesRelease = provesRelease;
+    HeldChanges(OperatorPlan plan, Held before, Supplier<Inputs> inputs) {
         this.plan = plan;
         this.before = before;
         this.inputs = inputs;
@@ -46,15 +43,11 @@ final class HeldChanges {
      * Returns whether an object that differs from the applied one may be written.
      *
      * @param digest null for a guess, from which nothing is concluded
-     * @param likeHeldOnes whether it is a new workload beside held ones, which would have their new template
+     * @param needsTurn whether the change must wait even if it touches no held object
      */
-    boolean admit(Step step, String name, @Nullable String digest, boolean likeHeldOnes) {
-        boolean isNew = digest != null && !digest.equals(objects.get(name));
-        if (isNew && methods.contains(step.name()) && provesRelease.test(step)) {
-            methods.clear();
-        }
+    boolean admit(Step step, String name, @Nullable Fingerprint digest, boolean needsTurn) {
         boolean compared = methods.contains(step.name());
-        if (compared && !isHeld(name) && !likeHeldOnes) {
+        if (compared && !isHeld(name) && !needsTurn) {
             // A failover cannot wait for the next reconciliation.
             boolean waits = plan.actsOnObservation(step)
                     ? inputs.get().generation() != before.inputs().generation()
@@ -64,7 +57,7 @@ final class HeldChanges {
             }
             return !waits;
         }
-        if (digest != null && isNew) {
+        if (digest != null && !digest.equals(objects.get(name))) {
             Need found = compared ? classify(step) : Need.NONE;
             touched = true;
             require(found);
@@ -90,7 +83,7 @@ final class HeldChanges {
     }
 
     /** Returns whether the method has returned this digest for a held object before, with the same release. */
-    boolean isHeldAs(Step step, String name, String digest) {
+    boolean isHeldAs(Step step, String name, Fingerprint digest) {
         return methods.contains(step.name()) && digest.equals(objects.get(name));
     }
 
@@ -120,12 +113,12 @@ final class HeldChanges {
     }
 
     boolean holdsEdit(Inputs applied) {
-        return inputs.get().isEditOf(applied) && (before.edit() || touched);
+        return inputs.get().isEditOf(applied) && (before.edit() == Edit.NEW || touched);
     }
 
     /** @param exhaustive whether all methods have returned */
-    Held conclude(Set<String> causes, boolean edit, boolean exhaustive) {
-        if (touched || inputs.get().referencesChangedSince(before.inputs()).anyMatch(causes::contains)) {
+    Held conclude(Set<String> causes, Edit edit, boolean exhaustive) {
+        if (touched || before.inputs().changedIn(inputs.get().related()).anyMatch(causes::contains)) {
             objects.putAll(postponed);
         }
         return new Held(

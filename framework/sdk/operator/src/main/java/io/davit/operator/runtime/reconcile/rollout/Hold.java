@@ -14,7 +14,10 @@ import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.dependent.ObjectUsage;
 import io.davit.operator.runtime.reconcile.disruption.Roster;
+import io.davit.operator.runtime.reconcile.rollout.Fingerprint.Hash;
+import io.davit.operator.runtime.reconcile.rollout.Fingerprint.Marker;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Edit;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Need;
 import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Returned;
 import io.davit.operator.runtime.reconcile.step.Arguments;
@@ -28,6 +31,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +40,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the objects of a waiting resource as they are, apart from their {@link LiveFields} and what {@link HeldChanges} admits. */
@@ -55,6 +61,7 @@ final class Hold {
     private final ObjectDigests written;
     private final HeldChanges changes;
     private final Applied applied;
+    private final Predicate<Step> isExplained;
     private final Map<String, HasMetadata> liveByName = new HashMap<>();
     private final Set<String> usedByPods = new HashSet<>();
     private final Set<String> prunable = new HashSet<>();
@@ -67,22 +74,24 @@ final class Hold {
             Rollouts rollouts,
             HasMetadata owner,
             Applied recorded,
-            Map<String, String> unchanged,
+            Map<String, Fingerprint> unchanged,
             ObjectDigests written,
-            HeldChanges changes) {
+            HeldChanges changes,
+            Predicate<Step> isExplained) {
+        this.isExplained = isExplained;
         this.rollouts = rollouts;
         this.plan = rollouts.plan();
         this.owner = owner;
         this.written = written;
         this.changes = changes;
-        Map<String, String> digests = new HashMap<>(recorded.objects());
-        rollouts.parts().dependents().listAllDependents(Key.of(owner)).forEach(object -> {
+        Map<String, Fingerprint> digests = new HashMap<>(recorded.objects());
+        rollouts.dependents().listAllDependents(Key.of(owner)).forEach(object -> {
             String name = ObjectDigests.nameOf(object);
             liveByName.put(name, object);
-            digests.putIfAbsent(name, unchanged.getOrDefault(name, ""));
+            digests.putIfAbsent(name, unchanged.getOrDefault(name, Marker.UNKNOWN));
             ObjectUsage.usedBy(object).forEach(used -> usedByPods.add(ObjectDigests.nameOf(used.type(), used.key())));
         });
-        this.applied = new Applied(recorded.inputs(), digests, recorded.replicas(), recorded.revision());
+        this.applied = new Applied(recorded.inputs(), digests, recorded.replicas(), recorded.progress());
     }
 
     /**
@@ -96,6 +105,7 @@ final class Hold {
 
         Map<String, HasMetadata> undesired = new LinkedHashMap<>();
         liveObjectsOf(step).forEach(live -> undesired.put(ObjectDigests.nameOf(live), live));
+        // A new workload beside held ones would have their new template.
         boolean hasHeldWorkloads =
                 step.returnsWorkload() && undesired.keySet().stream().anyMatch(changes::isHeld);
         List<DesiredObject<?>> admitted = new ArrayList<>();
@@ -106,7 +116,9 @@ final class Hold {
         // An object that a new one replaces stands in for it, and a member that is left out would be removed.
         boolean needsStandIns = admitted.size() < result.size() || plan.isGuarded(step);
         undesired.forEach((name, live) -> {
-            if (applied.objects().containsKey(name) && changes.admit(step, name, certain ? "undesired" : null, false)) {
+            boolean needsTurn = Forecaster.runsServers(live) && !isExplained.test(step);
+            if (applied.objects().containsKey(name)
+                    && changes.admit(step, name, certain ? Marker.UNDESIRED : null, needsTurn)) {
                 prunable.add(name);
             } else if (needsStandIns) {
                 admitted.add(keep(step, live));
@@ -135,10 +147,9 @@ final class Hold {
             return Optional.of(keep(step, live));
         }
         boolean inert = !recorded && INERT_KINDS.contains(desired.object().getClass()) && !usedByPods.contains(name);
-        if (unchanged
-                || inert
-                || changes.admit(
-                        step, name, certain ? digestOf(step, desired, live) : null, !recorded && hasHeldWorkloads)) {
+        boolean passes = unchanged || inert;
+        boolean needsTurn = recorded ? !passes && restartsUnexplained(step, desired) : hasHeldWorkloads;
+        if (passes || changes.admit(step, name, certain ? digestOf(step, desired, live) : null, needsTurn)) {
             written.add(desired);
             return Optional.of(desired);
         }
@@ -154,10 +165,17 @@ final class Hold {
         return Optional.ofNullable(live).map(it -> keep(step, updateLiveFields(step, desired.object(), it)));
     }
 
+    private boolean restartsUnexplained(Step step, DesiredObject<?> desired) {
+        return step.canDisrupt()
+                && !changes.isHeld(ObjectDigests.nameOf(desired))
+                && !isExplained.test(step)
+                && Forecaster.mayRestart(step, rollouts.forecaster().dryRun(step, desired));
+    }
+
     /** Leaves out the fields that can change by themselves. The size is one of them, unless a held change has set it. */
-    private String digestOf(Step step, DesiredObject<?> desired, @Nullable HasMetadata live) {
+    private Fingerprint digestOf(Step step, DesiredObject<?> desired, @Nullable HasMetadata live) {
         if (desired.object() instanceof Secret && (live == null || step.hasPreviousResultParameter())) {
-            return "generated";
+            return Marker.GENERATED;
         }
         String name = ObjectDigests.nameOf(desired);
         ObjectNode content = written.contentOf(desired);
@@ -167,16 +185,16 @@ final class Hold {
         if (live == null
                 || !isScalable(step)
                 || !(LiveFields.replicasOf(desired.object()) instanceof Integer replicas)) {
-            return ObjectDigests.of(content);
+            return new Hash(ObjectDigests.of(content));
         }
         content.withObjectProperty("spec").remove("replicas");
-        String digest = ObjectDigests.of(content);
+        Hash digest = new Hash(ObjectDigests.of(content));
         if (changes.isHeldAs(step, name, digest)
                 || replicas.equals(applied.replicas().getOrDefault(name, LiveFields.replicasOf(live)))) {
             newReplicas.put(name, replicas);
             return digest;
         }
-        return digest + "/" + replicas;
+        return new Hash(digest.text() + "/" + replicas);
     }
 
     /** A workload that is a member itself would be scaled down without its guard. */
@@ -186,7 +204,7 @@ final class Hold {
 
     private Map<String, String> usableSelector(Step step, HasMetadata desired, @Nullable HasMetadata live) {
         return desired instanceof Service wanted && live instanceof Service existing && plan.actsOnObservation(step)
-                ? LiveFields.usableSelector(rollouts.parts().api(), wanted, existing, liveByName.values())
+                ? LiveFields.usableSelector(rollouts.api(), wanted, existing, liveByName.values())
                 : Map.of();
     }
 
@@ -197,16 +215,14 @@ final class Hold {
                 patch.withObject("/spec/selector").put(key, value);
             }
         });
+        // The record only shows that the size needs no turn. The spec may have changed since.
         if (isScalable(step)
-                && applied.replicas().get(ObjectDigests.nameOf(live)) instanceof Integer replicas
+                && LiveFields.replicasOf(desired) instanceof Integer replicas
+                && replicas.equals(applied.replicas().get(ObjectDigests.nameOf(live)))
                 && !replicas.equals(LiveFields.replicasOf(live))) {
             if (plan.guardsPodsOf(step)) {
-                return ((StatefulSet) live)
-                        .edit()
-                        .editSpec()
-                        .withReplicas(replicas)
-                        .endSpec()
-                        .build(); // for the procedure
+                StatefulSetBuilder forProcedure = ((StatefulSet) live).edit();
+                return forProcedure.editSpec().withReplicas(replicas).endSpec().build();
             }
             patch.withObjectProperty("spec").put("replicas", replicas);
         }
@@ -231,7 +247,7 @@ final class Hold {
             if (objects.objects().isEmpty() && step.resultShape().cardinality() == Cardinality.ONE) {
                 return new StepResult.Unavailable(NOT_CREATED);
             }
-            return changes.holdsEdit(applied.inputs()) || hasUnfinishedEdit()
+            return changes.holdsEdit(applied.inputs()) || applied.isUnfinished(step)
                     ? new StepResult.Objects(objects.objects(), objects.permit(), RolloutMessages.editWaits(owner))
                     : result;
         }
@@ -243,17 +259,13 @@ final class Hold {
         return live.isEmpty() ? result : new StepResult.Objects(live, Permit.UPDATE);
     }
 
-    /** An edit that was rejected or interrupted has no revision, and its remaining changes are among the held ones. */
-    boolean hasUnfinishedEdit() {
-        return applied.revision().isEmpty() && !applied.inputs().release().isEmpty();
-    }
-
     static boolean needsNewObject(@Nullable StepResult result) {
         return result instanceof StepResult.Unknown unknown && unknown.cause().equals(NOT_CREATED);
     }
 
-    /** @param exhaustive whether all methods have returned */
-    Returned conclude(Set<String> causes, Inputs inputs, boolean exhaustive) {
+    /** @param missing the methods that have not returned, or only a guess */
+    Returned conclude(Set<String> causes, Inputs inputs, List<Step> missing) {
+        boolean exhaustive = missing.isEmpty();
         if (blocksMethods
                 && applied.objects().keySet().stream()
                         .anyMatch(name -> !liveByName.containsKey(name) && !written.contains(name))) {
@@ -268,18 +280,20 @@ final class Hold {
         Inputs delivered = exhaustive && !edit && !changes.hasNewInputs()
                 ? applied.inputs().withSpecOf(inputs)
                 : applied.inputs();
+        boolean inProgress = applied.inputs().release() != null
+                && Stream.concat(heldMethods.stream(), missing.stream()).anyMatch(applied::isUnfinished);
         return new Returned(
-                new Applied(delivered.completedWith(inputs.related()), next.objects(), replicas, next.revision()),
-                changes.conclude(causes, edit, exhaustive),
+                new Applied(delivered.completedWith(inputs.related()), next.objects(), replicas, next.progress()),
+                changes.conclude(causes, edit ? Edit.NEW : inProgress ? Edit.IN_PROGRESS : Edit.NONE, exhaustive),
                 true);
     }
 
     private List<? extends HasMetadata> liveObjectsOf(Step step) {
-        return rollouts.parts().dependents().listDependents(owner, step);
+        return rollouts.dependents().listDependents(owner, step);
     }
 
     private InformerCache<HasMetadata> cacheOf(HasMetadata live) {
-        return rollouts.parts().dependents().cacheFor(Kind.of(live).type());
+        return rollouts.dependents().cacheFor(Kind.of(live).type());
     }
 
     private DesiredObject<?> keep(Step step, HasMetadata live) {

@@ -17,16 +17,22 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a resource's objects are computed from, apart from the time and the running system.
  *
- * @param release the ID of the {@link Release}; empty if it is unknown
+ * @param release null if the resource had no record, so that all inputs are unknown
  * @param spec a digest, with which a reverted edit is recognized
  * @param metadata a digest of the labels and annotations
  * @param related a digest for each reference, such as {@code Secret/shop/tls}
  */
-record Inputs(String release, long generation, String spec, String metadata, Map<String, String> related) {
+record Inputs(
+        @Nullable String release,
+        long generation,
+        @Nullable String spec,
+        @Nullable String metadata,
+        Map<String, String> related) {
 
     private static final int MAX_REFERENCES = 200;
 
@@ -67,21 +73,20 @@ record Inputs(String release, long generation, String spec, String metadata, Map
     }
 
     boolean isEditOf(Inputs earlier) {
-        return generation != earlier.generation && !spec.equals(earlier.spec);
+        return generation != earlier.generation && !Objects.equals(spec, earlier.spec);
     }
 
     /** A new reference is no change of its object. It follows from an edit, a release or another object. */
-    Stream<String> referencesChangedSince(Inputs earlier) {
-        return related.keySet().stream()
-                .filter(name ->
-                        earlier.related.get(name) instanceof String digest && !digest.equals(related.get(name)));
+    Stream<String> changedIn(Map<String, String> later) {
+        return later.keySet().stream()
+                .filter(name -> related.get(name) instanceof String it && !it.equals(later.get(name)));
     }
 
     /** @param references selects those that count */
     boolean hasChangedSince(Inputs earlier, Predicate<String> references) {
         return generation != earlier.generation
-                || !metadata.equals(earlier.metadata)
-                || referencesChangedSince(earlier).anyMatch(references);
+                || !Objects.equals(metadata, earlier.metadata)
+                || earlier.changedIn(related).anyMatch(references);
     }
 
     Inputs withSpecOf(Inputs other) {

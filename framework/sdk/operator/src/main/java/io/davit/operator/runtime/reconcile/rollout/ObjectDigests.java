@@ -20,13 +20,9 @@ import java.util.Objects;
 /** The digests of what the methods have returned for a resource. They must stay the same across releases of Davit. */
 final class ObjectDigests {
 
-    /** The digest of a live object that a method has returned, which is never applied. */
-    private static final String UNCHANGED = "unchanged";
-
     private final ApiClient api;
     private final Map<String, DesiredObject<?>> objectsByName = new HashMap<>();
-
-    private final Map<String, String> digestsByName = new HashMap<>();
+    private final Map<String, Fingerprint> digestsByName = new HashMap<>();
 
     ObjectDigests(ApiClient api) {
         this.api = api;
@@ -54,12 +50,11 @@ final class ObjectDigests {
 
     ObjectDigests copy() {
         ObjectDigests copy = new ObjectDigests(api);
-        copy.objectsByName.putAll(objectsByName);
-        copy.digestsByName.putAll(digestsByName);
+        objectsByName.values().forEach(copy::add);
         return copy;
     }
 
-    String get(String name) {
+    private Fingerprint get(String name) {
         return digestsByName.computeIfAbsent(name, any -> compute(Objects.requireNonNull(objectsByName.get(name))));
     }
 
@@ -73,7 +68,7 @@ final class ObjectDigests {
      * @param exhaustive whether all methods have returned, so that there are no others
      */
     Applied recordIn(Applied before, boolean exhaustive) {
-        Map<String, String> digests = new HashMap<>(exhaustive ? Map.of() : before.objects());
+        Map<String, Fingerprint> digests = new HashMap<>(exhaustive ? Map.of() : before.objects());
         Map<String, Integer> replicas = new HashMap<>(exhaustive ? Map.of() : before.replicas());
         objectsByName.forEach((name, desired) -> {
             if (before.objects().containsKey(name)
@@ -82,7 +77,7 @@ final class ObjectDigests {
                 replicas.compute(name, (any, old) -> LiveFields.replicasOf(desired.object()));
             }
         });
-        return new Applied(before.inputs(), digests, replicas, exhaustive ? revision() : before.revision());
+        return new Applied(before.inputs(), digests, replicas, before.progress());
     }
 
     /** Returns a digest of the objects whose update can restart pods or recreate them. */
@@ -91,7 +86,7 @@ final class ObjectDigests {
         objectsByName.forEach((name, desired) -> {
             if (desired.settings().recreate()
                     || Step.isWorkload(desired.object().getClass())) {
-                content.put(name, get(name));
+                content.put(name, get(name).text());
             }
         });
         return of(content);
@@ -101,8 +96,8 @@ final class ObjectDigests {
         return HexFormat.of().toHexDigits(Digest.compute(content));
     }
 
-    String compute(DesiredObject<?> desired) {
-        return desired.isPreviousResult() ? UNCHANGED : of(contentOf(desired));
+    Fingerprint compute(DesiredObject<?> desired) {
+        return desired.isPreviousResult() ? Fingerprint.Marker.UNCHANGED : new Fingerprint.Hash(of(contentOf(desired)));
     }
 
     /** A Secret's UID is the salt, so that those who can read only the resource cannot test guesses of its data. */

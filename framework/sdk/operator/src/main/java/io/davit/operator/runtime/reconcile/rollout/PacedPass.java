@@ -27,36 +27,36 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Carries out the {@link RolloutTransitions} of one resource in one reconciliation. */
 final class PacedPass implements RolloutPass {
 
     private final Rollouts rollouts;
-    private final Rollouts.Parts parts;
     private final RolloutTransitions transitions;
     private final CurrentResource resource;
     private final StepScope scope;
     private final Key key;
     private final RolloutGate gate;
     private RolloutState state;
+    private boolean stored;
 
     PacedPass(Rollouts rollouts, CurrentResource resource, StepScope scope) {
         this.rollouts = rollouts;
-        this.parts = rollouts.parts();
         this.transitions = new RolloutTransitions(rollouts.pacing());
         this.resource = resource;
         this.scope = scope;
         this.key = Key.of(resource.get());
-        this.state = rollouts.read(resource.get());
+        Optional<RolloutState> recorded = rollouts.read(resource.get());
+        this.state = recorded.orElseGet(() -> rollouts.reconstruct(resource.get(), scope.now()));
+        this.stored = recorded.isPresent() && rollouts.annotation().textOf(resource.get()) != null;
         this.gate = new RolloutGate(rollouts, resource.get(), scope, state);
     }
 
     @Override
     public Report start() {
-        if (state.equals(RolloutState.unrecorded(rollouts.release(), 0))
-                && rollouts.annotation().read(resource.get()).isEmpty()) {
+        if (!stored) {
             rollouts.store(resource, state, false);
+            stored = true;
         }
         return Report.EMPTY;
     }
@@ -64,7 +64,7 @@ final class PacedPass implements RolloutPass {
     @Override
     public List<DesiredObject<?>> admit(Arguments arguments, List<DesiredObject<?>> result) {
         List<DesiredObject<?>> admitted = gate.admit(arguments, result);
-        if (gate.hold().isPresent() && isEditPending()) {
+        if (gate.hold().isPresent() && gate.inputs().isEditOf(state.applied().inputs())) {
             scope.setSpecProblem(RolloutMessages.editWaits(resource.get()));
         }
         return admitted;
@@ -87,32 +87,27 @@ final class PacedPass implements RolloutPass {
 
     @Override
     public Report finish(Optional<List<Problem>> problems) {
-        Health health = problems.map(this::healthOf).orElse(Health.UNKNOWN);
-        Returned returned = gate.conclude();
-        Request request = Request.of(resource.get());
+        Health health = problems.map(PacedPass::healthOf).orElse(Health.UNKNOWN);
+        Returned returned = gate.conclude(health == Health.READY);
         RolloutState before = state;
-        RolloutState next = transitions.next(
-                before,
-                new Facts(
-                        returned,
-                        health,
-                        parts.statusWriter().isReady(resource.get()),
-                        request,
-                        findGrant(returned.held(), health == Health.READY),
-                        parts.coordinator().isReleaseProven(),
-                        before.turns().isEmpty()
-                                ? Optional.empty()
-                                : parts.slots().slotSince(resource.get()),
-                        scope.now()));
-        boolean answered = request == Request.NOW
-                ? next.waiting() == null && returned.conclusive()
-                : request == Request.SKIP && !before.turns().isEmpty();
-        if (!next.equals(before) || answered) {
+        Facts facts = new Facts(
+                returned,
+                health,
+                rollouts.statusWriter().isReady(resource.get()),
+                gate.isEdited(),
+                Request.of(resource.get()),
+                returned.held() == null ? Grant.NONE : findGrant(),
+                rollouts.coordinator().standing(),
+                before.turns().isEmpty() ? Optional.empty() : rollouts.slots().slotSince(resource.get()),
+                scope.now());
+        RolloutState next = transitions.next(before, facts);
+        boolean answered = RolloutTransitions.answersRequest(before, next, facts);
+        if (!next.equals(before) || answered || (!stored && next.phase() != Phase.SETTLED)) {
             rollouts.store(resource, next, answered);
             state = next;
         }
-        RolloutMessages.recordEvent(parts.events(), resource.get(), before, next);
-        parts.coordinator().onReconciled(key, before, next);
+        RolloutMessages.recordEvent(rollouts.events(), resource.get(), before, next);
+        rollouts.coordinator().onReconciled(key, before, next);
         // A deadline that has passed while the health was unknown takes effect when the calls return.
         Requeue requeue = next.turns().values().stream()
                 .flatMap(turn -> transitions.dueAt(turn).stream())
@@ -145,7 +140,7 @@ final class PacedPass implements RolloutPass {
                                 plan.actsOnObservation(step) && Hold.needsNewObject(scope.resultOf(step.name())))) {
             return Optional.of(RolloutMessages.failoverWaits(resource.get()));
         }
-        if (held.edit()) {
+        if (held.edit() == RolloutState.Edit.NEW) {
             return Optional.of(RolloutMessages.editWaits(resource.get()));
         }
         return gate.inputs().isEditOf(returned.applied().inputs())
@@ -153,28 +148,15 @@ final class PacedPass implements RolloutPass {
                 : Optional.empty();
     }
 
-    private boolean isEditPending() {
-        return gate.inputs().isEditOf(state.applied().inputs());
+    private Grant findGrant() {
+        if (state.waiting() instanceof Wait wait && wait.claimed()) {
+            return rollouts.coordinator().confirm(key) ? Grant.CONFIRMED : Grant.NONE;
+        }
+        return rollouts.coordinator().isTurnOf(key) ? Grant.OFFERED : Grant.NONE;
     }
 
-    /** The coordinator has decided from the stored causes and readiness, which must still hold. */
-    private Grant findGrant(@Nullable Held held, boolean ready) {
-        if (held == null
-                || !(state.waiting() instanceof Wait wait)
-                || !wait.held().causes().equals(held.causes())
-                || (wait.ready() && !ready && !held.need().impairs())) {
-            return Grant.NONE;
-        }
-        if (wait.claimed()) {
-            return parts.coordinator().confirm(key) ? Grant.CONFIRMED : Grant.NONE;
-        }
-        return parts.coordinator().isTurnOf(key) ? Grant.OFFERED : Grant.NONE;
-    }
-
-    private Health healthOf(List<Problem> problems) {
-        if (problems.isEmpty()
-                || (gate.hold().filter(hold -> !hold.hasUnfinishedEdit()).isPresent()
-                        && problems.equals(List.of(RolloutMessages.editWaits(resource.get()))))) {
+    private static Health healthOf(List<Problem> problems) {
+        if (problems.isEmpty()) {
             return Health.READY;
         }
         return problems.stream().anyMatch(problem -> problem.severity() == Severity.STALLED)
@@ -184,19 +166,17 @@ final class PacedPass implements RolloutPass {
 
     @Override
     public Optional<Condition> condition() {
-        HasMetadata stored = resource.get();
+        HasMetadata current = resource.get();
         if (!(state.waiting() instanceof Wait wait)) {
-            return state.phase() == Phase.FAILED ? Optional.of(RolloutMessages.failed(stored)) : Optional.empty();
+            return state.phase() == Phase.FAILED ? Optional.of(RolloutMessages.failed(current)) : Optional.empty();
         }
+        Optional<Key> failure = rollouts.coordinator().findFailure(wait.held().causes());
         // After a restart, a halt stays visible until the coordinator has seen it again.
-        return parts.statusWriter().storedConditions(stored).stream()
-                .filter(each -> !parts.coordinator().hasLooked()
+        return rollouts.statusWriter().storedConditions(current).stream()
+                .filter(each -> !rollouts.coordinator().hasLooked()
                         && StatusWriter.UPDATE_PENDING_TYPE.equals(each.getType())
                         && "True".equals(each.getStatus()))
                 .findFirst()
-                .or(() -> Optional.of(RolloutMessages.pending(
-                        stored,
-                        wait,
-                        parts.coordinator().findFailure(wait.held().causes()))));
+                .or(() -> Optional.of(RolloutMessages.pending(current, wait, failure)));
     }
 }

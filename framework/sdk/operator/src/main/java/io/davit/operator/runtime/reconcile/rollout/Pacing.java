@@ -9,10 +9,16 @@ import java.time.Duration;
  * @param rollouts whether the limit applies to rollouts, instead of to the guarded members of any resource
  * @param minReadyTime how long an updated resource must be ready before it gives up its slot
  * @param progressDeadline how long it may take to become ready
+ * @param release the ID of the operator's release, if rollouts are paced
  */
-public record Pacing(int maxConcurrentDisruptions, boolean rollouts, Duration minReadyTime, Duration progressDeadline) {
+public record Pacing(
+        int maxConcurrentDisruptions,
+        boolean rollouts,
+        Duration minReadyTime,
+        Duration progressDeadline,
+        String release) {
 
-    public static final Pacing DEFAULT = new Pacing(1, false, Duration.ofMinutes(1), Duration.ofMinutes(10));
+    public static final Pacing DEFAULT = new Pacing(1, false, Duration.ofMinutes(1), Duration.ofMinutes(10), "");
 
     public boolean appliesTo(OperatorPlan plan) {
         return rollouts && plan.canBePaced();

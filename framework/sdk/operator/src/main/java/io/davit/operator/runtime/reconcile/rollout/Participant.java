@@ -14,9 +14,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
-/** A resource that waits for its turn in the rollout of one cause, or has it. */
-record Participant(Key key, String cause, Stage stage, Phase phase, boolean wasReady, Instant since) {
+/**
+ * A resource that waits for its turn in the rollout of one cause, or has it.
+ *
+ * @param edited whether an edit waits with it
+ * @param sameRelease whether it waits although it has this release's ID already
+ */
+record Participant(
+        Key key,
+        String cause,
+        Stage stage,
+        Phase phase,
+        boolean wasReady,
+        Instant since,
+        boolean edited,
+        boolean sameRelease) {
 
     static final String ORDER_LABEL = "davit.io/rollout-order";
 
@@ -24,7 +38,7 @@ record Participant(Key key, String cause, Stage stage, Phase phase, boolean wasR
     enum Stage {
         /** A repair or a failover needs the update, which then waits only during a halt. */
         URGENT,
-        /** An edit needs the update, which then waits only for the budget. */
+        /** An edit needs the update, which then waits only for the budget, until the update is proven. */
         FRONT,
         FIRST,
         DEFAULT,
@@ -36,7 +50,7 @@ record Participant(Key key, String cause, Stage stage, Phase phase, boolean wasR
             if (held.need() == Need.REPAIR_OR_FAILOVER) {
                 return URGENT;
             }
-            return held.edit() || held.need().impairs() ? FRONT : of(resource);
+            return held.edit() == RolloutState.Edit.NEW || held.need().impairs() ? FRONT : of(resource);
         }
 
         static Stage of(HasMetadata resource) {
@@ -64,28 +78,46 @@ record Participant(Key key, String cause, Stage stage, Phase phase, boolean wasR
         if (resource.isMarkedForDeletion() || Request.of(resource) == Request.SKIP) {
             return all;
         }
-        Key key = Key.of(resource);
         state.turns()
-                .forEach((cause, turn) -> all.add(
-                        new Participant(key, cause, Stage.of(resource), turn.phase(), turn.wasReady(), turn.since())));
+                .forEach((cause, turn) -> all.add(of(resource, cause, turn.phase(), turn.wasReady(), turn.since())));
         if (state.waiting() instanceof Wait wait && !Annotations.isPaused(resource)) {
-            wait.held()
-                    .causes()
+            Held held = wait.held();
+            boolean same = Objects.equals(
+                    held.inputs().release(), state.applied().inputs().release());
+            Key key = Key.of(resource);
+            Stage stage = Stage.of(resource, held);
+            held.causes()
                     .forEach(cause -> all.add(new Participant(
-                            key, cause, Stage.of(resource, wait.held()), wait.phase(), wait.ready(), wait.since())));
+                            key, cause, stage, wait.phase(), wait.ready(), wait.since(), held.isEdited(), same)));
         }
         return all;
+    }
+
+    static Participant of(HasMetadata resource, String cause, Phase phase, boolean wasReady, Instant since) {
+        return new Participant(Key.of(resource), cause, Stage.of(resource), phase, wasReady, since, false, false);
+    }
+
+    static List<Key> keysOf(List<Participant> participants, Predicate<Phase> phases) {
+        return participants.stream()
+                .filter(each -> phases.test(each.phase()))
+                .map(Participant::key)
+                .distinct()
+                .toList();
     }
 
     boolean isNeeded() {
         return stage == Stage.URGENT || stage == Stage.FRONT;
     }
 
+    boolean isPending() {
+        return phase == Phase.PENDING;
+    }
+
     Participant asPending() {
-        return new Participant(key, cause, stage, Phase.PENDING, wasReady, since);
+        return new Participant(key, cause, stage, Phase.PENDING, wasReady, since, edited, sameRelease);
     }
 
     Participant asLastInLine() {
-        return new Participant(key, cause, Stage.OVERDUE, phase, false, since);
+        return new Participant(key, cause, Stage.OVERDUE, phase, false, since, edited, sameRelease);
     }
 }

@@ -8,7 +8,10 @@ import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.SelectedNamespaces;
 import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.monitoring.RolloutMeters;
+import io.davit.operator.runtime.reconcile.rollout.RolloutOrder.Standing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Proof;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Wait;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
@@ -31,7 +34,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,22 +49,20 @@ public final class RolloutCoordinator {
     private static final int HALTED_INTERVAL_FACTOR = 6;
     private static final Duration INTERVAL_PER_RESOURCE = Duration.ofMillis(10);
 
+    private static final View NO_VIEW = new View(List.of(), Set.of(), Map.of(), Standing.UNPROVEN, false);
+
     private record Queue(Consumer<Instant> schedulePoll, BiConsumer<Key, String> enqueue) {}
 
     /** @param local the participants that this replica reconciles */
-    private record View(List<Participant> local, Set<Key> turns, Map<String, Key> failures, boolean releaseProven) {}
+    private record View(
+            List<Participant> local, Set<Key> turns, Map<String, Key> failures, Standing standing, boolean listed) {}
 
     /** @param users the resources that have each reference */
     private record Listing(
-            int size,
-            List<Participant> participants,
-            boolean releaseProven,
-            Map<String, Set<Key>> users,
-            Instant time) {}
+            int size, List<Participant> participants, List<Proof> proofs, Map<String, Set<Key>> users, Instant time) {}
 
     private final RolloutAnnotation annotation;
     private final Pacing pacing;
-    private final String release;
     private final boolean sharesAcrossNamespaces;
     private final InformerCache<HasMetadata> resources;
     private final ApiClient api;
@@ -74,7 +74,7 @@ public final class RolloutCoordinator {
     /** When each waiting resource was first offered its turn. */
     private final Map<Key, Instant> offeredSince = new ConcurrentHashMap<>();
 
-    private volatile @Nullable View view;
+    private volatile View view = NO_VIEW;
     private volatile @Nullable Queue queue;
     private volatile @Nullable RolloutMeters meters;
     private volatile @Nullable Listing lastListing;
@@ -82,7 +82,6 @@ public final class RolloutCoordinator {
 
     public RolloutCoordinator(
             OperatorPlan plan,
-            Object bean,
             Pacing pacing,
             InformerCache<HasMetadata> resources,
             ApiClient api,
@@ -90,7 +89,6 @@ public final class RolloutCoordinator {
             InstantSource clock) {
         this.annotation = new RolloutAnnotation(plan.name());
         this.pacing = pacing;
-        this.release = pacing.appliesTo(plan) ? Release.idOf(bean) : "";
         this.sharesAcrossNamespaces = !plan.namespaced()
                 || plan.steps(Role.RELATED)
                         .anyMatch(step -> step.relatedAnnotation().anyNamespace()
@@ -118,24 +116,16 @@ public final class RolloutCoordinator {
     }
 
     boolean hasLooked() {
-        return view != null;
+        return view.listed();
     }
 
-    String release() {
-        return release;
-    }
-
-    boolean isReleaseProven() {
-        return view instanceof View latest && latest.releaseProven();
+    Standing standing() {
+        return view.standing();
     }
 
     Optional<Key> findFailure(Set<String> causes) {
-        return view instanceof View latest
-                ? causes.stream()
-                        .map(latest.failures()::get)
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                : Optional.empty();
+        Map<String, Key> failures = view.failures();
+        return causes.stream().map(failures::get).filter(Objects::nonNull).findFirst();
     }
 
     /** Returns whether another resource has recorded a reference. */
@@ -148,7 +138,7 @@ public final class RolloutCoordinator {
     }
 
     boolean isTurnOf(Key resource) {
-        return view instanceof View latest && latest.turns().contains(resource);
+        return view.turns().contains(resource);
     }
 
     /**
@@ -157,17 +147,12 @@ public final class RolloutCoordinator {
      */
     boolean confirm(Key resource) {
         Listing listing = list();
-        boolean confirmed = toOrder(
-                        listing,
-                        listing.participants().stream()
-                                .map(each -> each.key().equals(resource)
-                                                && each.phase().isWaiting()
-                                        ? each.asPending()
-                                        : each))
-                .next()
-                .contains(resource);
-        if (!confirmed && view instanceof View latest) {
-            view = new View(latest.local(), Set.of(), latest.failures(), latest.releaseProven());
+        Stream<Participant> unclaimed = listing.participants().stream()
+                .map(each -> each.key().equals(resource) && each.phase().isWaiting() ? each.asPending() : each);
+        boolean confirmed = toOrder(listing, unclaimed).next().contains(resource);
+        if (!confirmed) {
+            View latest = view;
+            view = new View(latest.local(), Set.of(), latest.failures(), latest.standing(), latest.listed());
         }
         return confirmed;
     }
@@ -180,10 +165,10 @@ public final class RolloutCoordinator {
             schedule(clock.instant());
         } else if (changed
                 && after.waiting() instanceof Wait wait
-                && wait.held().need().impairs()) {
+                && (wait.held().isEdited() || wait.held().need().impairs())) {
             schedule(clock.instant());
         } else if (before.phase() != Phase.SETTLED || after.phase() != Phase.SETTLED) {
-            schedule(clock.instant().plus(changed || view == null ? interval : haltedInterval));
+            schedule(clock.instant().plus(changed || !view.listed() ? interval : haltedInterval));
         }
     }
 
@@ -218,21 +203,26 @@ public final class RolloutCoordinator {
         List<Participant> local = listing.participants().stream()
                 .filter(each -> resources.get(each.key()).isPresent())
                 .toList();
-        View latest = new View(
-                local, order.next(), local.isEmpty() ? Map.of() : order.findFailures(), listing.releaseProven());
+        Map<String, Key> failures = local.isEmpty() ? Map.of() : order.findFailures();
+        View latest = new View(local, order.next(), failures, order.standing(), true);
         View earlier = view;
         view = latest;
-        Optional.ofNullable(meters).ifPresent(each -> each.publish(local, latest.failures()));
+        if (meters instanceof RolloutMeters gauges) {
+            Stream<Key> release = Stream.ofNullable(failures.get(RolloutState.RELEASE));
+            gauges.publish(
+                    Participant.keysOf(local, Phase::isWaiting).size(),
+                    Participant.keysOf(local, Phase.UPDATING::equals).size(),
+                    Participant.keysOf(local, Phase.FAILED::equals).size(),
+                    Stream.concat(release, failures.values().stream()).toList());
+        }
         trackOffers(listing, latest);
         Queue workQueue = Objects.requireNonNull(queue);
         for (Participant each : local) {
             if (latest.turns().contains(each.key())) {
                 workQueue.enqueue().accept(each.key(), "it is its turn in the rollout");
-            } else if (earlier == null
-                    || !Objects.equals(
-                            earlier.failures().get(each.cause()),
-                            latest.failures().get(each.cause()))
-                    || (earlier.releaseProven() != latest.releaseProven() && !each.wasReady())) {
+            } else if (!earlier.listed()
+                    || !Objects.equals(earlier.failures().get(each.cause()), failures.get(each.cause()))
+                    || (earlier.standing() != latest.standing() && !each.wasReady())) {
                 workQueue.enqueue().accept(each.key(), "the state of the rollout changed");
             }
         }
@@ -240,10 +230,7 @@ public final class RolloutCoordinator {
     }
 
     private void trackOffers(Listing listing, View latest) {
-        Set<Key> pending = listing.participants().stream()
-                .filter(each -> each.phase().isWaiting())
-                .map(Participant::key)
-                .collect(Collectors.toSet());
+        Set<Key> pending = Set.copyOf(Participant.keysOf(listing.participants(), Phase::isWaiting));
         offeredSince
                 .keySet()
                 .removeIf(key -> !pending.contains(key) || !(latest.turns().contains(key) || hasMissedItsTurn(key)));
@@ -252,15 +239,10 @@ public final class RolloutCoordinator {
 
     /** A resource that does not take its turn, as when it cannot be updated at all, goes to the end of the line. */
     private RolloutOrder toOrder(Listing listing, Stream<Participant> participants) {
-        return new RolloutOrder(
-                participants
-                        .map(each -> each.phase() == Phase.PENDING && hasMissedItsTurn(each.key())
-                                ? each.asLastInLine()
-                                : each)
-                        .toList(),
-                listing.releaseProven(),
-                pacing,
-                clock.instant());
+        List<Participant> line = participants
+                .map(each -> each.isPending() && hasMissedItsTurn(each.key()) ? each.asLastInLine() : each)
+                .toList();
+        return new RolloutOrder(line, listing.proofs(), pacing, clock.instant());
     }
 
     private boolean hasMissedItsTurn(Key resource) {
@@ -292,7 +274,7 @@ public final class RolloutCoordinator {
     private Listing summarize(List<PartialObjectMetadata> all) {
         List<Participant> participants = new ArrayList<>();
         Map<String, Set<Key>> users = new HashMap<>();
-        boolean releaseProven = false;
+        List<Proof> proofs = new ArrayList<>();
         for (HasMetadata resource : all) {
             if (annotation.read(resource).orElse(null) instanceof RolloutState state) {
                 Key key = Key.of(resource);
@@ -303,10 +285,12 @@ public final class RolloutCoordinator {
                         .filter(reference -> canHave(key, reference))
                         .forEach(reference -> users.computeIfAbsent(reference, any -> new HashSet<>())
                                 .add(key));
-                releaseProven |= state.provenRelease().equals(release);
+                if (state.proof() instanceof Proof proof && proof.release().equals(pacing.release())) {
+                    proofs.add(proof);
+                }
             }
         }
-        return new Listing(all.size(), participants, releaseProven, users, clock.instant());
+        return new Listing(all.size(), participants, proofs, users, clock.instant());
     }
 
     /** A tenant can write the annotation, and must not take part in the rollout of another tenant's Secret. */

@@ -1,7 +1,6 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.plan.Input;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -9,8 +8,12 @@ import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.reconcile.rollout.Forecaster.Forecast;
 import io.davit.operator.runtime.reconcile.rollout.Forecaster.Verdict;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Edit;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Finished;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Held;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Need;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Progress;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Unfinished;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Wait;
 import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Returned;
 import io.davit.operator.runtime.reconcile.step.Arguments;
@@ -32,13 +35,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides in one reconciliation whether a resource must wait. That is so if a cause for which it has no turn has changed
- * since its objects were applied, and a forecast does not show that the update is harmless.
+ * and a forecast does not show that the update is harmless, or if pods would restart and nothing explains why.
  */
 final class RolloutGate {
 
     private final Rollouts rollouts;
-    private final Rollouts.Parts parts;
     private final OperatorPlan plan;
+    private final String release;
     private final HasMetadata resource;
     private final StepScope scope;
     private final RolloutState state;
@@ -47,45 +50,47 @@ final class RolloutGate {
     private final ObjectDigests written;
     private final Set<String> admittedMethods = new TreeSet<>();
     private final List<Step> unreadReferences;
+    private final boolean edited;
     private Inputs inputs;
+    private boolean unexplained;
 
     private @Nullable Forecast forecast;
     private @Nullable Hold hold;
 
     RolloutGate(Rollouts rollouts, HasMetadata resource, StepScope scope, RolloutState state) {
         this.rollouts = rollouts;
-        this.parts = rollouts.parts();
         this.plan = rollouts.plan();
+        this.release = rollouts.pacing().release();
         this.resource = resource;
         this.scope = scope;
         this.state = state;
         this.recorded = state.applied().inputs();
         this.memo = rollouts.memoOf(resource);
-        this.written = new ObjectDigests(parts.api());
-        this.unreadReferences = new ArrayList<>(rollouts.referencesOfObjects());
-        Inputs current = Inputs.of(parts.api(), rollouts.release(), resource);
+        this.written = new ObjectDigests(rollouts.api());
+        this.unreadReferences = plan.steps(Role.DESIRED)
+                .flatMap(rollouts::inputsOf)
+                .filter(step -> step.role() == Role.RELATED)
+                .distinct()
+                .collect(Collectors.toCollection(ArrayList::new));
+        Inputs current = Inputs.of(rollouts.api(), release, resource);
+        this.edited = current.isEditOf(recorded);
         this.inputs = scope.hasCurrentSpec() ? current : current.withSpecOf(recorded);
     }
 
     List<DesiredObject<?>> admit(Arguments arguments, List<DesiredObject<?>> result) {
         Step step = arguments.step();
-        if (hold == null && forecast == null && !(state.waiting() == null && mayBeFailover(step))) {
-            boolean unexplained = arguments.permit().allows(Permit.DELETE)
-                    && !state.applied().revision().isEmpty()
-                    && isFirstCallWith(recorded, step);
-            if ((unexplained || changedCauses().findAny().isPresent()) && differs(step, result)) {
-                memo.releaseSeen |= unexplained;
-                decide();
-                memo.releaseSeen &= hold != null;
-            }
+        // A forecast lacks the results of external calls, so each method that can restart pods needs its own.
+        boolean unjudged = step.canDisrupt() || (forecast == null && !(state.waiting() == null && mayBeFailover(step)));
+        if (hold == null && unjudged && differs(step, result) && (!causes().isEmpty() || !isExplained(step, scope))) {
+            decide(arguments);
         }
         if (hold != null) {
-            List<DesiredObject<?>> admitted = hold.admit(arguments, result);
-            memo.returnedMethods.add(step.name());
-            return admitted;
+            return hold.admit(arguments, result);
         }
-        memo.returnedMethods.add(step.name());
-        result.forEach(written::add);
+        // If a guess were recorded, the same result would not be judged once it is certain.
+        if (arguments.permit().allows(Permit.DELETE) || !step.canDisrupt() || isExplained(step, scope)) {
+            result.forEach(written::add);
+        }
         admittedMethods.add(step.name());
         memo.admittedMethods.add(step.name());
         return result;
@@ -93,8 +98,8 @@ final class RolloutGate {
 
     /** @param undesired finds whether there is anything to prune */
     Predicate<HasMetadata> retention(BooleanSupplier undesired) {
-        if (hold == null && forecast == null && changedCauses().findAny().isPresent() && undesired.getAsBoolean()) {
-            decide();
+        if (hold == null && forecast == null && hasChangedCauses() && undesired.getAsBoolean() && !causes().isEmpty()) {
+            decide(null);
         }
         return hold == null ? object -> false : hold::retains;
     }
@@ -103,43 +108,56 @@ final class RolloutGate {
         return Optional.ofNullable(hold);
     }
 
+    boolean isEdited() {
+        return edited;
+    }
+
     /** The release does not change the objects of a method whose result this process has applied. */
     private boolean mayBeFailover(Step step) {
         return plan.actsOnObservation(step) && memo.admittedMethods.contains(step.name());
     }
 
-    /** Another result then proves a release, also one that the ID misses because the method reads its settings itself. */
-    private boolean isFirstCallWith(Inputs earlier, Step step) {
-        return !memo.returnedMethods.contains(step.name())
-                && !inputs().isEditOf(recorded)
-                && !inputs().hasChangedSince(earlier, name -> true)
-                && written.recordIn(state.applied(), false).equals(state.applied())
-                && !plan.actsOnObservation(step)
-                && step.inputs().stream()
-                        .noneMatch(each -> each instanceof Input.Time || each instanceof Input.Previous);
+    /** Returns whether an edit, a changed reference, a turn or a rollback accounts for another result of a method. */
+    private boolean isExplained(Step step, StepScope results) {
+        return inputs.isEditOf(recorded)
+                || state.applied().isUnfinished(step)
+                || state.turns().containsKey(RolloutState.RELEASE)
+                || isRollback()
+                || rollouts.inputsOf(step)
+                        .flatMap(input -> referencesOf(input, results).stream())
+                        .anyMatch(
+                                digests -> recorded.changedIn(digests).findAny().isPresent());
+    }
+
+    private boolean isRollback() {
+        return !release.equals(recorded.release())
+                && release.equals(state.previous().release());
     }
 
     private boolean differs(Step step, List<DesiredObject<?>> result) {
+        Map<String, Fingerprint> applied = state.applied().objects();
         Set<String> names = result.stream().map(ObjectDigests::nameOf).collect(Collectors.toSet());
-        return result.stream()
-                        .anyMatch(each -> !each.isPreviousResult()
-                                && !written.compute(each)
-                                        .equals(state.applied().objects().get(ObjectDigests.nameOf(each))))
-                || parts.dependents().listDependents(resource, step).stream()
-                        .anyMatch(live -> !names.contains(ObjectDigests.nameOf(live)));
+        Predicate<DesiredObject<?>> changed =
+                each -> !written.compute(each).equals(applied.get(ObjectDigests.nameOf(each)));
+        return result.stream().filter(each -> !each.isPreviousResult()).anyMatch(changed)
+                || rollouts.dependents().listDependents(resource, step).stream()
+                        .map(ObjectDigests::nameOf)
+                        .filter(name -> !names.contains(name))
+                        .anyMatch(name -> applied.containsKey(name) || hasChangedCauses());
+    }
+
+    private boolean hasChangedCauses() {
+        return changedCauses().findAny().isPresent();
     }
 
     /** Includes the references that no other resource has. */
     private Stream<String> changedCauses() {
-        String release = inputs.release();
-        boolean pending = release.equals(recorded.release())
-                ? memo.releaseSeen
-                        || (waitsFor(RolloutState.RELEASE)
-                                && heldWithThisRelease().isPresent())
-                : !release.equals(state.previous().release());
+        boolean waits = waitsFor(RolloutState.RELEASE) && heldWithThisRelease().isPresent();
+        boolean pending = release.equals(recorded.release()) ? unexplained || waits : !isRollback();
+        boolean unknown = recorded.release() == null && state.turns().isEmpty();
         return Stream.concat(
                         pending ? Stream.of(RolloutState.RELEASE) : Stream.empty(),
-                        inputs().referencesChangedSince(recorded))
+                        unknown ? inputs().related().keySet().stream() : recorded.changedIn(inputs().related()))
                 .filter(cause -> !state.turns().containsKey(cause));
     }
 
@@ -147,7 +165,7 @@ final class RolloutGate {
         return changedCauses()
                 .filter(cause -> cause.equals(RolloutState.RELEASE)
                         || waitsFor(cause)
-                        || parts.coordinator().isShared(cause, Key.of(resource)))
+                        || rollouts.coordinator().isShared(cause, Key.of(resource)))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -158,90 +176,123 @@ final class RolloutGate {
     private Optional<Held> heldWithThisRelease() {
         return Optional.ofNullable(state.waiting())
                 .map(Wait::held)
-                .filter(held -> held.inputs().release().equals(inputs.release()));
+                .filter(held -> release.equals(held.inputs().release()));
     }
 
-    private void decide() {
-        if (causes().isEmpty()) {
-            return;
-        }
-        Map<String, String> unchanged = Map.of();
-        if (heldWithThisRelease().filter(held -> held.equals(memo.disruptive)).isEmpty()) {
-            forecast = parts.forecaster()
+    /** @param current the call whose result is about to be applied, or null for a prune */
+    private void decide(@Nullable Arguments current) {
+        boolean caused = !causes().isEmpty();
+        Map<String, Fingerprint> unchanged = Map.of();
+        if (!caused || memo.disruptive == null || !heldWithThisRelease().equals(Optional.of(memo.disruptive))) {
+            Forecast found = rollouts.forecaster()
                     .forecast(resource, scope, written, state.applied().objects());
-            if (forecast.verdict() == Verdict.HARMLESS
-                    || forecast.revision().equals(state.previous().revision())) {
+            forecast = found;
+            boolean passes = caused || current == null
+                    ? found.verdict() == Verdict.HARMLESS
+                    : !restartsUnexplained(found, current);
+            if (passes || found.revision().equals(state.previous().revision())) {
                 return;
             }
-            unchanged = forecast.unchanged();
+            unchanged = found.unchanged();
         }
-        plan.steps().stream().filter(this::mayBeFailover).map(Step::name).forEach(admittedMethods::add);
-        Held before = heldWithThisRelease()
-                .orElseGet(() -> new Held(
-                        Set.of(),
-                        inputs(),
-                        admittedMethods,
-                        Map.of(),
-                        false,
-                        state.waiting() instanceof Wait wait ? wait.held().need() : Need.NONE));
-        hold = new Hold(
-                rollouts,
-                resource,
-                state.applied(),
-                unchanged,
-                written,
-                new HeldChanges(plan, before, this::inputs, step -> isFirstCallWith(before.inputs(), step)));
+        unexplained = !caused;
+        plan.steps().stream()
+                .filter(unexplained ? plan::dependsOnObservation : plan::actsOnObservation)
+                .map(Step::name)
+                .filter(memo.admittedMethods::contains)
+                .forEach(admittedMethods::add);
+        Need need = state.waiting() instanceof Wait wait ? wait.held().need() : Need.NONE;
+        Held first = new Held(Set.of(), inputs(), admittedMethods, Map.of(), Edit.NONE, need);
+        HeldChanges changes = new HeldChanges(plan, heldWithThisRelease().orElse(first), this::inputs);
+        hold = new Hold(rollouts, resource, state.applied(), unchanged, written, changes, it -> isExplained(it, scope));
+    }
+
+    /** A guess counts only when it is written, and restarts no guarded member. */
+    private boolean restartsUnexplained(Forecast found, Arguments current) {
+        Step step = current.step();
+        boolean guessRestarts = current.permit() == Permit.UPDATE && !plan.isGuarded(step);
+        return (step.canDisrupt() && found.scope().resultOf(step.name()) instanceof StepResult.Unknown)
+                || found.restarting().stream()
+                        .filter(call -> call.permit().allows(Permit.DELETE)
+                                || (guessRestarts && call.step().equals(step)))
+                        .anyMatch(call -> !isExplained(call.step(), found.scope()));
     }
 
     /** Returns the inputs with the references that have been resolved so far. */
     Inputs inputs() {
         for (Step step : List.copyOf(unreadReferences)) {
-            List<? extends HasMetadata> objects = switch (scope.resultOf(step.name())) {
-                case StepResult.Objects found -> found.objects();
-                case StepResult.Absent absent -> absent.others();
-                case null, default -> null;
-            };
-            if (objects != null) {
+            referencesOf(step, scope).ifPresent(digests -> {
                 unreadReferences.remove(step);
-                inputs = inputs.completedWith(
-                        Inputs.digestsOf(parts.api(), parts.related().referencesOf(Key.of(resource), step), objects));
-            }
+                inputs = inputs.completedWith(digests);
+            });
         }
         return inputs;
     }
 
+    private Optional<Map<String, String>> referencesOf(Step step, StepScope results) {
+        List<? extends HasMetadata> objects = switch (results.resultOf(step.name())) {
+            case StepResult.Objects found when step.role() == Role.RELATED -> found.objects();
+            case StepResult.Absent absent -> absent.others();
+            case null, default -> null;
+        };
+        return Optional.ofNullable(objects)
+                .map(found -> Inputs.digestsOf(
+                        rollouts.api(), rollouts.related().referencesOf(Key.of(resource), step), found));
+    }
+
     /** Sums up the reconciliation. A cause counts as applied once all methods have returned with it. */
-    Returned conclude() {
-        boolean exhaustive =
-                plan.steps(Role.DESIRED).allMatch(step -> scope.permitOf(step).allows(Permit.DELETE));
+    Returned conclude(boolean ready) {
+        List<Step> missing = plan.steps(Role.DESIRED)
+                .filter(step -> !scope.permitOf(step).allows(Permit.DELETE))
+                .toList();
         if (hold != null) {
-            Returned returned = hold.conclude(causes(), inputs(), exhaustive);
+            Returned returned = hold.conclude(causes(), inputs(), missing);
             if (forecast != null) {
                 memo.disruptive = forecast.verdict() == Verdict.DISRUPTIVE ? returned.held() : null;
             }
             return returned;
         }
+        boolean exhaustive = missing.isEmpty();
+        boolean unaffected = !hasChangedCauses();
+        Inputs delivered = exhaustive ? inputs() : recorded;
+        if (!exhaustive && unaffected && inputs.generation() != recorded.generation()) {
+            delivered = recorded.withSpecOf(inputs).completedWith(inputs.related());
+        }
         Applied applied = written.recordIn(state.applied(), exhaustive);
-        if (exhaustive) {
-            boolean unfinished = !applied.revision().equals(state.applied().revision())
-                    && plan.steps().stream().anyMatch(this::hasMembersToUpdate);
-            return new Returned((unfinished ? applied.unfinished() : applied).withInputs(inputs()), null, true);
+        boolean conclusive = exhaustive || forecast != null || (unaffected && unreadReferences.isEmpty());
+        return new Returned(applied.with(delivered, progressOf(delivered, exhaustive, ready)), null, conclusive);
+    }
+
+    private Progress progressOf(Inputs delivered, boolean exhaustive, boolean ready) {
+        Progress before = state.applied().progress();
+        boolean isEdit = delivered.generation() != recorded.generation();
+        boolean begins =
+                isEdit || recorded.changedIn(delivered.related()).findAny().isPresent() || (exhaustive && isRollback());
+        // An edit may take several steps, between which the system is observed.
+        boolean observes = !ready && (isEdit || before instanceof Unfinished);
+        Set<String> finished =
+                new TreeSet<>(!begins && before instanceof Unfinished(Set<String> methods) ? methods : Set.of());
+        plan.steps(Role.DESIRED)
+                .filter(step -> isFinal(step) && !(observes && plan.dependsOnObservation(step)))
+                .forEach(step -> finished.add(step.name()));
+        boolean done = ready || plan.steps(Role.DESIRED).map(Step::name).allMatch(finished::contains);
+        if (!done && (before instanceof Unfinished || (begins && causes().isEmpty()))) {
+            return new Unfinished(finished);
         }
-        boolean unaffected = changedCauses().findAny().isEmpty();
-        if (unaffected && inputs.generation() != recorded.generation()) {
-            applied = new Applied(
-                    recorded.withSpecOf(inputs).completedWith(inputs.related()),
-                    applied.objects(),
-                    applied.replicas(),
-                    "");
-        }
-        return new Returned(applied, null, forecast != null || (unaffected && unreadReferences.isEmpty()));
+        return exhaustive || (done && (begins || before instanceof Unfinished))
+                ? new Finished(written.revision())
+                : before;
     }
 
     /** A StatefulSet stores its template, but only this release can finish updating the members that a method returns. */
-    private boolean hasMembersToUpdate(Step step) {
-        return !plan.guardsPodsOf(step)
-                && scope.resultOf(step.name()) instanceof StepResult.Objects result
-                && result.procedure() != null;
+    private boolean isFinal(Step step) {
+        return scope.permitOf(step).allows(Permit.DELETE)
+                && Stream.concat(rollouts.inputsOf(step), Stream.of(step).filter(own -> !plan.guardsPodsOf(own)))
+                        .noneMatch(each -> switch (scope.resultOf(each.name())) {
+                            case StepResult.Objects result -> result.procedure() != null;
+                            case StepResult.Unknown result ->
+                                result instanceof StepResult.InProgress || each.role() == Role.EXTERNAL;
+                            case null, default -> false;
+                        });
     }
 }

@@ -27,9 +27,9 @@ final class RolloutMessages {
 
     static Condition pending(HasMetadata resource, Wait wait, Optional<Key> failure) {
         String update = wait.held().causes().stream()
-                        .map(cause -> cause.equals(RolloutState.RELEASE) ? "the operator's release" : cause)
+                        .map(cause -> cause.equals(RolloutState.RELEASE) ? "the operator's release or settings" : cause)
                         .collect(Collectors.joining(" and ", "An update for ", " restarts pods"))
-                + (wait.held().edit() || wait.held().need() != Need.NONE
+                + (wait.held().edit() != RolloutState.Edit.NONE || wait.held().need() != Need.NONE
                         ? ", and a later change, such as an edit or a renewed certificate, waits with it"
                         : "")
                 + "; " + adviseNow(resource) + ". ";
@@ -41,7 +41,9 @@ final class RolloutMessages {
                             + "The rollout leaves this resource out; to include it, run %s %s-"
                                     .formatted(Commands.annotate(resource), Request.ANNOTATION));
         }
-        String order = wait.ready() ? "It waits for its turn" : "It goes last, because this resource is not ready";
+        String order = wait.ready() || wait.held().isEdited()
+                ? "It waits for its turn"
+                : "It goes last, because this resource is not ready";
         return failure.map(failed ->
                         condition("True", HALTED_REASON, update + describeHalt(resource.getFullResourceName(), failed)))
                 .orElseGet(() -> condition("True", "WaitingForTurn", update + order + describeInvalidValues(resource)));
@@ -66,6 +68,12 @@ final class RolloutMessages {
 
     static Condition failed(HasMetadata resource) {
         return condition("False", HALTED_REASON, describeHalt(resource.getFullResourceName(), Key.of(resource)));
+    }
+
+    static boolean reportsFailure(Condition condition) {
+        return StatusWriter.UPDATE_PENDING_TYPE.equals(condition.getType())
+                && "False".equals(condition.getStatus())
+                && HALTED_REASON.equals(condition.getReason());
     }
 
     static String describeHalt(String type, Key failed) {

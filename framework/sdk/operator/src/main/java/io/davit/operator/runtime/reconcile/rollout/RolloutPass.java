@@ -18,7 +18,7 @@ public interface RolloutPass extends UpdateGate {
     /** For an operator whose rollouts are not paced. */
     RolloutPass NONE = (arguments, result) -> result;
 
-    /** Records the release of a new resource before its objects are created, so that it is known after a crash. */
+    /** Stores a missing record before any object is created, so that a new resource is still new after a crash. */
     default Report start() {
         return Report.EMPTY;
     }

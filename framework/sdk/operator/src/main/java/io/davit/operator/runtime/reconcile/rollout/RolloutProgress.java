@@ -58,9 +58,9 @@ public final class RolloutProgress {
             return List.of();
         }
         participants.sort(Participant.IN_ORDER);
-        List<Key> waiting = keysOf(participants, Phase::isWaiting);
-        List<Key> updating = keysOf(participants, phase -> phase == Phase.UPDATING);
-        List<Key> failed = keysOf(participants, phase -> phase == Phase.FAILED);
+        List<Key> waiting = Participant.keysOf(participants, Phase::isWaiting);
+        List<Key> updating = Participant.keysOf(participants, phase -> phase == Phase.UPDATING);
+        List<Key> failed = Participant.keysOf(participants, phase -> phase == Phase.FAILED);
         List<String> lines = new ArrayList<>();
         lines.add("%d of %d resources are up to date: %d updating, %d failed, %d waiting%s"
                 .formatted(
@@ -87,26 +87,13 @@ public final class RolloutProgress {
                 .filter(resource -> !resource.isMarkedForDeletion()
                         && !Annotations.isPaused(resource)
                         && Request.of(resource) != Request.SKIP)
-                .map(resource -> new Participant(
-                        Key.of(resource),
-                        RolloutState.RELEASE,
-                        Participant.Stage.of(resource),
-                        Phase.PENDING,
-                        isReady.test(resource),
-                        Instant.EPOCH))
+                .map(it -> Participant.of(it, RolloutState.RELEASE, Phase.PENDING, isReady.test(it), Instant.EPOCH))
                 .sorted(Participant.IN_ORDER)
                 .map(each -> each.key()
                         + (each.stage() == Participant.Stage.DEFAULT
                                 ? ""
                                 : " (" + each.stage().name().toLowerCase(Locale.ROOT) + ")")
                         + (each.wasReady() ? "" : " (not ready)"))
-                .toList();
-    }
-
-    private static List<Key> keysOf(List<Participant> participants, Predicate<Phase> phases) {
-        return participants.stream()
-                .filter(each -> phases.test(each.phase()))
-                .map(Participant::key)
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
+import io.davit.operator.plan.Step;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
@@ -9,19 +10,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The durable record of what a resource has received, and of its place in the rollouts. Each rollout has a <em>cause</em>:
- * {@link #RELEASE}, or a reference in the {@link Inputs} that several resources share.
+ * a reference in the {@link Inputs} that several resources share, or else {@link #RELEASE}.
  *
  * @param previous what the resource had before its last turn, to which a rollback returns
- * @param provenRelease the release whose turn it has completed, or empty
  * @param turns by cause
  */
 record RolloutState(
         Applied applied,
         Version previous,
-        String provenRelease,
+        @Nullable Proof proof,
         Map<String, Turn> turns,
         @Nullable Wait waiting) {
 
+    /** Includes whatever else restarts pods without an edit or a changed reference. */
     static final String RELEASE = "release";
 
     /** So many fit into an annotation. The others never change while the resource waits. */
@@ -43,34 +44,50 @@ record RolloutState(
     }
 
     /**
-     * @param objects the digests of what the methods have returned, by name; empty for an object whose digest is unknown
+     * @param objects what the methods have returned, by name
      * @param replicas the desired number of each workload
-     * @param revision a digest of the objects whose update can disrupt; empty until all methods have returned, and all members have their result
      */
-    record Applied(Inputs inputs, Map<String, String> objects, Map<String, Integer> replicas, String revision) {
+    record Applied(Inputs inputs, Map<String, Fingerprint> objects, Map<String, Integer> replicas, Progress progress) {
 
         Applied {
             objects = sorted(objects, MAX_OBJECTS);
             replicas = sorted(replicas, MAX_OBJECTS);
         }
 
-        Applied unfinished() {
-            return new Applied(inputs, objects, replicas, "");
+        Applied with(Inputs others, Progress next) {
+            return new Applied(others, objects, replicas, next);
         }
 
-        Applied withInputs(Inputs others) {
-            return new Applied(others, objects, replicas, revision);
+        @Nullable
+        String revision() {
+            return progress instanceof Finished finished ? finished.revision() : null;
+        }
+
+        boolean isUnfinished(Step method) {
+            return progress instanceof Unfinished(Set<String> finished) && !finished.contains(method.name());
         }
     }
 
-    /** Either part is empty if it is unknown. */
-    record Version(String release, String revision) {
-        static final Version NONE = new Version("", "");
-    }
+    /** How far the recorded inputs have reached the objects. */
+    sealed interface Progress {}
+
+    /** @param revision a digest of the objects whose update can disrupt */
+    record Finished(String revision) implements Progress {}
+
+    /** The inputs still explain the writes of the other methods. */
+    record Unfinished(Set<String> finishedMethods) implements Progress {}
+
+    record Unknown() implements Progress {}
+
+    /** Either part is null if it is unknown. */
+    record Version(@Nullable String release, @Nullable String revision) {}
+
+    /** @param unaffected whether the release has left the resource's workloads alone, instead of passing a turn */
+    record Proof(String release, Instant time, boolean unaffected) {}
 
     /**
      * @param since when the update began, or last made progress
-     * @param wasReady whether the resource was ready before, so that a failure is the update's
+     * @param wasReady whether the resource was ready before and has not been edited, so that a failure is the update's
      * @param readySince null unless it is ready again
      */
     record Turn(Instant since, boolean wasReady, @Nullable Instant readySince, boolean failed) {
@@ -93,16 +110,29 @@ record RolloutState(
      *
      * @param inputs those of the last reconciliation
      * @param methods those that have returned with this release, so that a further change is not the release's
-     * @param objects the digests that they would have, by name
-     * @param edit whether an edit of the spec is among the changes
+     * @param objects what they have returned, by name
      */
     record Held(
             Set<String> causes,
             Inputs inputs,
             Set<String> methods,
-            Map<String, String> objects,
-            boolean edit,
-            Need need) {}
+            Map<String, Fingerprint> objects,
+            Edit edit,
+            Need need) {
+
+        /** A possible failover counts as an edit, because it also comes from this resource alone. */
+        boolean isEdited() {
+            return edit != Edit.NONE || need == Need.POSSIBLE_FAILOVER;
+        }
+    }
+
+    /** Whether an edit of the spec is among the held changes. */
+    enum Edit {
+        NONE,
+        /** It had begun before the update. */
+        IN_PROGRESS,
+        NEW
+    }
 
     /** What else waits because it changes a held object, in increasing urgency. */
     enum Need {
@@ -122,13 +152,11 @@ record RolloutState(
         }
     }
 
-    static RolloutState unrecorded(String release, long generation) {
-        return new RolloutState(
-                new Applied(new Inputs(release, generation, "", "", Map.of()), Map.of(), Map.of(), ""),
-                Version.NONE,
-                "",
-                Map.of(),
-                null);
+    static RolloutState unrecorded(
+            @Nullable String release, long generation, Progress progress, Map<String, Turn> turns) {
+        Applied applied =
+                new Applied(new Inputs(release, generation, null, null, Map.of()), Map.of(), Map.of(), progress);
+        return new RolloutState(applied, new Version(null, null), null, turns, null);
     }
 
     Phase phase() {
@@ -138,8 +166,8 @@ record RolloutState(
                 .orElse(waiting == null ? Phase.SETTLED : waiting.phase());
     }
 
-    RolloutState with(Applied other, @Nullable Wait wait) {
-        return new RolloutState(other, previous, provenRelease, turns, wait);
+    RolloutState with(@Nullable Wait wait) {
+        return new RolloutState(applied, previous, proof, turns, wait);
     }
 
     /** Returns a sorted copy with the first entries. */

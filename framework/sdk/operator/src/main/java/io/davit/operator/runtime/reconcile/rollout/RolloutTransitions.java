@@ -1,14 +1,18 @@
 package io.davit.operator.runtime.reconcile.rollout;
 
+import io.davit.operator.runtime.reconcile.rollout.RolloutOrder.Standing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Held;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Proof;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Turn;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Unfinished;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Version;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Wait;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -39,16 +43,17 @@ record RolloutTransitions(Pacing pacing) {
 
     /**
      * @param wasReady what the stored status says
-     * @param releaseProven whether any resource has been ready with the release
+     * @param edited whether the spec differs from the recorded one, even if it has been rejected
      * @param lastDisruption when a guarded member was last taken out of service
      */
     record Facts(
             Returned returned,
             Health health,
             boolean wasReady,
+            boolean edited,
             Request request,
             Grant grant,
-            boolean releaseProven,
+            Standing release,
             Optional<Instant> lastDisruption,
             Instant now) {}
 
@@ -56,25 +61,33 @@ record RolloutTransitions(Pacing pacing) {
         RolloutState state = watchTurns(before, facts);
         Wait earlier = state.waiting();
         if (!(facts.returned().held() instanceof Held held)) {
-            return state.with(
-                    state.applied(),
-                    earlier == null || facts.returned().conclusive()
-                            ? null
-                            : new Wait(
-                                    earlier.held(), earlier.since(), isReady(earlier, earlier.held(), facts), false));
+            return earlier == null || facts.returned().conclusive()
+                    ? state.with(null)
+                    : state.with(
+                            new Wait(earlier.held(), earlier.since(), isReady(earlier, earlier.held(), facts), false));
         }
         boolean ready = isReady(earlier, held, facts);
-        boolean release = held.causes().contains(RolloutState.RELEASE);
-        Grant grant = facts.request() == Request.SKIP ? Grant.NONE : facts.grant();
-        if (facts.request() == Request.NOW || grant == Grant.CONFIRMED) {
+        // The coordinator has checked the halt and the budget with the stored wait, which must still be true.
+        boolean granted = facts.request() != Request.SKIP
+                && earlier != null
+                && earlier.held().causes().equals(held.causes())
+                && (ready || !earlier.ready())
+                && (held.isEdited() || !earlier.held().isEdited());
+        if (facts.request() == Request.NOW || (granted && facts.grant() == Grant.CONFIRMED)) {
             return startTurns(state, held, ready, facts.now());
         }
-        if (held.edit() && !release) {
-            return startTurns(state, held, false, facts.now()); // a failure may be the edit's
-        }
-        Wait wait = new Wait(held, earlier == null ? facts.now() : earlier.since(), ready, grant == Grant.OFFERED);
-        return new RolloutState(
-                state.applied(), state.previous(), release ? "" : state.provenRelease(), state.turns(), wait);
+        Instant since = earlier == null ? facts.now() : earlier.since();
+        return state.with(new Wait(held, since, ready, granted && facts.grant() == Grant.OFFERED));
+    }
+
+    /** Returns whether the administrator's request has been carried out, so that its annotation is removed. */
+    static boolean answersRequest(RolloutState before, RolloutState next, Facts facts) {
+        return next.waiting() == null
+                && switch (facts.request()) {
+                    case NOW -> facts.returned().conclusive();
+                    case SKIP -> !before.turns().isEmpty();
+                    case NONE -> false;
+                };
     }
 
     /** Returns when a turn changes without any event. */
@@ -87,8 +100,11 @@ record RolloutTransitions(Pacing pacing) {
                 : Optional.of(turn.since().plus(turn.wasReady() ? pacing.progressDeadline() : pacing.minReadyTime()));
     }
 
-    /** A resource that only the wait has impaired counts as it was before. */
+    /** An edited resource counts as not ready. One that only the wait has impaired counts as it was before. */
     private static boolean isReady(@Nullable Wait earlier, Held held, Facts facts) {
+        if (held.isEdited()) {
+            return false;
+        }
         if (facts.health() == Health.UNKNOWN || held.need().impairs()) {
             return earlier == null ? facts.wasReady() : earlier.ready();
         }
@@ -102,27 +118,34 @@ record RolloutTransitions(Pacing pacing) {
         String release = held.causes().contains(RolloutState.RELEASE)
                 ? applied.inputs().release()
                 : state.previous().release();
-        return new RolloutState(
-                new Applied(held.inputs(), applied.objects(), applied.replicas(), ""),
-                new Version(release, applied.revision()),
-                state.provenRelease(),
-                turns,
-                null);
+        Version previous = new Version(release, applied.revision());
+        Applied begun = applied.with(held.inputs(), new Unfinished(Set.of()));
+        return new RolloutState(begun, previous, state.proof(), turns, null);
     }
 
     private RolloutState watchTurns(RolloutState state, Facts facts) {
         Applied applied = facts.returned().applied();
-        String provenRelease = state.provenRelease();
+        String release = applied.inputs().release();
+        boolean sameRelease = release != null && release.equals(state.previous().release());
+        Proof proof = state.proof();
+        if (release != null && isUnaffected(state, applied)) {
+            proof = new Proof(release, facts.now(), true);
+        }
         Map<String, Turn> turns = new TreeMap<>();
         for (Map.Entry<String, Turn> each : state.turns().entrySet()) {
-            boolean release = each.getKey().equals(RolloutState.RELEASE);
+            boolean ofRelease = each.getKey().equals(RolloutState.RELEASE);
             Turn turn = observe(each.getValue(), facts);
             boolean due = facts.health() != Health.UNKNOWN
                     && dueAt(turn).filter(time -> !facts.now().isBefore(time)).isPresent();
             // A resource that was not ready keeps its turn until the release is proven, so that no second one gets it.
-            boolean expired = due && !turn.wasReady() && (!release || facts.releaseProven());
+            // Only those that already wait can have the same update if the release has no ID of its own.
+            boolean expired = due
+                    && !turn.wasReady()
+                    && (!ofRelease
+                            || facts.release() == Standing.PROVEN
+                            || (sameRelease && facts.release() == Standing.UNAWAITED));
             if (due && turn.readySince() != null) {
-                provenRelease = release ? applied.inputs().release() : provenRelease;
+                proof = ofRelease && release != null ? new Proof(release, facts.now(), false) : proof;
             } else if (!expired && facts.request() != Request.SKIP) {
                 boolean failed = turn.failed() || (turn.wasReady() && (due || facts.health() == Health.STALLED));
                 turns.put(each.getKey(), new Turn(turn.since(), turn.wasReady(), turn.readySince(), failed));
@@ -130,19 +153,30 @@ record RolloutTransitions(Pacing pacing) {
         }
         // After a rollback there is no previous version, so that the same release is paced again.
         Version previous = state.previous();
-        previous = new Version(
-                previous.release().equals(applied.inputs().release()) ? "" : previous.release(),
-                previous.revision().equals(applied.revision()) && turns.isEmpty() ? "" : previous.revision());
-        return new RolloutState(applied, previous, provenRelease, turns, state.waiting());
+        if (turns.isEmpty()) {
+            previous = new Version(
+                    sameRelease ? null : previous.release(),
+                    Objects.equals(previous.revision(), applied.revision()) ? null : previous.revision());
+        }
+        return new RolloutState(applied, previous, proof, turns, state.waiting());
+    }
+
+    private static boolean isUnaffected(RolloutState state, Applied next) {
+        return state.applied().inputs().release() instanceof String former
+                && !former.equals(next.inputs().release())
+                && next.revision() instanceof String revision
+                && revision.equals(state.applied().revision());
     }
 
     private static Turn observe(Turn turn, Facts facts) {
+        // An edit does not lift a halt, because that failure came before it.
+        boolean wasReady = turn.wasReady() && (turn.failed() || !facts.edited());
         if (facts.health() == Health.UNKNOWN) {
-            return turn;
+            return new Turn(turn.since(), wasReady, turn.readySince(), turn.failed());
         }
         return new Turn(
                 facts.lastDisruption().filter(turn.since()::isBefore).orElse(turn.since()),
-                turn.wasReady(),
+                wasReady,
                 facts.health() == Health.READY ? Objects.requireNonNullElse(turn.readySince(), facts.now()) : null,
                 turn.failed());
     }

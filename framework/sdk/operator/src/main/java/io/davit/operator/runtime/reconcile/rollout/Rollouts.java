@@ -12,68 +12,52 @@ import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
 import io.davit.operator.runtime.reconcile.disruption.DisruptionSlots;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Progress;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Turn;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Unfinished;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Unknown;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.MethodWalk;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the reconciliations of one operator share for its paced rollouts. It is thread-safe. */
-public final class Rollouts {
-
-    /** The release ID of a resource that has no record and is not ready. Its last edit may be only partly applied. */
-    private static final String UNFINISHED = "unfinished";
-
-    private final OperatorPlan plan;
-    private final Pacing pacing;
-    private final Parts parts;
-    private final List<Step> referencesOfObjects;
-    private final Map<Key, Memo> memos = new ConcurrentHashMap<>();
+public record Rollouts(
+        OperatorPlan plan,
+        Pacing pacing,
+        ApiClient api,
+        InformerCache<HasMetadata> resources,
+        DependentCaches dependents,
+        RelatedObjects related,
+        StatusWriter<HasMetadata> statusWriter,
+        Events events,
+        DisruptionSlots slots,
+        Forecaster forecaster,
+        RolloutCoordinator coordinator,
+        ConcurrentMap<Key, Memo> memos) {
 
     /** What this process has found out about its own code and one resource. Only its reconciliations use it. */
-    static final class Memo {
+    public static final class Memo {
 
-        final Set<String> returnedMethods = new HashSet<>();
-
-        /** Whether a result has proven a release that is not recorded yet. */
-        boolean releaseSeen;
+        /** The last annotation, which {@code kubectl replace} drops. */
+        @Nullable
+        String annotation;
 
         /** The methods whose results have been applied. */
         final Set<String> admittedMethods = new HashSet<>();
 
         /** Changes that are known to restart pods, so that they need no further dry run. */
         RolloutState.@Nullable Held disruptive;
-    }
-
-    /** The parts of the operator that a rollout uses. */
-    public record Parts(
-            ApiClient api,
-            InformerCache<HasMetadata> resources,
-            DependentCaches dependents,
-            RelatedObjects related,
-
-            StatusWriter<HasMetadata> statusWriter,
-            Events events,
-            DisruptionSlots slots,
-            Forecaster forecaster,
-            RolloutCoordinator coordinator) {}
-
-    public Rollouts(OperatorPlan plan, Pacing pacing, Parts parts) {
-        this.plan = plan;
-        this.pacing = pacing;
-        this.parts = parts;
-        this.referencesOfObjects = plan.steps(Role.DESIRED)
-                .flatMap(step -> MethodWalk.ofInputs(plan, step, each -> each.role() != Role.OBSERVED).steps().stream())
-                .filter(step -> step.role() == Role.RELATED)
-                .distinct()
-                .toList();
     }
 
     public RolloutPass begin(CurrentResource resource, StepScope scope) {
@@ -88,63 +72,59 @@ public final class Rollouts {
         return memos.computeIfAbsent(Key.of(resource), any -> new Memo());
     }
 
-    /** Without a record, the objects that this process has not applied come from an unknown release. */
-    RolloutState read(HasMetadata resource) {
-        long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
-        return annotation()
-                .read(resource)
-                .filter(state ->
-                        state.applied().inputs().generation() == generation || !wasEditedWithoutPacing(resource, state))
-                .orElseGet(() -> {
-                    boolean isNew = plan.steps(Role.DESIRED)
-                            .filter(Step::canDisrupt)
-                            .allMatch(step -> memoOf(resource).admittedMethods.contains(step.name())
-                                    || parts.dependents()
-                                            .listDependents(resource, step)
-                                            .isEmpty());
-                    if (isNew || !parts.statusWriter().isCurrentGenerationObserved(resource)) {
-                        return RolloutState.unrecorded(isNew ? release() : "", 0);
-                    }
-                    return RolloutState.unrecorded(
-                            parts.statusWriter().isReady(resource) ? "" : UNFINISHED, generation);
-                });
+    /** Returns empty if neither the resource nor this process has a record that is still true. */
+    Optional<RolloutState> read(HasMetadata resource) {
+        Memo memo = memoOf(resource);
+        Optional<RolloutState> stored = annotation().read(resource);
+        stored.ifPresent(any -> memo.annotation = annotation().textOf(resource));
+        return stored.or(() -> annotation().read(resource, memo.annotation))
+                .filter(state -> state.applied().inputs().generation() == generationOf(resource)
+                        || !wasEditedWithoutPacing(resource, state));
+    }
+
+    /** Returns the state of a resource without a record. Its workloads come from an unknown release. */
+    RolloutState reconstruct(HasMetadata resource, Instant now) {
+        Progress unfinished = new Unfinished(Set.of());
+        // The method of a workload may have been renamed.
+        if (dependents.listAllDependents(Key.of(resource)).noneMatch(Forecaster::runsServers)
+                && plan.steps(Role.DESIRED)
+                        .filter(Step::canDisrupt)
+                        .allMatch(step ->
+                                dependents.listDependents(resource, step).isEmpty())) {
+            return RolloutState.unrecorded(pacing.release(), 0, unfinished, Map.of());
+        }
+        boolean observed = statusWriter.isCurrentGenerationObserved(resource);
+        boolean failed = statusWriter.storedConditions(resource).stream().anyMatch(RolloutMessages::reportsFailure);
+        return RolloutState.unrecorded(
+                null,
+                observed ? generationOf(resource) : 0,
+                observed && !statusWriter.isReady(resource) ? unfinished : new Unknown(),
+                failed ? Map.of(RolloutState.RELEASE, new Turn(now, true, null, true)) : Map.of());
+    }
+
+    private static long generationOf(HasMetadata resource) {
+        return Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
     }
 
     private boolean wasEditedWithoutPacing(HasMetadata resource, RolloutState state) {
         return state.phase() == RolloutState.Phase.SETTLED
                 && plan.writesStandardConditions()
-                && parts.statusWriter().isReady(resource);
+                && statusWriter.isReady(resource);
     }
 
     void store(CurrentResource resource, RolloutState state, boolean removesRequest) {
         HasMetadata stored = resource.get();
-        resource.wrote(patch(stored, annotation().toPatch(stored, state, removesRequest), parts.resources()));
-        memoOf(stored).releaseSeen = false;
+        resource.wrote(patch(stored, annotation().toPatch(stored, state, removesRequest), resources));
+        memoOf(stored).annotation = annotation().textOf(resource.get());
     }
 
     HasMetadata patch(HasMetadata live, ObjectNode patch, InformerCache<HasMetadata> cache) {
-        return ConditionalPatch.merge(parts.api(), plan.name(), live, patch, cache);
+        return ConditionalPatch.merge(api, plan.name(), live, patch, cache);
     }
 
-    OperatorPlan plan() {
-        return plan;
-    }
-
-    Pacing pacing() {
-        return pacing;
-    }
-
-    Parts parts() {
-        return parts;
-    }
-
-    String release() {
-        return parts.coordinator().release();
-    }
-
-    /** Returns the {@code @Related} methods on which objects depend, other than through an observation. */
-    List<Step> referencesOfObjects() {
-        return referencesOfObjects;
+    /** Returns the methods on which a method depends, other than through an observation. */
+    Stream<Step> inputsOf(Step step) {
+        return MethodWalk.ofInputs(plan, step, each -> each.role() != Role.OBSERVED).steps().stream();
     }
 
     RolloutAnnotation annotation() {

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.reconcile.rollout.Participant.Stage;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Proof;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,13 +21,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RolloutOrderTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
-    private static final Pacing PACING = new Pacing(2, true, Duration.ofMinutes(1), Duration.ofMinutes(10));
+    private static final Pacing PACING = new Pacing(2, true, Duration.ofMinutes(1), Duration.ofMinutes(10), "2");
+    private static final Proof PROOF = new Proof("2", NOW.minusSeconds(600), false);
 
     @Test
     void laterStageWaitsForTheEarlierOneAlthoughASlotIsFree() {
         Participant production = waiting("a", Stage.LAST, 120);
 
-        assertThat(next(production, new Participant(key("b"), RELEASE, Stage.FIRST, Phase.UPDATING, true, NOW)))
+        assertThat(next(
+                        production,
+                        new Participant(key("b"), RELEASE, Stage.FIRST, Phase.UPDATING, true, NOW, false, false)))
                 .isEmpty();
         assertThat(next(production, waiting("b", Stage.FIRST, 120))).containsExactly("b");
     }
@@ -74,14 +80,84 @@ class RolloutOrderTest {
 
         assertThat(next(of("a", RELEASE, Phase.PENDING, false), second)).containsExactly("a");
         assertThat(next(updated, second)).isEmpty();
-        assertThat(new RolloutOrder(List.of(updated, second), true, PACING, NOW).next())
+        assertThat(new RolloutOrder(List.of(updated, second), List.of(PROOF), PACING, NOW).next())
                 .containsExactly(key("b"));
     }
 
     @Test
+    void editExceedsTheBudgetOnceTheUpdateIsProvenButNeverPassesAHalt() {
+        for (String cause : List.of(RELEASE, "Secret/shop/tls")) {
+            Participant edit = edited("a", cause);
+            Participant first = of("x", cause, Phase.UPDATING, true);
+
+            assertThat(order(PROOF, edit, first, of("y", cause, Phase.UPDATING, true))
+                            .next())
+                    .containsExactly(key("a"));
+            assertThat(order(PROOF, edit, of("y", cause, Phase.FAILED, true)).next())
+                    .isEmpty();
+        }
+        assertThat(next(edited("a", RELEASE), edited("b", RELEASE))).containsExactly("a");
+    }
+
+    @Test
+    void unaffectedResourceProvesAReleaseOnlyIfNothingButEditsWaits() {
+        Proof unaffected = new Proof("2", NOW.minusSeconds(600), true);
+
+        assertThat(order(unaffected, trial("a"), edited("b", RELEASE)).next()).containsExactly(key("b"));
+        assertThat(order(unaffected, trial("a"), edited("b", RELEASE), of("c", RELEASE, Phase.PENDING, false))
+                        .next())
+                .isEmpty();
+    }
+
+    @Test
+    void updateWithoutAnIdOfItsOwnNeedsANewProof() {
+        Participant waiting = new Participant(
+                key("b"), RELEASE, Stage.DEFAULT, Phase.PENDING, false, NOW.minusSeconds(120), false, true);
+
+        assertThat(order(PROOF, trial("a"), waiting).next()).isEmpty();
+        assertThat(order(new Proof("2", NOW, false), trial("a"), waiting).next())
+                .containsExactly(key("b"));
+    }
+
+    @Test
+    void releaseHaltsIfNoReadyResourceCanProveIt() {
+        Participant unready = new Participant(
+                key("x"), RELEASE, Stage.DEFAULT, Phase.PENDING, false, NOW.minusSeconds(3600), false, false);
+        Participant ready = waiting("y", Stage.DEFAULT, 3600);
+
+        assertThat(failures(trial("a"))).isEmpty();
+        assertThat(failures(trial("a"), unready)).containsExactly(key("a"));
+        assertThat(failures(trial("a"), trial("b"), unready, ready)).isEmpty();
+        assertThat(next(trial("a"), trial("b"), unready, ready)).containsExactly("y");
+        assertThat(failures(trial("a"), trial("b"), trial("c"), ready)).containsExactly(key("a"));
+    }
+
+    @Test
+    void resourceThatMustWaitForAProofTakesNoTurnFromTheOneThatCanGiveIt() {
+        String secret = "Secret/shop/tls";
+
+        assertThat(next(
+                        trial("a"),
+                        of("x", secret, Phase.UPDATING, true),
+                        new Participant(key("b"), secret, Stage.FRONT, Phase.PENDING, false, NOW, true, false),
+                        edited("b", RELEASE),
+                        of("c", secret, Phase.PENDING, true),
+                        waiting("c", Stage.DEFAULT, 600)))
+                .containsExactly("c");
+    }
+
+    @Test
+    void resourceThatHasMissedItsTurnBlocksNoOther() {
+        assertThat(next(Stream.of("a", "b", "c")
+                        .map(name -> waiting(name, Stage.DEFAULT, 600).asLastInLine())
+                        .toArray(Participant[]::new)))
+                .containsExactly("a", "b", "c");
+    }
+
+    @Test
     void resourceThatWasNotReadyHoldsUpNoOther() {
-        Participant broken =
-                new Participant(key("a"), RELEASE, Stage.FIRST, Phase.UPDATING, false, NOW.minusSeconds(3600));
+        Participant broken = new Participant(
+                key("a"), RELEASE, Stage.FIRST, Phase.UPDATING, false, NOW.minusSeconds(3600), false, false);
 
         assertThat(next(broken, waiting("b", Stage.LAST, 120))).containsExactly("b");
     }
@@ -89,10 +165,10 @@ class RolloutOrderTest {
     @ParameterizedTest
     @ValueSource(ints = {-3600, 3600})
     void slotWhoseTimeIsFarFromNowHaltsTheRollout(int seconds) {
-        Participant silent =
-                new Participant(key("a"), RELEASE, Stage.DEFAULT, Phase.UPDATING, true, NOW.plusSeconds(seconds));
+        Participant silent = new Participant(
+                key("a"), RELEASE, Stage.DEFAULT, Phase.UPDATING, true, NOW.plusSeconds(seconds), false, false);
 
-        assertThat(new RolloutOrder(List.of(silent), false, PACING, NOW).findFailures())
+        assertThat(new RolloutOrder(List.of(silent), List.of(), PACING, NOW).findFailures())
                 .containsEntry(RELEASE, key("a"));
         assertThat(next(silent, waiting("b", Stage.DEFAULT, 120))).isEmpty();
     }
@@ -120,16 +196,35 @@ class RolloutOrderTest {
     }
 
     private static List<String> next(Participant... participants) {
-        return new RolloutOrder(List.of(participants), false, PACING, NOW)
+        return new RolloutOrder(List.of(participants), List.of(), PACING, NOW)
                 .next().stream().map(Key::name).sorted().toList();
     }
 
+    private static RolloutOrder order(Proof proof, Participant... participants) {
+        return new RolloutOrder(List.of(participants), List.of(proof), PACING, NOW);
+    }
+
+    private static Collection<Key> failures(Participant... participants) {
+        return new RolloutOrder(List.of(participants), List.of(), PACING, NOW)
+                .findFailures()
+                .values();
+    }
+
+    private static Participant trial(String name) {
+        return new Participant(
+                key(name), RELEASE, Stage.DEFAULT, Phase.UPDATING, false, NOW.minusSeconds(3600), false, false);
+    }
+
+    private static Participant edited(String name, String cause) {
+        return new Participant(key(name), cause, Stage.FRONT, Phase.PENDING, false, NOW.minusSeconds(120), true, false);
+    }
+
     private static Participant of(String name, String cause, Phase phase, boolean ready) {
-        return new Participant(key(name), cause, Stage.DEFAULT, phase, ready, NOW.minusSeconds(120));
+        return new Participant(key(name), cause, Stage.DEFAULT, phase, ready, NOW.minusSeconds(120), false, false);
     }
 
     private static Participant waiting(String name, Stage stage, int seconds) {
-        return new Participant(key(name), RELEASE, stage, Phase.PENDING, true, NOW.minusSeconds(seconds));
+        return new Participant(key(name), RELEASE, stage, Phase.PENDING, true, NOW.minusSeconds(seconds), false, false);
     }
 
     private static Key key(String name) {
