@@ -119,7 +119,7 @@ final class SimulatedProcess implements AutoCloseable {
                 Optional.of(new Settings.Lease(
                         namespace, LEASE_NAME, simulation.randomUuid(), LEASE_TIMES, program.sharded())),
                 ControllerTokens.NONE,
-                program.pacing(),
+                program.pacing().get(),
                 "",
                 "");
         Object bean = proxies.postProcessAfterInitialization(program.operator().apply(simulation), "operator");

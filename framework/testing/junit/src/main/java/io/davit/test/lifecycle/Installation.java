@@ -171,6 +171,7 @@ final class Installation implements AutoCloseable {
     }
 
     void advanceClock(Duration by) {
+        journal.add(new Journal.TimePassed(by));
         sandbox.advanceClock(by);
         awaitIdle();
     }

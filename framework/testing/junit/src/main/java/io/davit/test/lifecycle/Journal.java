@@ -2,6 +2,7 @@ package io.davit.test.lifecycle;
 
 import io.davit.operator.Disruption;
 import io.davit.operator.plan.Step;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,14 @@ final class Journal {
     record OperatorRuns(boolean runs) implements Fact {}
 
     record ReleaseInstalled(String name, boolean bad) implements Fact {}
+
+    /** The given Secret is about to get other data. */
+    record SecretRenewed() implements Fact {}
+
+    /** An administrator is about to set or remove the resource's request to a rollout. */
+    record Steering() implements Fact {}
+
+    record TimePassed(Duration by) implements Fact {}
 
     /** An injected exception has this text in its message, which includes the value of a Secret argument. */
     record Disclosed(String text) implements Fact {}

@@ -95,20 +95,38 @@ final class LifecycleGenerator {
 
     /** The first wait lets a turn begin, and the second lets it end or fail. */
     private void addRollout() {
+        if (dice.percent(10)) {
+            events.add(Event.whenIdle(new Action.SteerRollout(false)));
+        }
         if (dice.percent(30)) {
             events.add(Event.whenIdle(dice.<Action>choice()
                     .add(2, Action.RenewSecret::new)
-                    .add(1, () -> new Action.SteerRollout(false))
                     .addAny(2, scenario.mistakes(), Action.Mistake::new)
                     .roll()));
         }
         events.add(Event.whenIdle(
-                new Action.InstallRelease(dice.percent(75) ? scenario.releases().size() - 1 : 1)));
+                new Action.InstallRelease(dice.percent(65) ? scenario.releases().size() - 1 : 1)));
         for (int waits = dice.oneOf(List.of(0, 1, 2, 2)); waits > 0; waits--) {
             if (dice.percent(25)) {
                 addInterruptions();
             }
+            addRolloutEvent();
             events.add(Event.whenIdle(LONG_WAIT));
+        }
+        addRolloutEvent();
+    }
+
+    /** The owner acts before the first turn, or during one of the next. */
+    private void addRolloutEvent() {
+        if (dice.percent(40)) {
+            for (int minutes = dice.below(4); minutes > 0; minutes--) {
+                events.add(Event.whenIdle(new Action.Wait(Duration.ofMinutes(1))));
+            }
+            events.add(Event.whenIdle(dice.<Action>choice()
+                    .add(2, Action.Replace::new)
+                    .add(1, this::edit)
+                    .addAny(3, scenario.mistakes(), Action.Mistake::new)
+                    .roll()));
         }
     }
 

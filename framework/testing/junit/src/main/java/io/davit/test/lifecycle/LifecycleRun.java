@@ -86,7 +86,7 @@ final class LifecycleRun implements AutoCloseable {
                         : rejectedEditCheck.filter(any -> RejectedEditCheck.tolerates(action));
         if (!(action instanceof Action.DeleteDependent)) {
             expectedDependents.clear();
-        } else if (installation.isAtRest() && !surroundings.hasTrouble() && !isWaitingForTurn()) {
+        } else if (installation.isAtRest() && !surroundings.hasTrouble() && !mayWaitForTurn()) {
             surroundings.disposableDependents().map(StoredObject::id).forEach(expectedDependents::add);
         }
         Optional<String> description = surroundings.perform(action);
@@ -119,7 +119,10 @@ final class LifecycleRun implements AutoCloseable {
     private Optional<String> findSilentWait() {
         return installation
                 .resource()
-                .filter(resource -> scenario.harsh() && scenario.hasReadyCondition() && isWaitingForTurn())
+                .filter(resource -> scenario.isPaced()
+                        && resource.isReady()
+                        && !surroundings.hasTrouble()
+                        && surroundings.hasOutdatedWorkload())
                 .filter(resource -> resource.conditions()
                         .noneMatch(each -> each.path("message").asText().contains(Surroundings.ROLLOUT + "=now")))
                 .map(resource -> "no condition has the command that starts the update");
@@ -152,6 +155,7 @@ final class LifecycleRun implements AutoCloseable {
         if (isWaitingForTurn() && !owner.isMistaken()) {
             surroundings.recoverExceptForRollout().ifPresent(trace::add);
             installation.require(Promise.WORKS_WHILE_WAITING, this::findNeglect);
+            installation.require(Promise.ENDS_WAITS, this::findEndlessWait);
         }
         surroundings.perform(new Action.Recover()).ifPresent(trace::add);
         checkRejectedEdit();
@@ -170,10 +174,22 @@ final class LifecycleRun implements AutoCloseable {
 
     private boolean isWaitingForTurn() {
         return !surroundings.isDeleted()
-                && installation
-                        .resource()
-                        .filter(it -> RolloutRecord.of(scenario.plan(), it).onlyWaits())
-                        .isPresent();
+                && installation.resource().filter(StoredObject::waitsForTurn).isPresent();
+    }
+
+    private boolean mayWaitForTurn() {
+        return scenario.hasReadyCondition() ? isWaitingForTurn() : scenario.isPaced();
+    }
+
+    /** A halt raises an alert, and so does a resource that is not ready for a reason of its own. */
+    private Optional<String> findEndlessWait() {
+        return installation
+                .resource()
+                .flatMap(StoredObject::findPendingUpdate)
+                .filter(condition -> condition.path("reason").asText().equals("WaitingForTurn"))
+                .filter(any -> installation.problems().stream()
+                        .allMatch(it -> it.reason().equals("UpdatePending")))
+                .map(condition -> condition.path("message").asText());
     }
 
     /** A resource that has had a bad release may need the pending update to recover. */

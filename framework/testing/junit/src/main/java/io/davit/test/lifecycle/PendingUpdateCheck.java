@@ -45,8 +45,9 @@ final class PendingUpdateCheck {
         StoredObject resource = write.object();
         boolean edited = write.before() == null || write.before().generation() != resource.generation();
         boolean wasPending = pending;
-        RolloutRecord rollout = RolloutRecord.of(plan, resource);
-        pending = rollout.onlyWaits() && rollout.awaitedCauses().contains(RolloutRecord.RELEASE);
+        pending = resource.findPendingUpdate()
+                .filter(condition -> condition.path("message").asText().contains("release"))
+                .isPresent();
         if (edited || resource.isTerminating() || write.after() == null || (wasPending && !pending)) {
             earlierByUid.clear();
         }

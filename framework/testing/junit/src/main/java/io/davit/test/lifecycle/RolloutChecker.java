@@ -2,11 +2,10 @@ package io.davit.test.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import io.davit.test.lifecycle.Violation.Promise;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,44 +13,111 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Replays a journal, and checks the rules of paced rollouts for all resources, with a budget of one. The workloads show
- * what a resource has received, and its {@link RolloutRecord} shows what the operator has decided.
+ * Replays a journal, and checks the rules of paced rollouts for all resources, with a budget of one. It knows what the
+ * test has done, and sees what a user sees: the workloads and the conditions. It never reads the operator's records.
  */
 final class RolloutChecker {
+
+    /** A little less than the minimum ready time, because some time also passes while watches reconnect. */
+    private static final Duration GAP = Pacing.DEFAULT.minReadyTime().minusSeconds(15);
+
+    private static final Set<Class<?>> CALM_ACTIONS = Set.of(
+            Action.Edit.class,
+            Action.Mistake.class,
+            Action.Revert.class,
+            Action.Replace.class,
+            Action.Stamp.class,
+            Action.Relabel.class,
+            Action.Reapply.class,
+            Action.RenewSecret.class,
+            Action.AddNeighbors.class,
+            Action.CopyDependent.class,
+            Action.InstallRelease.class,
+            Action.SteerRollout.class,
+            Action.RestartOperator.class,
+            Action.Inject.class,
+            Action.Wait.class,
+            Action.Rest.class,
+            Action.Recover.class);
+
+    /** A release, or other data in the given Secret. A workload shows each in an annotation. */
+    private enum Update {
+        RELEASE(Scenario.RELEASE_ANNOTATION),
+        SECRET(Scenario.SERIAL_ANNOTATION);
+
+        final String annotation;
+
+        Update(String annotation) {
+            this.annotation = annotation;
+        }
+    }
+
+    /** What is known about one resource. */
+    private static final class History {
+        StoredObject resource;
+
+        /** To get one of these values again is a rollback. */
+        final Map<Update, Set<String>> received =
+                Map.of(Update.RELEASE, new HashSet<>(), Update.SECRET, new HashSet<>());
+
+        /** The updates that have arrived while it was skipped. */
+        final Set<Update> forbidden = new HashSet<>();
+
+        /** Whether the operator has left its {@code skip} in place, so that it has no turn. */
+        boolean skipped;
+
+        boolean hasWaited;
+        boolean steered;
+
+        /** Whether it was ready when the first update arrived, and nothing has happened to it since. */
+        boolean steady;
+
+        /** Whether it has not been ready since before the first update. */
+        boolean unready;
+
+        /** Whether it waited for the bad release when that was seen to be halted. */
+        boolean halted;
+
+        boolean hasBadRelease;
+
+        History(StoredObject resource) {
+            this.resource = resource;
+        }
+
+        String name() {
+            return nameOf(resource);
+        }
+    }
+
     private final Scenario scenario;
+    private final boolean named;
     private final NamespaceState state;
-    private final Map<String, RolloutRecord> recordsByName = new TreeMap<>();
-
-    /** The releases and serials that each resource's workloads have had. To get one again is a rollback. */
-    private final Map<String, Set<String>> receivedByOwner = new HashMap<>();
-
-    /** The namespaces with several resources that used the given Secret when the operator was last idle. */
-    private final Set<String> sharingNamespaces = new HashSet<>();
-
-    /** The resources that have had a failed turn since the operator was last idle, so that it must know. */
-    private final Set<String> knownFailures = new HashSet<>();
-
-    /** The resources that have not been ready since an edit, which takes the change of a shared object with it. */
-    private final Set<String> edited = new HashSet<>();
-
+    private final Map<String, History> historiesByName = new TreeMap<>();
     private final Map<Step, Map<String, String>> selectorsByMethod = new LinkedHashMap<>();
-    private final Set<String> deletedByTest = new HashSet<>();
-    private boolean paced;
-    private boolean badRelease;
-    private boolean releaseMayDiffer;
-    private boolean tenantForbidden;
+    private final Map<String, Duration> receiptsByName = new HashMap<>();
+    private final Set<String> restoredUids = new HashSet<>();
+    private Duration time = Duration.ZERO;
+    private Duration arrival = Duration.ZERO;
+    private Optional<String> badRelease = Optional.empty();
+    private int updates;
+    private boolean running = true;
+
+    /** Whether nothing has happened that changes what the methods see, apart from edits and updates. */
+    private boolean calm = true;
 
     private RolloutChecker(Scenario scenario) {
         this.scenario = scenario;
+        this.named = scenario.rollouts().get() == Scenario.Rollouts.NAMED;
         this.state = new NamespaceState(scenario.plan());
     }
 
     /** @throws Violation for the first promise that is broken */
     static void check(Journal journal, Scenario scenario) {
-        if (!scenario.releases().isEmpty()) {
+        if (scenario.isPaced()) {
             journal.facts().forEach(new RolloutChecker(scenario)::accept);
         }
     }
@@ -64,181 +130,177 @@ final class RolloutChecker {
             }
             case Journal.StoredNearby(Journal.Stored write) -> onWrite(write);
             case Journal.ReleaseInstalled release -> {
-                badRelease = release.bad();
-                releaseMayDiffer = true;
+                badRelease = Optional.of(release.name()).filter(any -> release.bad());
+                histories().forEach(each -> each.halted = each.hasBadRelease = false);
+                onArrival(Update.RELEASE);
             }
-            case Journal.RecordLost ignored -> {
-                releaseMayDiffer = true;
-                sharingNamespaces.clear();
-            }
-            case Journal.Performed(Action.ForbidTenant ignored) -> tenantForbidden = true;
+            case Journal.SecretRenewed ignored -> onArrival(Update.SECRET);
+            case Journal.Steering ignored -> findMain().ifPresent(this::onSteering);
+            case Journal.RecordLost ignored -> findMain().ifPresent(RolloutChecker::endSkip);
+            case Journal.Performed(Action action) -> onAction(action);
+            case Journal.Deleting(String uid) -> restoredUids.add(uid);
+            case Journal.TimePassed(Duration by) -> time = time.plus(by);
+            case Journal.OperatorRuns(boolean runs) -> running = runs;
             case Journal.Routed(Step method, Map<String, String> selector) -> selectorsByMethod.put(method, selector);
             case Journal.LeaseHeld ignored -> selectorsByMethod.clear();
-            case Journal.Deleting(String uid) -> deletedByTest.add(uid);
             case Journal.Idle ignored -> onIdle();
             default -> {}
         }
     }
 
+    private void onArrival(Update update) {
+        updates++;
+        arrival = time;
+        for (History each : historiesByName.values()) {
+            each.steady = updates == 1
+                    && each.resource.isReady()
+                    && !each.steered
+                    && (update == Update.RELEASE || sharesSecret(each));
+            each.unready = updates == 1 && named && !each.resource.isReady() && !each.steered;
+            if (each.skipped && (update == Update.RELEASE ? named : sharesSecret(each))) {
+                each.forbidden.add(update);
+            }
+        }
+    }
+
+    private boolean sharesSecret(History one) {
+        return histories()
+                        .filter(each -> each.resource.namespace().equals(one.resource.namespace()))
+                        .filter(each -> each.resource.isReady()
+                                && !each.received
+                                        .getOrDefault(Update.SECRET, Set.of())
+                                        .isEmpty())
+                        .count()
+                > 1;
+    }
+
+    private void onSteering(History main) {
+        endSkip(main);
+        main.steered = true;
+        main.steady = main.unready = false;
+        histories().forEach(each -> each.halted = false);
+    }
+
+    private static void endSkip(History one) {
+        one.skipped = false;
+        one.forbidden.clear();
+    }
+
+    private void onAction(Action action) {
+        calm &= CALM_ACTIONS.contains(action.getClass());
+    }
+
     private void onWrite(Journal.Stored write) {
         StoredObject object = write.object();
         if (object.is(scenario.plan().resource())) {
-            onResourceWrite(RolloutRecord.of(scenario.plan(), object), write.after() == null || object.isTerminating());
-        } else if (write.after() != null && isWorkload(object)) {
-            recordsByName.values().stream()
-                    .filter(owner -> owner.resource().namespace().equals(object.namespace())
-                            && object.controllerId()
-                                    .equals(Optional.of(owner.resource().id())))
-                    .forEach(owner -> onWorkloadWrite(object, owner));
+            onResourceWrite(write);
+        } else if (write.after() != null && object.isWorkload()) {
+            histories()
+                    .filter(owner -> owner.resource.namespace().equals(object.namespace())
+                            && object.controllerId().equals(Optional.of(owner.resource.id())))
+                    .forEach(owner ->
+                            Stream.of(Update.values()).forEach(update -> onWorkloadWrite(object, owner, update)));
         }
     }
 
-    private void onWorkloadWrite(StoredObject workload, RolloutRecord owner) {
-        if (receives(owner, workload, Scenario.RELEASE_ANNOTATION)) {
-            require(
-                    owner.turns().contains(RolloutRecord.RELEASE),
-                    Promise.TAKES_TURNS,
-                    owner,
-                    "got a release without a turn: " + workload.id());
-        }
-        if (receives(owner, workload, Scenario.SERIAL_ANNOTATION) && sharingNamespaces.contains(workload.namespace())) {
-            require(
-                    !owner.turns().isEmpty() || edited.contains(owner.name()),
-                    Promise.TAKES_TURNS,
-                    owner,
-                    "got a shared Secret without a turn: " + workload.id());
-        }
-    }
-
-    /** Notes the value of an annotation, and returns whether it is new to a paced resource that has had another. */
-    private boolean receives(RolloutRecord owner, StoredObject workload, String annotation) {
-        Set<String> received = received(owner, annotation);
-        return workload.annotations().get(annotation) instanceof JsonNode value
-                && received.add(value.asText())
-                && received.size() > 1
-                && paced;
-    }
-
-    private Set<String> received(RolloutRecord owner, String annotation) {
-        return receivedByOwner.computeIfAbsent(owner.name() + " " + annotation, any -> new HashSet<>());
-    }
-
-    private void onResourceWrite(RolloutRecord after, boolean deleted) {
-        if (deleted) {
-            recordsByName.remove(after.name());
-            sharingNamespaces.clear();
-            if (!deletedByTest.contains(after.resource().uid())) {
-                receivedByOwner.keySet().removeIf(key -> key.startsWith(after.name() + " "));
+    private void onResourceWrite(Journal.Stored write) {
+        StoredObject after = write.object();
+        if (write.after() == null || after.isTerminating()) {
+            if (!restoredUids.contains(after.uid())) {
+                historiesByName.remove(nameOf(after));
             }
+            histories().forEach(each -> each.halted = each.steady = each.unready = false);
+            calm = false;
             return;
         }
-        RolloutRecord before = recordsByName.put(after.name(), after);
-        if (before != null && before.resource().generation() != after.resource().generation()) {
-            edited.add(after.name());
-            sharingNamespaces.clear();
-        } else if (after.resource().isReady()) {
-            edited.remove(after.name());
-        }
-        if (before == null || !after.exists()) {
-            return;
-        }
-        paced = true;
-        after.awaitedCauses().stream()
-                .filter(cause -> !before.awaitedCauses().contains(cause))
-                .forEach(cause -> checkCause(after, cause));
+        History one = historiesByName.computeIfAbsent(nameOf(after), any -> new History(after));
+        one.steady &= one.resource.generation() == after.generation();
+        one.unready &= !after.isReady();
+        one.hasWaited |= after.waitsForTurn();
+        one.resource = after;
+        require(one.forbidden.isEmpty() || isSkipped(after), Promise.HALTS, one, "has lost its skip");
         require(
-                !after.holdsEdit() || after.awaitedCauses().contains(RolloutRecord.RELEASE),
-                Promise.RECORDS_CAUSES,
-                after,
-                "holds an edit without a release");
-        after.turns().stream()
-                .filter(cause -> !before.turns().contains(cause) && !before.isRequested("now"))
-                .forEach(cause -> checkTurn(before, after, cause));
-        if (badRelease && before.turns().contains(RolloutRecord.RELEASE) && !before.isRequested("skip")) {
+                !after.waitsForTurn() || updates > 0 || !calm,
+                Promise.WAITS_FOR_UPDATES,
+                one,
+                "waits, although it was only edited or its operator restarted");
+        require(
+                !after.haltsRollout() || badRelease.isPresent() || updates > 1 || !calm,
+                Promise.BLAMES_NO_EDIT,
+                one,
+                "has halted a good update");
+    }
+
+    private void onWorkloadWrite(StoredObject workload, History owner, Update update) {
+        Set<String> received = owner.received.getOrDefault(update, Set.of());
+        if (!(workload.annotations().get(update.annotation) instanceof JsonNode value)
+                || !received.add(value.asText())
+                || received.size() == 1) {
+            return;
+        }
+        String got = "got " + update + " " + value + " in " + workload.id();
+        require(!owner.forbidden.contains(update), Promise.HALTS, owner, got + " under skip");
+        if (calm && owner.steady) {
+            Duration last =
+                    receiptsByName.values().stream().max(Duration::compareTo).orElse(arrival);
+            require(time.minus(last).compareTo(GAP) >= 0, Promise.TAKES_TURNS, owner, got + " before its turn");
+            receiptsByName.put(owner.name(), time);
+        }
+        if (update == Update.SECRET) {
+            return;
+        }
+        require(
+                !named || owner.hasWaited || owner.steered || !scenario.hasReadyCondition(),
+                Promise.TAKES_TURNS,
+                owner,
+                got + " without waiting");
+        if (badRelease.equals(Optional.of(value.asText()))) {
+            require(!owner.halted, Promise.HALTS, owner, got + " during a halt");
             require(
-                    after.turns().contains(RolloutRecord.RELEASE),
-                    Promise.HALTS,
-                    after,
-                    "has ended its turn with a bad release");
+                    !isSecond(owner, each -> each.steady),
+                    Promise.TAKES_TURNS,
+                    owner,
+                    got + " as the second ready resource");
+            require(!isSecond(owner, each -> each.unready), Promise.SPARES_UNREADY, owner, got);
+            owner.hasBadRelease = true;
         }
     }
 
-    private void checkCause(RolloutRecord waiting, String cause) {
-        String namespace = waiting.resource().namespace();
-        boolean founded = cause.equals(RolloutRecord.RELEASE)
-                ? releaseMayDiffer
-                : cause.contains("/" + namespace + "/")
-                        && othersThan(waiting)
-                                .anyMatch(other -> other.resource().namespace().equals(namespace));
-        require(founded, Promise.RECORDS_CAUSES, waiting, "waits for " + cause);
-    }
-
-    private void checkTurn(RolloutRecord before, RolloutRecord after, String cause) {
-        boolean release = cause.equals(RolloutRecord.RELEASE);
-        if (!release
-                && before.json().path("generation").asLong() != after.resource().generation()) {
-            return; // an edit takes the change of a shared object with it
-        }
-        require(!before.isRequested("skip"), Promise.HALTS, after, "took a turn under skip");
-        othersThan(after)
-                .filter(other -> other.turns().contains(cause) && !other.isRequested("skip"))
-                .forEach(other -> {
-                    String detail = "took a turn for " + cause + " beside " + other.name();
-                    require(
-                            !other.hasFailed(cause) || !knownFailures.contains(other.name()),
-                            Promise.HALTS,
-                            after,
-                            detail);
-                    require(!other.wasReadyBefore(cause) || before.needsRepair(), Promise.TAKES_TURNS, after, detail);
-                    require(
-                            !(release && badRelease) || other.wasReadyBefore(cause) || after.wasReadyBefore(cause),
-                            Promise.SPARES_UNREADY,
-                            after,
-                            detail);
-                });
-    }
-
-    private Stream<RolloutRecord> othersThan(RolloutRecord one) {
-        return recordsByName.values().stream()
-                .filter(other -> !other.name().equals(one.name()))
-                .filter(other ->
-                        !tenantForbidden || other.resource().namespace().equals(Testbed.NAMESPACE));
+    private boolean isSecond(History owner, Predicate<History> group) {
+        return calm && group.test(owner) && histories().filter(group).anyMatch(each -> each.hasBadRelease);
     }
 
     private void onIdle() {
-        knownFailures.clear();
-        sharingNamespaces.clear();
-        Set<String> namespaces = new HashSet<>();
-        for (RolloutRecord each : recordsByName.values()) {
-            if (each.turns().stream().anyMatch(each::hasFailed)) {
-                knownFailures.add(each.name());
-            }
-            if (!each.json().path("related").isEmpty()
-                    && !received(each, Scenario.SERIAL_ANNOTATION).isEmpty()
-                    && !namespaces.add(each.resource().namespace())) {
-                sharingNamespaces.add(each.resource().namespace());
-            }
+        // A halt ends with the deletion of its resource, also if a backup brings that back without its status.
+        boolean halted = histories()
+                .filter(each -> !restoredUids.contains(each.resource.uid()))
+                .anyMatch(each -> each.hasBadRelease && each.resource.haltsRollout());
+        for (History each : historiesByName.values()) {
+            each.skipped |= calm && running && isSkipped(each.resource) && each.resource.isReady() && updates == 0;
+            each.halted |= halted
+                    && !each.steered
+                    && each.resource
+                            .findPendingUpdate()
+                            .filter(it -> it.path("reason").asText().equals("RolloutHalted"))
+                            .isPresent();
         }
-        state.all(scenario.plan().resource())
-                .map(resource -> RolloutRecord.of(scenario.plan(), resource))
-                .filter(RolloutRecord::onlyWaits)
-                .forEach(this::checkServices);
+        findMain().filter(main -> main.resource.waitsForTurn()).ifPresent(this::checkServices);
         selectorsByMethod.clear();
     }
 
-    private void checkServices(RolloutRecord waiting) {
+    private void checkServices(History waiting) {
         state.all(Service.class).forEach(service -> {
             JsonNode selector = service.json().at("/spec/selector");
             require(
                     state.all()
-                            .filter(object -> object.equals(service) || isWorkload(object))
+                            .filter(object -> object.equals(service) || object.isWorkload())
                             .map(object -> object.annotations().path(Scenario.RELEASE_ANNOTATION))
                             .anyMatch(selector.path(Scenario.RELEASE_ANNOTATION)::equals),
                     Promise.WORKS_WHILE_WAITING,
                     waiting,
                     "selects the pods of another release with " + service.id());
             state.methodOf(service)
-                    .filter(any -> waiting.resource().isReady())
+                    .filter(any -> waiting.resource.isReady())
                     .map(selectorsByMethod::get)
                     .orElse(Map.of())
                     .forEach((key, value) -> require(
@@ -250,11 +312,24 @@ final class RolloutChecker {
         });
     }
 
-    private static boolean isWorkload(StoredObject object) {
-        return object.is(Pod.class) || object.is(Deployment.class) || object.is(StatefulSet.class);
+    /** Returns the resource that the actions concern. */
+    private Optional<History> findMain() {
+        return state.all(scenario.plan().resource()).findFirst().map(it -> historiesByName.get(nameOf(it)));
     }
 
-    private static void require(boolean holds, Promise promise, RolloutRecord subject, String detail) {
+    private Stream<History> histories() {
+        return historiesByName.values().stream();
+    }
+
+    private static boolean isSkipped(StoredObject resource) {
+        return resource.annotations().path(Surroundings.ROLLOUT).asText().equals("skip");
+    }
+
+    private static String nameOf(StoredObject resource) {
+        return resource.namespace() + "/" + resource.name();
+    }
+
+    private static void require(boolean holds, Promise promise, History subject, String detail) {
         if (!holds) {
             throw new Violation(promise, subject.name() + " " + detail);
         }

@@ -6,6 +6,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * An operator, and what can happen to its resource.
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param mistakes merge patches, each of which keeps any of those manifests from becoming ready
  * @param ignored the kinds, the fields of fakes and the paths that may differ from a fresh installation
  * @param releases those that an administrator may install, starting with the one that every lifecycle begins and ends with
+ * @param rollouts how the current lifecycle rolls them out
  * @param harsh whether the operator also copes with what few fakes do: other resources, renewed Secrets, a lost Lease, and
  *     several failed pods at once
  */
@@ -26,6 +28,7 @@ public record Scenario(
         List<Disturbance> disturbances,
         List<String> ignored,
         List<Release> releases,
+        Supplier<Rollouts> rollouts,
         boolean harsh) {
 
     /** Trouble in a system outside the cluster, which lasts until it is ended. */
@@ -39,6 +42,14 @@ public record Scenario(
      */
     public record Release(String name, boolean bad, Runnable install) {}
 
+    /** How the operator's releases are rolled out. */
+    public enum Rollouts {
+        UNPACED,
+        NAMED,
+        /** They are paced, but have the same ID, as when the settings come from a server. */
+        UNNAMED
+    }
+
     public static final String RELEASE_ANNOTATION = "example.com/release";
 
     /** Has the key {@code serial} of the given Secret, on the workloads whose pods depend on it. */
@@ -51,7 +62,11 @@ public record Scenario(
             List<ObjectNode> mistakes,
             List<Disturbance> disturbances,
             List<String> ignored) {
-        this(plan, given, specs, mistakes, disturbances, ignored, List.of(), false);
+        this(plan, given, specs, mistakes, disturbances, ignored, List.of(), () -> Rollouts.UNPACED, false);
+    }
+
+    boolean isPaced() {
+        return rollouts.get() != Rollouts.UNPACED && plan.canBePaced();
     }
 
     boolean hasReadyCondition() {

@@ -7,6 +7,9 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +102,30 @@ record StoredObject(JsonNode json) {
                                         status.path("desiredNumberScheduled"), "updatedNumberScheduled", "numberReady");
                     default -> observed && hasReadyCondition();
                 };
+    }
+
+    /** Returns the condition of a resource that waits for its turn in a rollout. */
+    Optional<JsonNode> findPendingUpdate() {
+        return findUpdatePending("True");
+    }
+
+    boolean waitsForTurn() {
+        return findPendingUpdate().isPresent();
+    }
+
+    boolean haltsRollout() {
+        return findUpdatePending("False").isPresent();
+    }
+
+    private Optional<JsonNode> findUpdatePending(String status) {
+        return conditions()
+                .filter(each -> each.path("type").asText().equals("UpdatePending")
+                        && each.path("status").asText().equals(status))
+                .findFirst();
+    }
+
+    boolean isWorkload() {
+        return is(Pod.class) || is(Deployment.class) || is(StatefulSet.class);
     }
 
     /** Crashes can use up the attempts of a task, whose outcome is then final. */

@@ -100,7 +100,7 @@ final class Surroundings {
             case Action.Mistake(ObjectNode patch) -> owner.makeMistake(patch);
             case Action.Revert() -> owner.revert();
             // What is dropped while the operator cannot repair it takes an administrator.
-            case Action.Replace() -> hasTrouble() ? Optional.empty() : Optional.of(owner.replace());
+            case Action.Replace() -> !otherTroubles().isEmpty() ? Optional.empty() : Optional.of(owner.replace());
             case Action.Delete() -> hasOrphans() ? Optional.empty() : Optional.of(delete());
             case Action.Recreate() -> recreate();
             case Action.Restore(boolean withStatus) -> Optional.of(restore(withStatus));
@@ -141,7 +141,11 @@ final class Surroundings {
             }
             case Action.InstallRelease(int index) -> installRelease(index);
             case Action.SteerRollout(boolean now) -> {
-                remedies.put(ROLLOUT, () -> patch(installation.resourceClient(), ROLLOUT, null));
+                remedies.put(ROLLOUT, () -> {
+                    journal.add(new Journal.Steering());
+                    patch(installation.resourceClient(), ROLLOUT, null);
+                });
+                journal.add(new Journal.Steering());
                 yield annotate("an administrator", ROLLOUT, now ? "now" : "skip");
             }
             case Action.ForbidTenant() -> {
@@ -246,12 +250,14 @@ final class Surroundings {
                 .filter(it -> it.is(Secret.class))
                 .findFirst()
                 .map(secret -> {
+                    journal.add(new Journal.SecretRenewed());
                     installation
                             .clientOf(secret)
                             .patch(MERGE, "{\"stringData\": {\"serial\": \"" + nextRequest() + "\"}}");
-                    remedies.put(
-                            secret.id(),
-                            () -> installation.clientOf(secret).patch(MERGE, "{\"data\": {\"serial\": null}}"));
+                    remedies.put(secret.id(), () -> {
+                        journal.add(new Journal.SecretRenewed());
+                        installation.clientOf(secret).patch(MERGE, "{\"data\": {\"serial\": null}}");
+                    });
                     return secret.id() + " is renewed";
                 });
     }
@@ -435,6 +441,18 @@ final class Surroundings {
         return Optional.of(disturbance.description());
     }
 
+    /** Returns whether a workload comes from another release than the installed one. */
+    boolean hasOutdatedWorkload() {
+        return state.all()
+                .filter(it -> it.isWorkload()
+                        && !it.isTerminating()
+                        && state.methodOf(it).isPresent())
+                .map(it -> it.annotations().path(Scenario.RELEASE_ANNOTATION))
+                .anyMatch(name -> name.isTextual()
+                        && !name.asText()
+                                .equals(scenario.releases().get(release).name()));
+    }
+
     boolean hasBadRelease() {
         return remedies.containsKey(Scenario.Release.class);
     }
@@ -468,12 +486,14 @@ final class Surroundings {
     }
 
     Optional<String> recoverExceptForRollout() {
-        return end(
-                remedies.keySet().stream()
-                        .filter(trouble ->
-                                !Set.of(Scenario.Release.class, ROLLOUT).contains(trouble))
-                        .toList(),
-                "the trouble ends, apart from that of a rollout");
+        return end(otherTroubles(), "the trouble ends, apart from that of a rollout");
+    }
+
+    /** Returns what lasts, apart from a bad release and a request to the rollout. */
+    private List<Object> otherTroubles() {
+        return remedies.keySet().stream()
+                .filter(trouble -> !Set.of(Scenario.Release.class, ROLLOUT).contains(trouble))
+                .toList();
     }
 
     private Optional<String> end(List<Object> troubles, String description) {

@@ -25,7 +25,6 @@ record Blueprint(String attribute, List<Method> methods, int replicas) {
                 @Operator%s
                 public class %s {
                     public Bodies bodies;
-                    @Value("${release}") public String release;
                 %s}""".formatted(
                         attribute.isEmpty() ? "" : "(" + attribute + ")",
                         CLASS_NAME,

@@ -82,11 +82,15 @@ public final class Bodies {
         release = next;
     }
 
+    static String releaseName() {
+        return release.name();
+    }
+
     /** Returns an instance of a generated class, for a new process. */
     Object newOperator(Class<?> type, Platform processPlatform) {
         platform = processPlatform;
         Object operator = BeanUtils.instantiateClass(type);
-        new DirectFieldAccessor(operator).setPropertyValues(Map.of("bodies", this, "release", release.name()));
+        new DirectFieldAccessor(operator).setPropertyValue("bodies", this);
         return operator;
     }
 

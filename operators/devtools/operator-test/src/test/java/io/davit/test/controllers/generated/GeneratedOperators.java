@@ -80,7 +80,7 @@ final class GeneratedOperators implements AutoCloseable {
     private final Coverage coverage = new Coverage();
     private @Nullable Subject current;
 
-    private boolean pacedRollouts;
+    private Scenario.Rollouts rollouts = Scenario.Rollouts.UNPACED;
     private boolean sharded;
 
     private record Subject(Blueprint blueprint, Explorer explorer) {}
@@ -110,7 +110,9 @@ final class GeneratedOperators implements AutoCloseable {
         Subject subject = current != null && current.blueprint().equals(blueprint) ? current : load(blueprint);
         boolean fleet = seed % SEEDS_PER_TOUR == 0 || seed >= FIRST_FLEET_SEED;
         current = subject;
-        pacedRollouts = fleet || seed % 2 == 0;
+        rollouts = !fleet && seed % 2 != 0
+                ? Scenario.Rollouts.UNPACED
+                : seed % 3 == 0 ? Scenario.Rollouts.UNNAMED : Scenario.Rollouts.NAMED;
         sharded = seed % 5 == 0;
         return subject.explorer()
                 .run(seed, fleet ? Style.FLEET : seed <= SEEDS ? Style.TOUR : Style.RANDOM)
@@ -165,11 +167,17 @@ final class GeneratedOperators implements AutoCloseable {
                         "the system is degraded", () -> bodies.setDegraded(true), () -> bodies.setDegraded(false))),
                 List.of(),
                 releases(blueprint),
+                () -> rollouts,
                 true);
         Testbed withoutSpring = testbed.running(() -> new Testbed.Program(
                 scenario.plan(),
                 platform -> bodies.newOperator(type, platform),
-                new Pacing(1, pacedRollouts, Pacing.DEFAULT.minReadyTime(), Pacing.DEFAULT.progressDeadline()),
+                () -> new Pacing(
+                        1,
+                        rollouts != Scenario.Rollouts.UNPACED,
+                        Pacing.DEFAULT.minReadyTime(),
+                        Pacing.DEFAULT.progressDeadline(),
+                        rollouts == Scenario.Rollouts.NAMED ? Bodies.releaseName() : "same"),
                 sharded));
         return new Subject(blueprint, new Explorer(withoutSpring, scenario, coverage));
     }

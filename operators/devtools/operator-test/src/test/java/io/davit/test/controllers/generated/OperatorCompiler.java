@@ -28,7 +28,6 @@ final class OperatorCompiler implements AutoCloseable {
             import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
             import java.util.List;
             import java.util.Optional;
-            import org.springframework.beans.factory.annotation.Value;
             """;
 
     private final JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
