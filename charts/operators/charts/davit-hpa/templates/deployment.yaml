@@ -69,6 +69,11 @@ spec:
         - name: DAVIT_OPERATOR_ROLLOUT_PACED
           value: {{ .Values.pacedRollouts | quote }}
         {{- end }}
+        {{- /* Server-side apply rejects a variable that is set twice, so an entry in .Values.env replaces this one. */}}
+        {{- if not (contains "\"name\":\"DAVIT_OPERATOR_ROLLOUT_RELEASE\"" (toJson .Values.env)) }}
+        - name: DAVIT_OPERATOR_ROLLOUT_RELEASE
+          value: {{ list (include "davit.container" . | fromYaml).image .Values.configuration .Values.env .Values.javaOptions | toJson | sha256sum | trunc 16 | quote }}
+        {{- end }}
         - name: MANAGEMENT_SERVER_PORT
           value: {{ .Values.managementPort | quote }}
         - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ENABLED

@@ -12,6 +12,7 @@ import io.davit.generator.template.ChartRenderer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +153,33 @@ class HelmValuesTest {
             assertThat(renderFirstOfKind("Deployment", values).findValuesAsText("name"))
                     .containsOnlyOnce(variable);
         }
+    }
+
+    @Test
+    void imageAndConfigurationNameTheRelease() throws Exception {
+        List<String> names = new ArrayList<>();
+        for (String values : List.of(
+                "{}",
+                "image: {tag: other}",
+                "configuration: {keycloakImage: other}",
+                "configuration: {password: hunter2}",
+                "env: [{name: PROXY_IMAGE, value: other}]")) {
+            names.addAll(releaseNames(values));
+        }
+
+        assertThat(names).hasSize(5).doesNotHaveDuplicates().allMatch(name -> name.matches("[0-9a-f]{16}"));
+        assertThat(releaseNames("{replicas: 2, podLabels: {team: shop}}")).containsExactly(names.getFirst());
+        assertThat(releaseNames("env: [{name: DAVIT_OPERATOR_ROLLOUT_RELEASE, value: own}]"))
+                .containsExactly("own");
+    }
+
+    private List<String> releaseNames(String values) throws Exception {
+        return renderFirstOfKind("Deployment", values)
+                .at(POD_SPEC_POINTER + "/containers/0/env")
+                .valueStream()
+                .filter(variable -> variable.path("name").asText().equals("DAVIT_OPERATOR_ROLLOUT_RELEASE"))
+                .map(variable -> variable.path("value").asText())
+                .toList();
     }
 
     /** {@code helm upgrade --reuse-values} omits the values that the installed chart did not have. */
