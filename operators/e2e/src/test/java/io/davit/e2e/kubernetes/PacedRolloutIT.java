@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.davit.e2e.Checkout;
+import io.davit.e2e.Guide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,11 +109,11 @@ class PacedRolloutIT {
         assertThat(podsByPage()).containsAllEntriesOf(new TreeMap<>(pods).subMap("page-03", "page-18"));
 
         upgrade("3", GOOD_IMAGE);
+        killOperatorUntil(() -> assertThat(releases()).filteredOn("3"::equals).hasSizeGreaterThan(PAGES / 2));
+        node.run(Guide.readPage("runbook-upgrade.md").commandContaining("UpdatePending"));
+        assertThat(reasons("UpdatePending")).as("after the runbook's wait").isEmpty();
         killOperatorUntil(() -> {
-            assertThat(node.get("deployments --namespace shop").path("items"))
-                    .allMatch(each -> each.at("/spec/template/spec/containers/0/env/0/value")
-                            .asString()
-                            .equals("3"));
+            assertThat(releases()).hasSize(PAGES).containsOnly("3");
             assertSettled();
         });
         assertThat(podsByPage())
@@ -157,7 +158,6 @@ class PacedRolloutIT {
         Files.writeString(path, text.replaceFirst(regex, replacement));
     }
 
-    /** Pacing is left at the project's default. */
     private void upgrade(String release, String image) throws Exception {
         edit(
                 OPERATOR,
@@ -168,6 +168,7 @@ class PacedRolloutIT {
         project.terminal().run("rm -rf target");
         project.buildFor(node);
         project.install(node, """
+                pacedRollouts: true
                 javaOptions: -XX:MaxRAMPercentage=50 -XX:TieredStopAtLevel=1
                 configuration:
                   davit.operator:
@@ -203,6 +204,13 @@ class PacedRolloutIT {
         assertThat(phases()).hasSize(PAGES).containsOnly("SETTLED");
         assertThat(reasons("Ready")).hasSize(PAGES).containsOnly("Reconciled");
         assertThat(reasons("UpdatePending")).isEmpty();
+    }
+
+    private List<String> releases() throws Exception {
+        return items("deployments")
+                .map(each ->
+                        each.at("/spec/template/spec/containers/0/env/0/value").asString())
+                .toList();
     }
 
     private List<String> phases() throws Exception {
