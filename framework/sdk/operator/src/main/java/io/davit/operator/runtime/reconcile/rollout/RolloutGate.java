@@ -257,6 +257,9 @@ final class RolloutGate {
         Inputs delivered = exhaustive ? inputs() : recorded;
         if (!exhaustive && unaffected && inputs.generation() != recorded.generation()) {
             delivered = recorded.withSpecOf(inputs).completedWith(inputs.related());
+        } else if (!exhaustive && !unaffected && release.equals(recorded.release()) && causes().isEmpty()) {
+            // A change of its own reference must not become a cause when another resource starts to share that.
+            delivered = inputs.completedWith(recorded.related());
         }
         Applied applied = written.recordIn(state.applied(), exhaustive);
         boolean conclusive = exhaustive || forecast != null || (unaffected && unreadReferences.isEmpty());
