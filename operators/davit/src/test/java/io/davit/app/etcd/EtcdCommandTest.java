@@ -1,5 +1,6 @@
 package io.davit.app.etcd;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -130,10 +131,21 @@ class EtcdCommandTest {
 
     /** Replaces the repository with one that release 1271ef77 wrote: a snapshot of revision 2, and changes up to 7. */
     private void installLegacyRepository() throws IOException {
+        installRepository("etcd-1271ef77.zip", new byte[32]);
+    }
+
+    /** Replaces the repository with the one that {@code releases/aad822a5/README.md} describes. */
+    private void installRepositoryWithoutSamples() throws IOException {
+        try (InputStream key = Objects.requireNonNull(getClass().getResourceAsStream("/releases/aad822a5/backup.key"))) {
+            installRepository("/releases/aad822a5/etcd.zip", key.readAllBytes());
+        }
+    }
+
+    private void installRepository(String resource, byte[] key) throws IOException {
         Archive.delete(temp.resolve("copies"));
-        Files.write(temp.resolve("key"), new byte[32]);
+        Files.write(temp.resolve("key"), key);
         try (ZipInputStream zip =
-                new ZipInputStream(Objects.requireNonNull(getClass().getResourceAsStream("etcd-1271ef77.zip")))) {
+                new ZipInputStream(Objects.requireNonNull(getClass().getResourceAsStream(resource)))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path file = temp.resolve("copies").resolve(entry.getName());
                 if (!entry.isDirectory()) {
@@ -142,6 +154,39 @@ class EtcdCommandTest {
                 }
             }
         }
+    }
+
+    /** Restores into a new directory, and returns the keys with their values. */
+    private List<String> restoreKeys(String... arguments) throws IOException {
+        try (EtcdDatabase restored = EtcdDatabase.open(restore(arguments).resolve("member/snap/db"))) {
+            return keysOf(restored);
+        }
+    }
+
+    private static List<String> keysOf(EtcdDatabase database) {
+        return database.list("", 0).stream()
+                .map(entry -> entry.key() + "=" + new String(entry.value(), StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    private Path restore(String... arguments) throws IOException {
+        Path data = Files.createTempDirectory(temp, "data");
+        List<String> all = new ArrayList<>(List.of("restore", "--data-dir", data.toString()));
+        all.addAll(List.of(arguments));
+        assertThat(run(all.toArray(String[]::new))).as(output::toString).isZero();
+        return data;
+    }
+
+    @Test
+    void restoresTheChangeLogOfAReleaseWithoutSamples() throws IOException {
+        installRepositoryWithoutSamples();
+
+        assertThat(restoreKeys()).containsExactly("kept=3", "leased=1");
+        assertThat(output.toString()).contains("Restored revision 8").doesNotContain("Warning");
+        assertThat(restoreKeys("--to-time", "2026-03-01T12:00:18Z")).containsExactly("gone=0", "kept=1", "leased=1");
+        assertThat(run("restore", "--data-dir", temp.resolve("gap").toString(), "--to-time", "2026-03-01T12:00:28Z"))
+                .isOne();
+        assertThat(output.toString()).contains("not recorded when the changes after revision 7");
     }
 
     @Test
