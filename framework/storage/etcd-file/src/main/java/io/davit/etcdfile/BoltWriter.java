@@ -28,6 +28,12 @@ public final class BoltWriter implements Closeable {
     private static final int PAGE_SIZE = 4096;
     private static final long FREELIST_PAGE_ID = 2;
 
+    /**
+     * A page takes overflow pages until at most one in this many of its bytes is unused. Otherwise values of just over
+     * half a page, or just over a page, would take twice their size, which is more than in etcd's own file.
+     */
+    private static final int BYTES_PER_UNUSED_BYTE = 32;
+
     private final FileChannel file;
     private final Map<String, Long> rootPageIdByBucket = new TreeMap<>();
     private long nextPageId = FREELIST_PAGE_ID + 1;
@@ -84,9 +90,22 @@ public final class BoltWriter implements Closeable {
         }
 
         void add(Element element) throws IOException {
-            if (!pendingElements.isEmpty() && pageSizeBytes + element.size() > PAGE_SIZE) {
-                flushPage();
+            int unusedBytes = Math.floorMod(-pageSizeBytes, PAGE_SIZE);
+            if (element.size() > unusedBytes && unusedBytes <= pageSizeBytes / BYTES_PER_UNUSED_BYTE) {
+                if (pageType == BoltPage.BRANCH_PAGE_FLAG && pendingElements.size() > 2) {
+                    // bbolt panics when it rebalances the only child of a branch, so the next page starts with two.
+                    Element last = pendingElements.removeLast();
+                    pageSizeBytes -= last.size();
+                    flushPage();
+                    append(last);
+                } else if (pageType == BoltPage.LEAF_PAGE_FLAG) {
+                    flushPage();
+                }
             }
+            append(element);
+        }
+
+        private void append(Element element) {
             pendingElements.add(element);
             pageSizeBytes += element.size();
         }

@@ -120,18 +120,15 @@ public final class EtcdDatabase implements Closeable {
     }
 
     BitSet findLatestWritesAt(long revision, KeyVersionTable states) {
-        BitSet current = new BitSet();
-        do {
-            RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
-            for (int position = 0; revisionCursor.next() && revisionCursor.revision() <= revision; position++) {
-                int slot = states.findSlot(revisionCursor.read().rawKey());
-                if (slot != KeyVersionTable.DEFERRED_TO_LATER_PASS) {
-                    states.set(slot, position, revisionCursor.isDeletion() ? 0 : 1);
-                }
-            }
-            states.forEachLiveCreateRevision(position -> current.set((int) position));
-        } while (states.nextPass());
-        return current;
+        return LatestWrites.find(visitor -> forEachWrite(revision, visitor), states);
+    }
+
+    /** Visits the entries of the {@code key} bucket that have a value, up to a revision. */
+    public void forEachWrite(long revision, LatestWrites.Visitor visitor) {
+        RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
+        while (revisionCursor.next() && revisionCursor.revision() <= revision) {
+            visitor.visit(revisionCursor.read().rawKey(), revisionCursor.isDeletion());
+        }
     }
 
     /** Returns the size of the current values that have no lease. Compaction, defragmentation and expiry do not change it. */
