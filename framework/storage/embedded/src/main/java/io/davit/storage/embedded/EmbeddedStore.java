@@ -115,7 +115,19 @@ public final class EmbeddedStore implements CheckpointStore {
      * @throws StoreException if the snapshot is invalid or corrupt, in which case nothing is changed
      */
     public static Restored restore(Path checkpointDirectory, Path directory) {
-        return SnapshotRestorer.restore(checkpointDirectory, directory);
+        return restore(checkpointDirectory, directory, StoreRecovery.REVISION_BUMP);
+    }
+
+    /**
+     * Like {@link #restore(Path, Path)}, with another increase of the revision than one billion.
+     *
+     * @param revisionBump added to the highest revision of the snapshot and of the stores in the directory
+     */
+    public static Restored restore(Path checkpointDirectory, Path directory, long revisionBump) {
+        if (revisionBump < 1) {
+            throw new IllegalArgumentException("the revision bump must be at least 1, but is " + revisionBump);
+        }
+        return SnapshotRestorer.restore(checkpointDirectory, directory, revisionBump);
     }
 
     /**

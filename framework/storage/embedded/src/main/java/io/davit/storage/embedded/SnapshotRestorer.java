@@ -1,9 +1,9 @@
 package io.davit.storage.embedded;
 
-import io.davit.storage.Archive;
-import io.davit.storage.StoreCopier;
-import io.davit.storage.StoreException;
 import io.davit.storage.memory.MemoryStore;
+import io.davit.storage.StoreCopier;
+import io.davit.storage.Archive;
+import io.davit.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,20 +16,21 @@ import org.rocksdb.RocksDBException;
  * replaced-N}.
  *
  * <p>The revision is {@linkplain StoreRecovery#REVISION_BUMP advanced} far beyond those of the snapshot and of the
- * replaced store, so that no client sees a known
- * revision reused for a different object.
+ * stores that the directory has held, so that no client sees a known revision reused for a different object.
  */
 final class SnapshotRestorer {
 
     private final Path checkpoint;
     private final DataDirectory directory;
+    private final long revisionBump;
 
-    private SnapshotRestorer(Path checkpoint, DataDirectory directory) {
+    private SnapshotRestorer(Path checkpoint, DataDirectory directory, long revisionBump) {
+        this.revisionBump = revisionBump;
         this.checkpoint = checkpoint;
         this.directory = directory;
     }
 
-    static EmbeddedStore.Restored restore(Path snapshotDirectory, Path dataDirectory) {
+    static EmbeddedStore.Restored restore(Path snapshotDirectory, Path dataDirectory, long revisionBump) {
         if (!MemoryStore.isCheckpoint(snapshotDirectory)
                 && (!Files.isRegularFile(snapshotDirectory.resolve("format"))
                         || !Files.isDirectory(snapshotDirectory.resolve("db")))) {
@@ -37,7 +38,7 @@ final class SnapshotRestorer {
                     + " is not a snapshot of the embedded store; specify a directory that contains one");
         }
         try (DataDirectory directory = DataDirectory.acquire(dataDirectory)) {
-            return new SnapshotRestorer(snapshotDirectory, directory).run();
+            return new SnapshotRestorer(snapshotDirectory, directory, revisionBump).run();
         } catch (IOException e) {
             throw new StoreException("cannot restore " + snapshotDirectory + " into " + dataDirectory + ": " + e, e);
         }
@@ -64,33 +65,36 @@ final class SnapshotRestorer {
     }
 
     private long prepareDirectory(Path prepared) throws IOException {
-        long revision = MemoryStore.isCheckpoint(checkpoint) ? importObjects(prepared) : copyFiles(prepared);
-        try (RocksDatabase rocks = RocksDatabase.open(prepared.resolve("db"), false)) {
-            StoreRecovery.bumpRevision(rocks, Math.max(revision, StoreRecovery.readAcknowledgedRevision(directory)));
-        } catch (RocksDBException e) {
-            throw new StoreException("cannot write to " + prepared + ": " + e.getMessage(), e);
+        long highestUsed = StoreRecovery.highestUsedRevision(directory);
+        if (MemoryStore.isCheckpoint(checkpoint)) {
+            return importObjects(prepared, highestUsed);
         }
-        return revision;
-    }
-
-    /** Returns the snapshot's revision. */
-    private long copyFiles(Path prepared) throws IOException {
         Files.createDirectory(prepared);
         DatabaseFiles.copy(checkpoint.resolve("db"), prepared.resolve("db"));
         for (String file : new String[] {"format", "newest"}) {
             Files.copy(checkpoint.resolve(file), prepared.resolve(file));
         }
+        long revision;
         try (EmbeddedStore store = EmbeddedStore.open(prepared)) {
-            return store.revision();
+            revision = store.revision();
         }
+        long continued = Math.addExact(Math.max(highestUsed, revision), revisionBump);
+        try (RocksDatabase rocks = RocksDatabase.open(prepared.resolve("db"), false)) {
+            StoreRecovery.continueFrom(rocks, continued);
+        } catch (RocksDBException e) {
+            throw new StoreException("cannot write to " + prepared + ": " + e.getMessage(), e);
+        }
+        DurabilityMarker.create(prepared.resolve("newest"), continued);
+        return revision;
     }
 
-    /** Copies the objects of another engine's snapshot, and returns the revision of the last one. */
-    private long importObjects(Path prepared) {
+    /** Copies the objects of another engine's snapshot without their history, and returns its revision. */
+    private long importObjects(Path prepared, long highestUsed) {
         try (MemoryStore snapshot = MemoryStore.open(checkpoint);
-                EmbeddedStore store = EmbeddedStore.createAfter(prepared, snapshot.revision())) {
+                EmbeddedStore store = EmbeddedStore.createAfter(
+                        prepared, Math.addExact(Math.max(highestUsed, snapshot.revision()), revisionBump))) {
             StoreCopier.copy(snapshot, store);
-            return store.revision();
+            return snapshot.revision();
         }
     }
 

@@ -5,6 +5,7 @@ import io.davit.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -38,16 +39,18 @@ final class StoreRecovery {
     }
 
     private String run() throws IOException {
-        long acknowledged = readAcknowledgedRevision(directory);
+        long acknowledged = readAcknowledgedRevision(directory.markerFile());
         Path backupDirectory = backUpFiles();
         long last;
+        long continued;
         try (RocksDatabase rocks = open()) {
             last = findLastIntactRevision(rocks);
             if (last == 0) {
                 throw new DamagedException("nothing in " + directory.path() + " can be read");
             }
             truncateAfter(rocks, last);
-            bumpRevision(rocks, Math.max(last, acknowledged));
+            continued = Math.max(highestUsedRevision(directory), last) + REVISION_BUMP;
+            continueFrom(rocks, continued);
         } catch (RocksDBException | StoreException e) {
             restoreFiles(backupDirectory);
             throw new StoreException(
@@ -55,21 +58,37 @@ final class StoreRecovery {
                             + "; restore a snapshot",
                     e);
         }
-        DurabilityMarker.create(directory.markerFile(), 1);
+        DurabilityMarker.create(directory.markerFile(), continued);
         directory.sync();
         return "the damaged data in " + directory.path() + " was recovered to revision " + last
                 + (acknowledged > last ? "; revisions " + (last + 1) + " to " + acknowledged + " are lost" : "")
                 + ". The damaged files are kept in " + backupDirectory;
     }
 
-    /** Advances the revision by {@link #REVISION_BUMP}, which forces existing watch clients to relist. */
-    static void bumpRevision(RocksDatabase rocks, long revision) throws RocksDBException {
-        rocks.putDurably(RowFormat.COMPACTED_REVISION_KEY, RowFormat.encodeLong(revision + REVISION_BUMP));
+    /** Advances the revision, which forces existing watch clients to relist. */
+    static void continueFrom(RocksDatabase rocks, long revision) throws RocksDBException {
+        rocks.putDurably(RowFormat.COMPACTED_REVISION_KEY, RowFormat.encodeLong(revision));
     }
 
-    /** Returns the last revision that the store acknowledged, or 0 if its marker is missing or corrupt. */
-    static long readAcknowledgedRevision(DataDirectory directory) {
-        try (DurabilityMarker mark = DurabilityMarker.open(directory.markerFile())) {
+    /** Returns the highest revision that the directory's store, or one that was moved aside in it, may have used. */
+    static long highestUsedRevision(DataDirectory directory) throws IOException {
+        long earlier;
+        try (Stream<Path> children = Files.list(directory.path())) {
+            earlier = children.mapToLong(child -> readAcknowledgedRevision(child.resolve("newest")))
+                    .max()
+                    .orElse(0);
+        }
+        long acknowledged = readAcknowledgedRevision(directory.markerFile());
+        // A store that has lost its marker started one bump after the store that it replaced.
+        long current = acknowledged == 0 && Files.exists(directory.databaseDirectory()) && earlier > 0
+                ? earlier + REVISION_BUMP
+                : acknowledged;
+        return Math.max(earlier, current);
+    }
+
+    /** Returns the last revision that a store acknowledged, or 0 if its marker is missing or corrupt. */
+    private static long readAcknowledgedRevision(Path markerFile) {
+        try (DurabilityMarker mark = DurabilityMarker.open(markerFile)) {
             return mark.revision();
         } catch (IOException | DamagedException e) {
             return 0;

@@ -59,6 +59,35 @@ class SnapshotRestorerTest {
     }
 
     @Test
+    void reusesNoRevisionWhenTheStoreWasNotStartedBetweenTwoRestores() {
+        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+        assertThat(readRevision(dataDirectory)).isEqualTo(1_000_000_003);
+
+        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+
+        assertThat(readRevision(dataDirectory)).isEqualTo(3_000_000_003L);
+    }
+
+    @Test
+    void reusesNoRevisionOfARestoredStoreThatHasLostItsMarker() throws IOException {
+        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+        assertThat(readRevision(dataDirectory)).isEqualTo(1_000_000_003);
+        Files.delete(dataDirectory.resolve("newest"));
+
+        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+
+        assertThat(readRevision(dataDirectory)).isEqualTo(2_000_000_003);
+    }
+
+    @Test
+    void advancesTheRevisionByTheGivenBump() {
+        EmbeddedStore.restore(snapshotDirectory, tempDir.resolve("fresh"), 5_000_000_000L);
+
+        assertThat(readRevision(tempDir.resolve("fresh"))).isEqualTo(5_000_000_002L);
+    }
+
+    @Test
     void restoresIntoANewDirectory() {
         Path fresh = tempDir.resolve("fresh");
 
