@@ -55,9 +55,7 @@ public final class TcpProxy implements AutoCloseable {
     private void acceptConnections() {
         try {
             while (true) {
-                Socket client = serverSocket.accept();
-                openSockets.add(client);
-                connect(client);
+                connect(serverSocket.accept());
             }
         } catch (IOException e) {
             // The proxy is closed.
@@ -67,10 +65,12 @@ public final class TcpProxy implements AutoCloseable {
     private void connect(Socket client) {
         try {
             Socket upstream = new Socket(upstreamUrl.getHost(), upstreamUrl.getPort());
+            openSockets.add(client);
             openSockets.add(upstream);
             Thread.ofVirtual().start(() -> forward(client, upstream));
             Thread.ofVirtual().start(() -> forward(upstream, client));
-        } catch (IOException serverIsDown) {
+        } catch (IOException e) {
+            // The server is down.
             closeSocket(client);
         }
     }
