@@ -111,7 +111,7 @@ spec:
                 format: int64
                 type: integer
               toTime:
-                description: 'Restores up to this time, such as 2026-03-01T12:00:00Z, and omits later changes. Mutually exclusive with toRevision.'
+                description: 'Restores up to this time, such as 2026-03-01T12:00:00Z, and omits later changes. The restore fails if the state at that time was not recorded. Mutually exclusive with toRevision.'
                 format: date-time
                 type: string
             type: object
@@ -179,6 +179,10 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              continuedRevision:
+                description: The revision at which the restored cluster continues. It is higher than every revision that the location has recorded.
+                format: int64
+                type: integer
               failure:
                 description: The cause of the failure, if the restore failed permanently.
                 properties:
@@ -211,6 +215,9 @@ spec:
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
+              restoredState:
+                description: 'A human-readable description of when the original cluster was in the restored state, such as 2026-03-01T12:00:00Z. It has a warning if toTime may not have been met.'
+                type: string
               revision:
                 description: The last revision of the original cluster that was restored.
                 format: int64

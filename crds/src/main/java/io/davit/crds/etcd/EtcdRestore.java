@@ -85,8 +85,9 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
                     "The image of the pods that write to the PersistentVolumeClaims. It must provide sh and sleep.")
             String image,
 
-            @JsonPropertyDescription("Restores up to this time, such as 2026-03-01T12:00:00Z, and omits later changes."
-                    + " Mutually exclusive with toRevision.")
+            @JsonPropertyDescription(
+                    "Restores up to this time, such as 2026-03-01T12:00:00Z, and omits later changes."
+                            + " The restore fails if the state at that time was not recorded. Mutually exclusive with toRevision.")
             @Nullable
             Instant toTime) {
 
@@ -150,7 +151,29 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
             @JsonPropertyDescription("The number of times the operator restarted during the restore. The third restart"
                     + " fails the restore.")
             @Nullable
-            Integer restarts) {
+            Integer restarts,
+
+            @JsonPropertyDescription("The revision at which the restored cluster continues. It is higher than every"
+                    + " revision that the location has recorded.")
+            @Nullable
+            Long continuedRevision,
+
+            @JsonPropertyDescription("A human-readable description of when the original cluster was in the restored"
+                    + " state, such as 2026-03-01T12:00:00Z. It has a warning if toTime may not have been met.")
+            @Nullable
+            String restoredState) {
+
+        /** Creates a status without the continued revision and the restored state. */
+        public Status(
+                @Nullable String progress,
+                @Nullable String snapshot,
+                @Nullable Long revision,
+                @Nullable List<String> members,
+                @Nullable Instant completionTime,
+                @Nullable Failure failure,
+                @Nullable Integer restarts) {
+            this(progress, snapshot, revision, members, completionTime, failure, restarts, null, null);
+        }
 
         /** Creates a status without restarts. */
         public Status(
@@ -166,7 +189,15 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
         /** Returns a copy with the given restart count. */
         public Status withRestarts(int count) {
             return new Status(
-                    progress, snapshot, revision, members, completionTime, failure, count == 0 ? null : count);
+                    progress,
+                    snapshot,
+                    revision,
+                    members,
+                    completionTime,
+                    failure,
+                    count == 0 ? null : count,
+                    continuedRevision,
+                    restoredState);
         }
     }
 }

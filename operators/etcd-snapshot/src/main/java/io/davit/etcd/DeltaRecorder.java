@@ -1,25 +1,29 @@
 package io.davit.etcd;
 
 import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.etcd.EtcdConnection;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
-import io.davit.etcd.change.ChangeLog;
-import io.davit.etcd.change.ChangeRecorder;
+import io.davit.etcd.change.Recording;
+import io.davit.etcd.change.Recording.State;
 import io.davit.etcd.member.EtcdException;
-import io.davit.etcd.member.EtcdException.Reason;
-import io.davit.etcd.member.MemberClient;
+import io.davit.etcd.member.MemberConnector;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
-import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.etcd.repository.SnapshotSeries;
 import io.davit.locations.BackupException;
 import io.davit.locations.FailureCause;
 import io.davit.locations.location.LocationResolver;
+import io.davit.operator.Resources;
+import io.davit.operator.Waiting;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,11 +34,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the changes that follow a schedule's snapshots, for as long as its settings are unchanged.
+ * Starts a {@link Recording} for each schedule, and reports its state while this replica leads.
  *
- * <p>A running recording makes no request to the API server, which may depend on the etcd that is failing.
+ * <p>The API server may depend on the etcd that is failing, so a recording outlives the Lease. It then continues until
+ * another replica records the same changes, or the API server shows that the schedule no longer asks for it.
  */
-final class DeltaRecorder {
+final class DeltaRecorder implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeltaRecorder.class);
 
@@ -43,20 +48,29 @@ final class DeltaRecorder {
      */
     private static final Duration MIN_STATUS_UPDATE_INTERVAL = Duration.ofMinutes(10);
 
-    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
+    /** How long a recording fails before its credentials are read again. */
+    private static final Duration RENEWAL_DELAY = Duration.ofSeconds(10);
+
+    private static final Duration UNATTENDED_CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ClusterClient api;
     private final EtcdClientFactory clientFactory;
     private final LocationResolver locationResolver;
     private final EtcdMetrics metrics;
     private final InstantSource clock;
     private final Map<String, Settings> settingsBySchedule = new ConcurrentHashMap<>();
+    private final Map<String, Started> recordingsBySchedule = new ConcurrentHashMap<>();
 
     DeltaRecorder(
+            ClusterClient api,
             EtcdClientFactory clientFactory,
             LocationResolver locationResolver,
             EtcdMetrics metrics,
             InstantSource clock) {
+        this.api = api;
         this.clientFactory = clientFactory;
         this.locationResolver = locationResolver;
         this.metrics = metrics;
@@ -66,125 +80,218 @@ final class DeltaRecorder {
     /**
      * The progress of a recording.
      *
-     * @param revision the last restorable revision; null if there is no snapshot
+     * @param revision the last restorable revision; null if it is unknown
      * @param snapshotNeededSince since when a new base snapshot has been needed; null if none is
+     * @param failureReason why changes are not being recorded for now; null if they are, or a snapshot is needed
      * @param message the explanation for users
      */
-    record RecorderStatus(@Nullable Long revision, @Nullable Instant snapshotNeededSince, String message) {}
+    record RecorderStatus(
+            @Nullable Long revision,
+            @Nullable Instant snapshotNeededSince,
+            @Nullable String failureReason,
+            String message) {
+
+        static RecorderStatus of(RuntimeException failure) {
+            FailureCause cause = SnapshotTask.toFailureCause(failure);
+            return new RecorderStatus(null, null, cause.reason(), cause.message());
+        }
+    }
 
     /**
      * The settings that a recording was started with.
      *
      * @param location null for the default location, and for one that does not exist
      */
-    record Settings(EtcdSnapshotSchedule.Spec schedule, BackupLocation.@Nullable Spec location) {}
+    record Settings(EtcdSnapshotSchedule.Spec schedule, BackupLocation.@Nullable Spec location) {
 
-    /** Stops the schedule's running recording if its settings differ. */
+        /** Returns whether a recording with these settings also serves the others. */
+        boolean recordsLike(Settings other) {
+            return schedule.keepChanges() == other.schedule.keepChanges()
+                    && Objects.equals(schedule.etcd(), other.schedule.etcd())
+                    && Objects.equals(schedule.locationRef(), other.schedule.locationRef())
+                    && Objects.equals(location, other.location);
+        }
+    }
+
+    /** A recording, and the token of the call that has last reported its state. */
+    private record Started(Recording recording, Settings settings, Object callToken) {}
+
+    /** Makes the schedule's running call return if its settings differ. */
     void configure(EtcdSnapshotSchedule schedule, Settings settings) {
         settingsBySchedule.put(Cache.metaNamespaceKeyFunc(schedule), settings);
     }
 
-    /** Records until the settings change or a new snapshot is needed. Any other cause of termination is thrown. */
+    /**
+     * Makes sure that the changes are recorded, and reports on that until the settings change, a new snapshot is needed,
+     * or the recording has failed for a while.
+     */
     RecorderStatus recordChanges(EtcdSnapshotSchedule schedule, Settings settings, Consumer<RecorderStatus> progress)
             throws InterruptedException {
+        Optional<Started> started;
+        try {
+            started = startOrRenew(schedule, settings);
+        } catch (EtcdException | RepositoryException | BackupException | Waiting e) {
+            return RecorderStatus.of(e);
+        }
+        if (started.isEmpty()) {
+            return new RecorderStatus(null, clock.instant(), null, "change recording needs a verified snapshot");
+        }
+        try {
+            return report(schedule, settings, started.get().recording(), progress);
+        } finally {
+            Started unattended = started.get();
+            unattended.recording().yieldToOthers(true);
+            Thread.ofVirtual().name("etcd-recording-check").start(() -> stopWhenUnwanted(schedule, unattended));
+        }
+    }
+
+    /** Returns the recording; empty if there is no snapshot to follow. */
+    private Optional<Started> startOrRenew(EtcdSnapshotSchedule schedule, Settings settings) {
+        String key = Cache.metaNamespaceKeyFunc(schedule);
         String namespace = schedule.getMetadata().getNamespace();
         String series =
                 SnapshotSeries.ofSchedule(namespace, schedule.getMetadata().getName());
-        try (Repository repository =
-                locationResolver.open(namespace, schedule.getSpec().locationRef())) {
+        Repository repository =
+                locationResolver.open(namespace, schedule.getSpec().locationRef());
+        Started started = null;
+        try {
             Optional<Run> newest = repository.ownClusterRuns(series).stream()
                     .filter(Run::isVerified)
                     .findFirst();
             if (newest.isEmpty()) {
-                return snapshotRequiredStatus(null, "change recording needs a verified snapshot");
+                return Optional.empty();
             }
-            SnapshotMetadata snapshot = SnapshotMetadata.of(newest.get());
-            ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, newest.get());
-            try (MemberClient member = clientFactory.connectToFirstHealthyMember(
-                    namespace, Objects.requireNonNull(schedule.getSpec().etcd()))) {
-                return member.status().clusterId() == snapshot.clusterId()
-                        ? recordChanges(schedule, settings, member, changeLog, snapshot.revision(), progress)
-                        : snapshotRequiredStatus(
-                                snapshot.revision(),
-                                "etcd at %s has a different cluster ID than the last snapshot"
-                                        .formatted(member.endpoint()));
+            EtcdConnection etcd = Objects.requireNonNull(schedule.getSpec().etcd());
+            MemberConnector connector = clientFactory.connector(namespace, etcd);
+            Recording.Base base = EtcdSnapshotRepository.recordingBase(newest.get());
+            Recording.Access access = new Recording.Access(repository, connector);
+            started = recordingsBySchedule.compute(
+                    key,
+                    (_, before) -> new Started(renewOrReplace(before, settings, base, access), settings, new Object()));
+            return Optional.of(started);
+        } finally {
+            if (started == null) {
+                repository.close();
             }
-        } catch (EtcdException | RepositoryException | BackupException e) {
-            // Until recording resumes, new changes exist only in etcd.
-            FailureCause failureCause = SnapshotTask.toFailureCause(e);
-            throw failureCause
-                    .toRequeueException(schedule)
-                    .retryAfter(failureCause.retryable() ? RETRY_DELAY : CHECK_INTERVAL);
         }
     }
 
-    private RecorderStatus recordChanges(
-            EtcdSnapshotSchedule schedule,
-            Settings settings,
-            MemberClient member,
-            ChangeLog changeLog,
-            long snapshot,
-            Consumer<RecorderStatus> progress)
+    private Recording renewOrReplace(
+            @Nullable Started before, Settings settings, Recording.Base base, Recording.Access access) {
+        if (before != null) {
+            if (before.settings().recordsLike(settings) && before.recording().renew(base, access)) {
+                before.recording().yieldToOthers(false);
+                return before.recording();
+            }
+            before.recording().stop();
+        }
+        return Recording.start(base, access, clock);
+    }
+
+    private RecorderStatus report(
+            EtcdSnapshotSchedule schedule, Settings settings, Recording recording, Consumer<RecorderStatus> progress)
             throws InterruptedException {
-        if (changeLog.isClosed()) {
-            return snapshotRequiredStatus(snapshot, "etcd's history has diverged since the last snapshot");
-        }
-        long end = changeLog.lastRevision().orElse(0L);
-        String lost = "";
-        for (long start :
-                end > 0 && end < snapshot ? new long[] {end, snapshot} : new long[] {Math.max(end, snapshot)}) {
-            try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, start, clock)) {
-                return recordChanges(schedule, settings, recorder, changeLog, progress);
-            } catch (EtcdException e) {
-                if (e.reason() == Reason.WentBack) {
-                    changeLog.close();
-                    return snapshotRequiredStatus(Math.max(end, snapshot), String.valueOf(e.getMessage()));
-                }
-                if (e.reason() != Reason.Compacted && e.reason() != Reason.Gap) {
-                    throw e;
-                }
-                lost = String.valueOf(e.getMessage());
-                LOG.warn(
-                        "Cannot record the etcd changes that follow revision {}: {}",
-                        changeLog.lastRevision().orElse(start),
-                        lost);
-            }
-        }
-        return snapshotRequiredStatus(Math.max(changeLog.lastRevision().orElse(0L), snapshot), lost);
-    }
-
-    private RecorderStatus snapshotRequiredStatus(@Nullable Long restorable, String reason) {
-        return new RecorderStatus(restorable, clock.instant(), reason);
-    }
-
-    private RecorderStatus recordChanges(
-            EtcdSnapshotSchedule schedule,
-            Settings settings,
-            ChangeRecorder recorder,
-            ChangeLog changeLog,
-            Consumer<RecorderStatus> progress)
-            throws InterruptedException {
-        long lastReportTime = System.nanoTime() - MIN_STATUS_UPDATE_INTERVAL.toNanos();
-        Instant lastCheck = clock.instant();
+        RecorderStatus reported = null;
+        long reportedNanos = System.nanoTime();
+        long workingNanos = System.nanoTime();
         while (true) {
-            recorder.poll();
-            metrics.updateLastRecordedTime(schedule);
-            RecorderStatus now =
-                    new RecorderStatus(recorder.writtenRevision(), null, "every change is recorded within seconds");
-            if (System.nanoTime() - lastReportTime >= MIN_STATUS_UPDATE_INTERVAL.toNanos()) {
-                lastReportTime = System.nanoTime();
-                progress.accept(now);
+            boolean ended = recording.awaitEnd(POLL_INTERVAL);
+            State state = recording.state();
+            if (state instanceof State.Following following) {
+                workingNanos = System.nanoTime();
+                metrics.updateLastRecordedTime(schedule, following.time());
             }
-            if (!settings.equals(settingsBySchedule.get(Cache.metaNamespaceKeyFunc(schedule)))) {
-                return now;
+            RecorderStatus status = toStatus(state);
+            if (ended
+                    || !settings.equals(settingsBySchedule.get(Cache.metaNamespaceKeyFunc(schedule)))
+                    || (state instanceof State.Failing && hasElapsed(workingNanos, RENEWAL_DELAY))) {
+                return status;
             }
-            if (!clock.instant().isBefore(lastCheck.plus(CHECK_INTERVAL))) {
-                lastCheck = clock.instant();
-                if (changeLog.isClosed()) {
-                    return snapshotRequiredStatus(
-                            recorder.writtenRevision(), "the recorded changes do not match the last snapshot");
+            if (!(state instanceof State.Starting)
+                    && (reported == null
+                            || !reported.message().equals(status.message())
+                            || hasElapsed(reportedNanos, MIN_STATUS_UPDATE_INTERVAL))) {
+                reported = status;
+                reportedNanos = System.nanoTime();
+                progress.accept(status);
+            }
+        }
+    }
+
+    private static boolean hasElapsed(long sinceNanos, Duration duration) {
+        return System.nanoTime() - sinceNanos >= duration.toNanos();
+    }
+
+    private RecorderStatus toStatus(State state) {
+        return switch (state) {
+            case State.Following following ->
+                new RecorderStatus(following.revision(), null, null, "every change is recorded within seconds");
+            case State.Failing(RuntimeException cause) -> RecorderStatus.of(cause);
+            case State.SnapshotNeeded(long revision, String reason) ->
+                new RecorderStatus(revision, clock.instant(), null, reason);
+            case State.Starting _, State.Stopped _ ->
+                new RecorderStatus(null, null, "Restarting", "change recording is restarting");
+        };
+    }
+
+    /** Runs until the recording ends or a call reports on it again. It may block for as long as the API server does. */
+    private void stopWhenUnwanted(EtcdSnapshotSchedule schedule, Started started) {
+        String key = Cache.metaNamespaceKeyFunc(schedule);
+        try {
+            for (Duration delay = Duration.ZERO;
+                    !started.recording().awaitEnd(delay);
+                    delay = UNATTENDED_CHECK_INTERVAL) {
+                if (!started.equals(recordingsBySchedule.get(key))) {
+                    return;
+                }
+                if (isKnownToBeUnwanted(schedule, started.settings()) && recordingsBySchedule.remove(key, started)) {
+                    started.recording().stop();
                 }
             }
+            recordingsBySchedule.remove(key, started);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean isKnownToBeUnwanted(EtcdSnapshotSchedule schedule, Settings settings) {
+        String namespace = schedule.getMetadata().getNamespace();
+        try {
+            return api.list(EtcdSnapshotSchedule.class, namespace)
+                    .filter(current ->
+                            Resources.name(current).equals(Resources.name(schedule)) && !current.isMarkedForDeletion())
+                    .findFirst()
+                    .map(EtcdSnapshotSchedule::getSpec)
+                    .filter(spec ->
+                            settings.recordsLike(new Settings(spec, readLocation(namespace, spec.locationRef()))))
+                    .isEmpty();
+        } catch (RuntimeException e) {
+            LOG.debug("Cannot read {}, so its recording continues", Cache.metaNamespaceKeyFunc(schedule), e);
+            return false;
+        }
+    }
+
+    private BackupLocation.@Nullable Spec readLocation(String namespace, @Nullable LocalObjectReference reference) {
+        return reference == null
+                ? null
+                : api.get(BackupLocation.class, namespace, reference.getName())
+                        .map(BackupLocation::getSpec)
+                        .orElse(null);
+    }
+
+    /** Stops all recordings, and waits briefly until they have stored what they have received. */
+    @Override
+    public void close() {
+        List<Recording> recordings =
+                recordingsBySchedule.values().stream().map(Started::recording).toList();
+        recordings.forEach(Recording::stop);
+        long deadlineNanos = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
+        try {
+            for (Recording recording : recordings) {
+                recording.awaitEnd(Duration.ofNanos(deadlineNanos - System.nanoTime()));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -1,23 +1,19 @@
 package io.davit.etcd;
 
 import io.davit.crds.etcd.EtcdConnection;
-import io.davit.etcd.member.EtcdException;
-import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.EtcdTls;
 import io.davit.etcd.member.EtcdUser;
 import io.davit.etcd.member.MemberClient;
+import io.davit.etcd.member.MemberConnector;
 import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Creates clients for the members of etcd clusters, with the required certificates and credentials. */
@@ -31,34 +27,16 @@ final class EtcdClientFactory {
 
     /** Returns the first member that responds and has caught up with its cluster. */
     MemberClient connectToFirstHealthyMember(String namespace, EtcdConnection etcd) {
-        List<MemberClient> members = createMemberClients(namespace, etcd);
-        List<EtcdException> problems = new ArrayList<>();
-        Optional<MemberClient> client =
-                members.stream().filter(member -> tryCatchUp(member, problems)).findFirst();
-        members.stream()
-                .filter(member -> client.isEmpty() || member != client.get())
-                .forEach(MemberClient::close);
-        return client.orElseThrow(() -> new EtcdException(
-                problems.stream().allMatch(problem -> problem.reason() == Reason.Denied)
-                        ? Reason.Denied
-                        : Reason.Unavailable,
-                problems.stream()
-                        .map(EtcdException::getMessage)
-                        .collect(Collectors.joining("; ", "no etcd member is available: ", ""))));
-    }
-
-    private static boolean tryCatchUp(MemberClient member, List<EtcdException> problems) {
-        try {
-            member.awaitLinearizableRead();
-            return true;
-        } catch (EtcdException e) {
-            problems.add(e);
-            return false;
-        }
+        return connector(namespace, etcd).connectToHealthyMember(null);
     }
 
     /** Returns a client for each configured endpoint, without sending a request. */
     List<MemberClient> createMemberClients(String namespace, EtcdConnection etcd) {
+        return connector(namespace, etcd).createClients();
+    }
+
+    /** Reads the credentials, so that later connections need no API server. */
+    MemberConnector connector(String namespace, EtcdConnection etcd) {
         Map<String, String> secret = readSecretData(namespace, etcd.secretRef());
         EtcdTls tls = secret.containsKey("ca.crt")
                 ? EtcdTls.fromPem(
@@ -67,14 +45,7 @@ final class EtcdClientFactory {
         EtcdUser user = secret.containsKey("username")
                 ? new EtcdUser(decodeString(secret, "username"), decodeString(secret, "password"))
                 : null;
-        List<MemberClient> members = new ArrayList<>();
-        try {
-            etcd.endpoints().forEach(endpoint -> members.add(MemberClient.forEndpoint(endpoint, tls, user)));
-            return members;
-        } catch (EtcdException e) {
-            members.forEach(MemberClient::close);
-            throw e;
-        }
+        return new MemberConnector(etcd.endpoints(), tls, user);
     }
 
     private Map<String, String> readSecretData(String namespace, @Nullable LocalObjectReference reference) {

@@ -80,9 +80,9 @@ final class EtcdMetrics {
         }
     }
 
-    /** Records that all changes up to now are stored. */
-    void updateLastRecordedTime(EtcdSnapshotSchedule schedule) {
-        gaugesFor(schedule).lastRecordedTime = clock.instant();
+    /** Records that all changes up to a time are stored. */
+    void updateLastRecordedTime(EtcdSnapshotSchedule schedule, Instant time) {
+        gaugesFor(schedule).lastRecordedTime = time;
     }
 
     private ScheduleGauges gaugesFor(EtcdSnapshotSchedule schedule) {

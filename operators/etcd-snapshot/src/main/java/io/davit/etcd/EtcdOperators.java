@@ -23,7 +23,8 @@ public record EtcdOperators(
         EtcdSnapshotScheduleController scheduleController,
         EtcdMaintenanceController maintenanceController,
         EtcdRestoreController restoreController,
-        LocationStatusController locationStatusController) {
+        LocationStatusController locationStatusController)
+        implements AutoCloseable {
 
     /**
      * Creates the controllers for one cluster.
@@ -69,7 +70,7 @@ public record EtcdOperators(
                 new EtcdSnapshotController(
                         new SnapshotTask(factory, locations, store, scratchDirectory, permit, clock), metrics),
                 new EtcdSnapshotScheduleController(
-                        new DeltaRecorder(factory, locations, metrics, clock),
+                        new DeltaRecorder(api, factory, locations, metrics, clock),
                         new SnapshotRetention(api, locations, permit, clock),
                         metrics,
                         new PersistentFailures(clock)),
@@ -85,5 +86,11 @@ public record EtcdOperators(
     /** Returns the operators for a process in which the backup operator reports the status of BackupLocations. */
     public List<Object> controllers() {
         return List.of(snapshotController, scheduleController, maintenanceController, restoreController);
+    }
+
+    /** Stops the recording of changes, which continues when the controllers lose the leadership. */
+    @Override
+    public void close() {
+        scheduleController.stopRecording();
     }
 }

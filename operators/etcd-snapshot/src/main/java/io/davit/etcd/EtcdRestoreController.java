@@ -90,7 +90,15 @@ public final class EtcdRestoreController {
 
     private EtcdRestore.Status completedStatus(EtcdRestore.Status status) {
         return new EtcdRestore.Status(
-                status.progress(), status.snapshot(), status.revision(), status.members(), now(), null);
+                status.progress(),
+                status.snapshot(),
+                status.revision(),
+                status.members(),
+                now(),
+                null,
+                null,
+                status.continuedRevision(),
+                status.restoredState());
     }
 
     private EtcdRestore.Status failedStatus(EtcdRestore.@Nullable Status before, FailureCause failureCause) {
@@ -99,7 +107,15 @@ public final class EtcdRestoreController {
         return before == null
                 ? new EtcdRestore.Status(progress, null, null, null, null, failure)
                 : new EtcdRestore.Status(
-                        progress, before.snapshot(), before.revision(), before.members(), null, failure);
+                        progress,
+                        before.snapshot(),
+                        before.revision(),
+                        before.members(),
+                        null,
+                        failure,
+                        null,
+                        before.continuedRevision(),
+                        before.restoredState());
     }
 
     @Ready

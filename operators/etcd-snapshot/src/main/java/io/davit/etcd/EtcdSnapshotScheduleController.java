@@ -24,6 +24,7 @@ import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.Now;
 import io.davit.operator.Operator;
+import io.davit.operator.Outcome;
 import io.davit.operator.Progress;
 import io.davit.operator.RbacRule;
 import io.davit.operator.Related;
@@ -102,6 +103,11 @@ public final class EtcdSnapshotScheduleController {
         return settings;
     }
 
+    /** Stops the recordings, which outlive the calls of {@link #changes}. */
+    void stopRecording() {
+        deltaRecorder.close();
+    }
+
     /**
      * Records every change until the settings change. A recording that is waiting for a snapshot starts when the
      * snapshots change.
@@ -115,7 +121,7 @@ public final class EtcdSnapshotScheduleController {
             throws InterruptedException {
         return recordsChanges(schedule)
                 ? deltaRecorder.recordChanges(schedule, settings, progress::report)
-                : new RecorderStatus(null, null, "change recording is disabled");
+                : new RecorderStatus(null, null, null, "change recording is disabled");
     }
 
     /** Returns the snapshot that is due. EtcdSnapshots and their stored data outlive the schedule. */
@@ -171,10 +177,9 @@ public final class EtcdSnapshotScheduleController {
     }
 
     @External(keep = true, every = "1h")
-    RunOwnership.ForeignRunsNotice retention(
-            EtcdSnapshotSchedule schedule, Progress<RunOwnership.ForeignRunsNotice> progress) {
+    void retention(EtcdSnapshotSchedule schedule, Progress<Void> background) {
         try {
-            return retention.applyRetention(schedule);
+            retention.applyRetention(schedule);
         } catch (RepositoryException | BackupException e) {
             throw FailureCause.of(e).toRequeueException(schedule);
         }
@@ -239,8 +244,8 @@ public final class EtcdSnapshotScheduleController {
     }
 
     @Reported
-    Optional<Condition> foreignRuns(EtcdSnapshotSchedule schedule, Optional<RunOwnership.ForeignRunsNotice> retention) {
-        return retention.flatMap(RunOwnership.ForeignRunsNotice::toCondition);
+    Optional<Condition> foreignRuns(EtcdSnapshotSchedule schedule, Optional<Contents> contents) {
+        return contents.map(Contents::foreignRuns).flatMap(RunOwnership.ForeignRunsNotice::toCondition);
     }
 
     /** Keeps the schedule {@code Ready} only while every change up to now can be restored. */
@@ -248,6 +253,9 @@ public final class EtcdSnapshotScheduleController {
     void safety(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, RecorderStatus changes) {
         if (changes.snapshotNeededSince() != null) {
             throw new Waiting("SnapshotNeeded", changes.message()).retryAfter(RESYNC_PERIOD);
+        }
+        if (changes.failureReason() != null) {
+            throw new Waiting(changes.failureReason(), changes.message()).retryAfter(RESYNC_PERIOD);
         }
         lastFailure(schedule, snapshots).ifPresent(last -> {
             throw new Waiting("SnapshotFailed", describeFailure(last)).retryAfter(RESYNC_PERIOD);
@@ -309,14 +317,32 @@ public final class EtcdSnapshotScheduleController {
 
     /** Reports whether every change up to now can be restored, and not only the snapshots. */
     @Reported
-    Optional<Condition> changesKept(EtcdSnapshotSchedule schedule, Optional<RecorderStatus> changes) {
-        return changes.filter(_ -> recordsChanges(schedule))
-                .map(recorderStatus -> new ConditionBuilder()
-                        .withType("ChangesKept")
-                        .withStatus(recorderStatus.snapshotNeededSince() == null ? "True" : "False")
-                        .withReason(recorderStatus.snapshotNeededSince() == null ? "Following" : "SnapshotNeeded")
-                        .withMessage(recorderStatus.message())
-                        .build());
+    Optional<Condition> changesKept(EtcdSnapshotSchedule schedule, Outcome<RecorderStatus> changes) {
+        if (!recordsChanges(schedule)) {
+            return Optional.empty();
+        }
+        return switch (changes) {
+            case Outcome.Success<RecorderStatus>(RecorderStatus status)
+            when status.snapshotNeededSince() != null ->
+                changesKeptCondition("False", "SnapshotNeeded", status.message());
+            case Outcome.Success<RecorderStatus>(RecorderStatus status) ->
+                status.failureReason() == null
+                        ? changesKeptCondition("True", "Following", status.message())
+                        : changesKeptCondition("False", status.failureReason(), status.message());
+            case Outcome.Failure<RecorderStatus> failure ->
+                changesKeptCondition("Unknown", failure.reason(), failure.message());
+            case Outcome.Pending<RecorderStatus> _, Outcome.Missing<RecorderStatus> _ ->
+                changesKeptCondition("Unknown", "Starting", "change recording is starting");
+        };
+    }
+
+    private static Optional<Condition> changesKeptCondition(String status, String reason, String message) {
+        return Optional.of(new ConditionBuilder()
+                .withType("ChangesKept")
+                .withStatus(status)
+                .withReason(reason)
+                .withMessage(message)
+                .build());
     }
 
     /** Also counts the snapshots that have finished since the location was read. */

@@ -1,13 +1,13 @@
 package io.davit.etcd;
 
 import io.davit.crds.etcd.EtcdRestore;
-import io.davit.etcd.datadir.DataDirectoryWriter;
 import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
 import io.davit.etcd.repository.RecoveryPoint;
 import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.RecoveryTarget;
+import io.davit.etcd.repository.RevisionBump;
 import io.davit.etcd.repository.SnapshotSeries;
 import io.davit.locations.command.DataMover;
 import io.davit.locations.location.LocationResolver;
@@ -65,9 +65,9 @@ final class QuorumRecovery {
             throws IOException, InterruptedException {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();
-        InitialCluster cluster = initialCluster(restore);
+        InitialCluster members = initialCluster(restore);
         try (Repository repository = locationResolver.open(restore.getMetadata().getNamespace(), spec.locationRef())) {
-            RecoveryPoint point = resolveRecoveryPoint(repository, restore);
+            Plan plan = plan(repository, restore, members);
             EtcdSnapshotRepository snapshotRepository = new EtcdSnapshotRepository(repository, scratchDirectory, clock);
             List<String> done = new ArrayList<>(restoredMembers(before));
             for (EtcdRestore.Member member : spec.members()) {
@@ -75,25 +75,66 @@ final class QuorumRecovery {
                     // A later attempt must restore the remaining members to the same revision.
                     String step = "restoring member " + member.name();
                     if (before == null || !step.equals(before.progress())) {
-                        checkpoint.save(status(step, point, done));
+                        checkpoint.save(status(step, plan, done));
                     }
-                    restoreMember(restore, member, point, cluster, snapshotRepository);
+                    restoreMember(restore, member, plan, snapshotRepository);
                     done.add(member.name());
                 }
             }
-            return status("restored: start etcd, then the API servers", point, done);
+            return status("restored: start etcd, then the API servers", plan, done);
         } catch (EtcdException e) {
             throw SnapshotTask.translateException(e);
         }
     }
 
-    private void restoreMember(
-            EtcdRestore restore,
-            EtcdRestore.Member member,
+    /**
+     * What every member gets.
+     *
+     * @param recordedRevision the continued revision for the status; null if an earlier release began the restore
+     */
+    private record Plan(
             RecoveryPoint point,
             InitialCluster cluster,
-            EtcdSnapshotRepository snapshotRepository)
+            @Nullable Long recordedRevision,
+            String state) {
+
+        long continuedRevision() {
+            return recordedRevision == null ? point.revision() + RevisionBump.DEFAULT : recordedRevision;
+        }
+    }
+
+    /** Returns the plan. Once the restore has started, this is the one in the status. */
+    private Plan plan(Repository repository, EtcdRestore restore, InitialCluster members)
             throws IOException, InterruptedException {
+        EtcdRestore.Status before = restore.getStatus();
+        RecoveryPoint point = resolveRecoveryPoint(repository, restore);
+        if (before == null || before.revision() == null) {
+            long continued = RevisionBump.continuedRevision(
+                    point.revision(), RevisionBump.highestRecordedRevision(repository), RevisionBump.DEFAULT);
+            String warning = point.warningFor(restore.getSpec().toTime())
+                    .map(". Warning: "::concat)
+                    .orElse("");
+            return plan(point, members, continued, point.time().describe() + warning);
+        }
+        String state =
+                Objects.requireNonNullElse(before.restoredState(), point.time().describe());
+        return before.continuedRevision() == null
+                ? new Plan(point, members, null, state)
+                : plan(point, members, before.continuedRevision(), state);
+    }
+
+    private static Plan plan(RecoveryPoint point, InitialCluster members, long continued, String state) {
+        return new Plan(
+                point,
+                new InitialCluster(members.peers(), point.clusterToken(members.token(), continued)),
+                continued,
+                state);
+    }
+
+    private void restoreMember(
+            EtcdRestore restore, EtcdRestore.Member member, Plan plan, EtcdSnapshotRepository snapshotRepository)
+            throws IOException, InterruptedException {
+        RecoveryPoint point = plan.point();
         // Fail before reading anything large.
         try (MemberVolume volume = MemberVolume.open(client, dataMover, restore, member)) {
             if (volume.isRestored(point.revision())) {
@@ -106,9 +147,9 @@ final class QuorumRecovery {
                 snapshotRepository.restore(
                         point.run(),
                         Optional.of(point.revision()),
-                        cluster,
+                        plan.cluster(),
                         member.name(),
-                        DataDirectoryWriter.DEFAULT_REVISION_BUMP,
+                        plan.continuedRevision() - point.revision(),
                         volume::write);
             } finally {
                 snapshotReadPermit.release();
@@ -164,8 +205,16 @@ final class QuorumRecovery {
         }
     }
 
-    private static EtcdRestore.Status status(String progress, RecoveryPoint point, List<String> members) {
+    private static EtcdRestore.Status status(String progress, Plan plan, List<String> members) {
         return new EtcdRestore.Status(
-                progress, point.run().id().name(), point.revision(), List.copyOf(members), null, null);
+                progress,
+                plan.point().run().id().name(),
+                plan.point().revision(),
+                List.copyOf(members),
+                null,
+                null,
+                null,
+                plan.recordedRevision(),
+                plan.state());
     }
 }

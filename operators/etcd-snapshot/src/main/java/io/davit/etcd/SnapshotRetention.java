@@ -1,12 +1,15 @@
 package io.davit.etcd;
 
 import io.davit.crds.backup.StorageStatus;
+import io.davit.crds.backup.Takeover;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
+import io.davit.etcd.change.ChangeLog;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.etcd.repository.SnapshotSeries;
 import io.davit.etcd.repository.StoreChange;
+import io.davit.etcd.repository.Takeovers;
 import io.davit.locations.KeyedLock;
 import io.davit.locations.health.LossDetector;
 import io.davit.locations.location.LocationResolver;
@@ -61,7 +64,7 @@ final class SnapshotRetention {
      * Deletes expired snapshots. The EtcdSnapshot is deleted before its stored data, so after an interruption the next
      * call deletes the data.
      */
-    RunOwnership.ForeignRunsNotice applyRetention(EtcdSnapshotSchedule schedule) {
+    void applyRetention(EtcdSnapshotSchedule schedule) {
         deleteOldFailedSnapshots(schedule);
         Instant now = clock.instant();
         String namespace = schedule.getMetadata().getNamespace();
@@ -70,18 +73,14 @@ final class SnapshotRetention {
         try (Repository repository =
                 locationResolver.open(namespace, schedule.getSpec().locationRef())) {
             if (repository.isReadOnly()) {
-                return RunOwnership.ForeignRunsNotice.NONE;
+                return;
             }
-            Set<String> objects = api.list(EtcdSnapshot.class, namespace)
-                    .map(snapshot -> snapshot.getMetadata().getUid())
-                    .collect(Collectors.toSet());
             repository.assessDamage(series);
-            List<Run> stored = repository.runs(series);
-            RunOwnership ownership = RunOwnership.of(
-                    stored,
-                    repository.clusterId(stored).orElseThrow(),
-                    schedule.getSpec().takeover(),
-                    run -> objects.contains(SnapshotMetadata.of(run).objectUid()));
+            RunOwnership ownership = readOwnership(schedule, repository, series);
+            Takeover takeover = schedule.getSpec().takeover();
+            if (takeover != null && takeover.by().equals(ownership.cluster())) {
+                Takeovers.record(repository, series, takeover.by(), takeover.from(), now);
+            }
             List<Run> ownedSnapshots = ownership.ownedRuns();
             List<StoreChange> changes = StoreChange.findRecent(ownedSnapshots, now);
             List<Run> expired = new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC)
@@ -106,8 +105,20 @@ final class SnapshotRetention {
                 repository.collectGarbage();
             }
             mergeChangeLogSegments(repository, ownedSnapshots);
-            return ownership.foreignRunsNotice();
         }
+    }
+
+    private RunOwnership readOwnership(EtcdSnapshotSchedule schedule, Repository repository, String series) {
+        Set<String> objects = api.list(
+                        EtcdSnapshot.class, schedule.getMetadata().getNamespace())
+                .map(snapshot -> snapshot.getMetadata().getUid())
+                .collect(Collectors.toSet());
+        List<Run> stored = repository.runs(series);
+        return RunOwnership.of(
+                stored,
+                repository.clusterId(stored).orElseThrow(),
+                schedule.getSpec().takeover(),
+                run -> objects.contains(SnapshotMetadata.of(run).objectUid()));
     }
 
     /**
@@ -120,7 +131,8 @@ final class SnapshotRetention {
             Instant time,
             StorageStatus storage,
             @Nullable Instant lastVerifiedTime,
-            @Nullable String storeWarning) {}
+            @Nullable String storeWarning,
+            RunOwnership.ForeignRunsNotice foreignRuns) {}
 
     Contents readContents(EtcdSnapshotSchedule schedule) {
         String namespace = schedule.getMetadata().getNamespace();
@@ -144,7 +156,10 @@ final class SnapshotRetention {
                     StoreChange.findRecent(reading.ownRuns(), now).stream()
                             .findFirst()
                             .map(StoreChange::warning)
-                            .orElse(null));
+                            .orElse(null),
+                    repository.isReadOnly()
+                            ? RunOwnership.ForeignRunsNotice.NONE
+                            : readOwnership(schedule, repository, series).foreignRunsNotice());
         }
     }
 
@@ -182,12 +197,11 @@ final class SnapshotRetention {
                 .filter(expired::containsAll)
                 .forEach(finished -> EtcdSnapshotRepository.changeLog(repository, finished.getFirst())
                         .delete());
-        snapshots.stream()
-                .filter(Run::isVerified)
-                .skip(1)
-                .findFirst()
-                .ifPresent(run -> EtcdSnapshotRepository.changeLog(repository, run)
-                        .deleteBefore(SnapshotMetadata.of(run).revision()));
+        snapshots.stream().filter(Run::isVerified).skip(1).findFirst().ifPresent(run -> {
+            ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, run);
+            changeLog.deleteBefore(SnapshotMetadata.of(run).revision());
+            changeLog.samples().deleteBefore(SnapshotMetadata.timeOf(run));
+        });
     }
 
     /**

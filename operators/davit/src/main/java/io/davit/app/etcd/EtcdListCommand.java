@@ -8,7 +8,6 @@ import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import java.io.PrintWriter;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,8 +58,8 @@ final class EtcdListCommand implements Runnable {
                         run.started().truncatedTo(ChronoUnit.SECONDS).toString(),
                         Long.toString(revision),
                         Long.toString(range.revision()),
-                        formatRoundedUpToSecond(run.started()),
-                        formatRoundedUpToSecond(range.time()),
+                        range.earliest().toString(),
+                        range.latest().toString(),
                         run.isVerified() ? "yes" : "no"));
             }
             out.print(RunTable.format(rows, runs));
@@ -68,10 +67,5 @@ final class EtcdListCommand implements Runnable {
             warnings.forEach(spec.commandLine().getErr()::println);
             spec.commandLine().getErr().flush();
         }
-    }
-
-    /** Rounds a time up, so that passing it to {@code --to-time} includes the changes made at that time. */
-    private static String formatRoundedUpToSecond(Instant time) {
-        return time.plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

@@ -4,11 +4,11 @@ import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.backup.RepositoryOption;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.etcd.datadir.DataDirectoryWriter;
 import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.repository.EmbeddedSnapshotRepository;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
 import io.davit.etcd.repository.RecoveryPoint;
+import io.davit.etcd.repository.RevisionBump;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,7 +80,7 @@ final class EtcdRestoreCommand implements Runnable {
             names = "--initial-cluster-token",
             paramLabel = "TEXT",
             description =
-                    "The cluster token, as in etcd. Must be the same for all members (default: derived from the snapshot).")
+                    "Sets the cluster apart from others that were restored to the same state. Must be the same for all members.")
     private @Nullable String initialClusterToken;
 
     @Option(names = "--to-revision", paramLabel = "NUMBER", description = "Omits the changes after this etcd revision.")
@@ -88,15 +89,23 @@ final class EtcdRestoreCommand implements Runnable {
     @Option(
             names = "--to-time",
             paramLabel = "TIME",
-            description = "Omits the changes that were made after this time, such as 2026-03-01T12:00:00Z.")
+            description =
+                    "Restores the state at this time, such as 2026-03-01T12:00:00Z, or fails if that was not recorded.")
     private @Nullable String toTime;
 
     @Option(
             names = "--bump-revision",
             paramLabel = "NUMBER",
             description =
-                    "How much to increase the revision, so that clients never see a revision twice (default: ${DEFAULT-VALUE}).")
-    private long revisionBump = DataDirectoryWriter.DEFAULT_REVISION_BUMP;
+                    "About how far to continue above the highest recorded revision, so that clients never see a revision twice (default: ${DEFAULT-VALUE}).")
+    private long revisionBump = RevisionBump.DEFAULT;
+
+    @Option(
+            names = "--continue-from",
+            paramLabel = "NUMBER",
+            description =
+                    "The revision at which the cluster continues, as printed for its first member. Overrides --bump-revision.")
+    private @Nullable Long continueFrom;
 
     @Spec
     private CommandSpec spec;
@@ -104,42 +113,80 @@ final class EtcdRestoreCommand implements Runnable {
     @Override
     public void run() {
         Logging.setVerbosity(0);
-        if (revisionBump < 1) {
+        if (revisionBump < 1 || revisionBump > RevisionBump.MAX) {
             throw new ParameterException(
-                    spec.commandLine(), "--bump-revision must be at least 1, so that revisions are not reused");
+                    spec.commandLine(),
+                    "--bump-revision must be at least 1, so that revisions are not reused, and at most "
+                            + RevisionBump.MAX);
         }
         Instant instant = targetTime();
         try (Repository repository = repositoryOption.open()) {
             RecoveryPoint point = snapshotOption.findRecoveryPoint(repository, toRevision, instant);
-            Run run = point.run();
-            if (SnapshotMetadata.of(run).isFromEmbeddedStore()) {
-                restoreEmbeddedStore(repository, run);
-                return;
-            }
-            InitialCluster cluster = InitialCluster.parse(
-                    initialCluster == null ? memberName + "=http://localhost:2380" : initialCluster,
-                    initialClusterToken == null ? "restored-" + run.id() : initialClusterToken);
-            EtcdSnapshotRepository.RestoreResult restored = new EtcdSnapshotRepository(
-                            repository, dataDirectory.toAbsolutePath(), InstantSource.system())
-                    .restore(run, Optional.of(point.revision()), cluster, memberName, revisionBump, dataDirectory);
+            long highest = RevisionBump.highestRecordedRevision(repository);
+            long continued = continuedRevision(point, highest);
             PrintWriter out = spec.commandLine().getOut();
-            out.printf(
-                    "Restored revision %d from %s %s into %s%n",
-                    restored.revision(),
-                    EtcdSnapshotOption.scheduleName(run),
-                    run.id().name(),
-                    dataDirectory);
-            out.printf("The cluster continues from revision %d%n", restored.bumpedRevision());
-            SnapshotMetadata.of(run).unsupportedVersion().ifPresent(warning -> out.println("Warning: " + warning));
-            if (cluster.peers().size() > 1) {
+            if (SnapshotMetadata.of(point.run()).isFromEmbeddedStore()) {
+                restoreEmbeddedStore(repository, point, continued, out);
+            } else {
+                restoreEtcd(repository, point, continued, out);
+            }
+            point.warningFor(instant).ifPresent(warning -> out.println("Warning: " + warning));
+            if (continued <= highest) {
                 out.printf(
-                        "Restore the other members to the same point: %s %s --to-revision %d%n",
-                        EtcdSnapshotOption.scheduleName(run), run.id().name(), restored.revision());
+                        "Warning: the location has recorded revision %d. Use --continue-from only to add a member to a cluster that was restored with the same value, because clients miss changes otherwise%n",
+                        highest);
             }
             out.flush();
         } catch (IOException e) {
             throw new CommandException("cannot write to " + dataDirectory + ": " + e.getMessage(), e);
         }
+    }
+
+    private long continuedRevision(RecoveryPoint point, long highest) {
+        if (continueFrom == null) {
+            return RevisionBump.continuedRevision(point.revision(), highest, revisionBump);
+        }
+        if (continueFrom <= point.revision() || continueFrom > RevisionBump.MAX) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--continue-from must be higher than the restored revision %d, and at most %d"
+                            .formatted(point.revision(), RevisionBump.MAX));
+        }
+        return continueFrom;
+    }
+
+    private void restoreEtcd(Repository repository, RecoveryPoint point, long continued, PrintWriter out)
+            throws IOException {
+        Run run = point.run();
+        InitialCluster cluster = InitialCluster.parse(
+                initialCluster == null ? memberName + "=http://localhost:2380" : initialCluster,
+                point.clusterToken(Objects.requireNonNullElse(initialClusterToken, "restored"), continued));
+        new EtcdSnapshotRepository(repository, dataDirectory.toAbsolutePath(), InstantSource.system())
+                .restore(
+                        run,
+                        Optional.of(point.revision()),
+                        cluster,
+                        memberName,
+                        continued - point.revision(),
+                        dataDirectory);
+        printRestored(point, out);
+        out.printf("The cluster continues from revision %d%n", continued);
+        SnapshotMetadata.of(run).unsupportedVersion().ifPresent(warning -> out.println("Warning: " + warning));
+        if (cluster.peers().size() > 1) {
+            out.printf(
+                    "Restore the other members to the same point: %s %s --to-revision %d --continue-from %d%n",
+                    EtcdSnapshotOption.scheduleName(run), run.id().name(), point.revision(), continued);
+        }
+    }
+
+    private void printRestored(RecoveryPoint point, PrintWriter out) {
+        out.printf(
+                "Restored revision %d from %s %s into %s%n",
+                point.revision(),
+                EtcdSnapshotOption.scheduleName(point.run()),
+                point.run().id().name(),
+                dataDirectory);
+        out.println("This is the state at " + point.time().describe());
     }
 
     private @Nullable Instant targetTime() {
@@ -157,7 +204,9 @@ final class EtcdRestoreCommand implements Runnable {
     }
 
     /** Restores a snapshot of the embedded store into a {@code davit up} data directory. */
-    private void restoreEmbeddedStore(Repository repository, Run run) throws IOException {
+    private void restoreEmbeddedStore(Repository repository, RecoveryPoint point, long continued, PrintWriter out)
+            throws IOException {
+        Run run = point.run();
         if ((toRevision != null && toRevision != SnapshotMetadata.of(run).revision()) || initialCluster != null) {
             throw new ParameterException(
                     spec.commandLine(),
@@ -169,18 +218,12 @@ final class EtcdRestoreCommand implements Runnable {
             try (RunReader reader = repository.openRun(run.id());
                     InputStream content = EmbeddedSnapshotRepository.openArchive(reader)) {
                 Archive.read(content, saved);
-                EmbeddedStore.Restored restored = EmbeddedStore.restore(saved, data.storeDirectory());
-                PrintWriter out = spec.commandLine().getOut();
-                out.printf(
-                        "Restored revision %d from %s %s into %s%n",
-                        restored.revision(),
-                        EtcdSnapshotOption.scheduleName(run),
-                        run.id().name(),
-                        dataDirectory);
+                EmbeddedStore.Restored restored =
+                        EmbeddedStore.restore(saved, data.storeDirectory(), continued - point.revision());
+                printRestored(point, out);
                 if (restored.replaced() != null) {
                     out.println("The previous data was moved to " + restored.replaced());
                 }
-                out.flush();
             } finally {
                 Archive.delete(saved);
             }

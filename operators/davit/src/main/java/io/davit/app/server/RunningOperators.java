@@ -12,7 +12,6 @@ import io.davit.backup.OrphanedPodCleaner;
 import io.davit.crds.Manifests;
 import io.davit.etcd.EtcdOperators;
 import io.davit.etcd.repository.EmbeddedStoreSnapshotter;
-import io.davit.etcd.repository.EmbeddedStoreSource;
 import io.davit.locations.location.DefaultLocation;
 import io.davit.operator.Events;
 import io.davit.operator.client.ClusterClient;
@@ -46,7 +45,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the backup and etcd snapshot operators in the API server's process, connected over HTTP. Their CRDs are
@@ -107,12 +105,26 @@ final class RunningOperators implements AutoCloseable {
         ClusterClient api = ClusterClient.of(client);
         OperatorCluster cluster = null;
         try {
-            cluster = createOperatorCluster(
+            OperatorClock clock = new OperatorClock(Clock.systemUTC());
+            Events events = new EventRecorder(new ApiClient(client, json, REQUEST_TIMEOUT), clock).from(OPERATOR_NAME);
+            MeterRegistry registry = assembly.meters();
+            BackupOperators backup =
+                    BackupOperators.of(client, api, events, defaultLocation, MAX_CONCURRENT_RUNS, clock, registry);
+            EtcdOperators etcd = EtcdOperators.of(
                     client,
                     api,
-                    json,
+                    events,
+                    defaultLocation,
                     store instanceof CheckpointStore embedded ? new EmbeddedStoreSnapshotter(embedded) : null,
-                    assembly.meters());
+                    SCRATCH_DIRECTORY,
+                    clock,
+                    registry);
+            cluster = createOperatorCluster(
+                    client,
+                    json,
+                    clock,
+                    registry,
+                    Stream.concat(backup.controllers().stream(), etcd.controllers().stream()));
             cluster.start();
             OrphanedPodCleaner podCleaner = new OrphanedPodCleaner(client, api);
             podCleaner.start();
@@ -120,6 +132,7 @@ final class RunningOperators implements AutoCloseable {
             return () -> {
                 podCleaner.close();
                 started.close();
+                etcd.close();
             };
         } finally {
             if (cluster == null) {
@@ -143,28 +156,12 @@ final class RunningOperators implements AutoCloseable {
 
     private OperatorCluster createOperatorCluster(
             KubernetesClient client,
-            ClusterClient api,
             KubernetesJson json,
-            @Nullable EmbeddedStoreSource embeddedSource,
-            MeterRegistry registry) {
-        OperatorClock clock = new OperatorClock(Clock.systemUTC());
-        Events events = new EventRecorder(new ApiClient(client, json, REQUEST_TIMEOUT), clock).from(OPERATOR_NAME);
+            OperatorClock clock,
+            MeterRegistry registry,
+            Stream<Object> operators) {
         Map<OperatorPlan, Object> plans = new HashMap<>();
-        Stream.of(
-                        BackupOperators.of(client, api, events, defaultLocation, MAX_CONCURRENT_RUNS, clock, registry)
-                                .controllers(),
-                        EtcdOperators.of(
-                                        client,
-                                        api,
-                                        events,
-                                        defaultLocation,
-                                        embeddedSource,
-                                        SCRATCH_DIRECTORY,
-                                        clock,
-                                        registry)
-                                .controllers())
-                .flatMap(List::stream)
-                .forEach(operator -> plans.put(OperatorPlan.of(operator.getClass()), operator));
+        operators.forEach(operator -> plans.put(OperatorPlan.of(operator.getClass()), operator));
         return new OperatorCluster(
                 OPERATOR_NAME,
                 client,

@@ -8,6 +8,7 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
+import io.davit.etcd.repository.RevisionBump;
 import io.davit.model.file.PortableFiles;
 import io.davit.storage.Archive;
 import io.davit.storage.embedded.EmbeddedStore;
@@ -77,7 +78,7 @@ public final class SnapshotCommand implements Runnable {
             Path etcdSnapshot = directory.resolve(EtcdStore.SNAPSHOT);
             if (Files.exists(etcdSnapshot)) {
                 print("Saved a snapshot of the etcd behind " + clientConfig.server() + " as " + etcdSnapshot
-                        + ": restore it with etcdutl snapshot restore");
+                        + ": restore it with etcdutl snapshot restore --bump-revision 1000000000 --mark-compacted");
                 saved = true;
                 return;
             }
@@ -105,11 +106,22 @@ public final class SnapshotCommand implements Runnable {
             @Parameters(paramLabel = "SNAPSHOT", description = "The snapshot directory.") Path snapshot,
             @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
                     @Nullable
-                    Path data) {
+                    Path data,
+            @Option(
+                            names = "--bump-revision",
+                            paramLabel = "NUMBER",
+                            defaultValue = "" + RevisionBump.DEFAULT,
+                            description =
+                                    "How far to continue above the highest revision of the snapshot and the data directory, so that clients never see a revision twice (default: ${DEFAULT-VALUE}).")
+                    long revisionBump) {
         Logging.setVerbosity(0);
+        if (revisionBump < 1 || revisionBump > RevisionBump.MAX) {
+            throw new ParameterException(
+                    spec.commandLine(), "--bump-revision must be between 1 and " + RevisionBump.MAX);
+        }
         try (DataDirectory directory =
                 DataDirectory.open(data == null ? DefaultPaths.DATA_DIRECTORY : data, "--data")) {
-            EmbeddedStore.Restored restored = EmbeddedStore.restore(snapshot, directory.storeDirectory());
+            EmbeddedStore.Restored restored = EmbeddedStore.restore(snapshot, directory.storeDirectory(), revisionBump);
             print("Restored revision " + restored.revision() + " from " + snapshot);
             if (restored.replaced() != null) {
                 print("The previous store was moved to " + restored.replaced());

@@ -1,23 +1,30 @@
 package io.davit.app.etcd;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.davit.app.Davit;
+import io.davit.etcd.change.ChangeSet;
+import io.davit.etcd.datadir.DataDirectoryWriter;
+import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.datadir.RevisionHash;
 import io.davit.etcd.member.KeyValueHash;
+import io.davit.etcd.repository.EtcdSnapshotRepository;
 import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.RecoveryTarget;
+import io.davit.etcd.repository.Takeovers;
 import io.davit.etcdfile.EtcdDatabase;
+import io.davit.etcdfile.Finding;
 import io.davit.model.json.Json;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.Origin;
+import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
 import io.davit.storage.Archive;
@@ -25,6 +32,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,7 +144,8 @@ class EtcdCommandTest {
 
     /** Replaces the repository with the one that {@code releases/aad822a5/README.md} describes. */
     private void installRepositoryWithoutSamples() throws IOException {
-        try (InputStream key = Objects.requireNonNull(getClass().getResourceAsStream("/releases/aad822a5/backup.key"))) {
+        try (InputStream key =
+                Objects.requireNonNull(getClass().getResourceAsStream("/releases/aad822a5/backup.key"))) {
             installRepository("/releases/aad822a5/etcd.zip", key.readAllBytes());
         }
     }
@@ -192,20 +201,156 @@ class EtcdCommandTest {
     @Test
     void restoresLegacyChangeLogButNotToAPointInTime() throws IOException {
         installLegacyRepository();
-        String data = temp.resolve("data").toString();
 
-        assertThat(run("restore", "--data-dir", data)).as(output.toString()).isZero();
-        try (EtcdDatabase restored = EtcdDatabase.open(temp.resolve("data/member/snap/db"))) {
-            KeyValueHash original = new KeyValueHash(7, -1, 1750484124);
-            assertThat(RevisionHash.compute(restored, original).hash()).isEqualTo(original.hash());
-        }
+        List<String> keys = restoreKeys();
+        assertThat(output.toString()).contains("Restored revision 7", "a time that was not recorded");
         try (Repository repository = Repository.openExisting(
                 new FileBlobStore(temp.resolve("copies")), KeyEncryptionKey.of(new byte[32]), InstantSource.system())) {
+            try (EtcdDatabase history = replayWithHistory(repository)) {
+                KeyValueHash original = new KeyValueHash(7, -1, 1750484124);
+                assertThat(RevisionHash.compute(history, original).hash()).isEqualTo(original.hash());
+                assertThat(keys).isNotEmpty().isEqualTo(keysOf(history));
+            }
             Instant later = repository.runs().getFirst().started().plusSeconds(3600);
             assertThatThrownBy(() -> new RecoveryPointResolver(repository, "shop/etcd/main")
                             .find(new RecoveryTarget(null, null, later), later))
                     .hasMessageContaining("not recorded when the changes after revision 2");
         }
+    }
+
+    private EtcdDatabase replayWithHistory(Repository repository) throws IOException {
+        Run run = repository.runs().getFirst();
+        Path file = temp.resolve("legacy.db");
+        try (RunReader reader = repository.openRun(run.id());
+                InputStream content = reader.open(reader.entries().findFirst().orElseThrow())) {
+            Files.copy(content, file);
+        }
+        try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
+            ChangeSet changes =
+                    EtcdSnapshotRepository.changeLog(repository, run).changesAfter(snapshot.revision(), Long.MAX_VALUE);
+            DataDirectoryWriter.forVerification(snapshot, changes, InitialCluster.parse("m=http://127.0.0.1:2380", ""))
+                    .write("m", temp.resolve("history"));
+        }
+        return EtcdDatabase.open(temp.resolve("history/member/snap/db"));
+    }
+
+    @Test
+    void warnsWhereAReleaseWithoutSamplesCannotProveTheTime() throws IOException {
+        installRepositoryWithoutSamples();
+
+        restore("--to-time", "2026-03-01T12:00:18Z");
+        assertThat(output.toString())
+                .containsPattern("This is the state at 2026-03-01T12:00:16.\\d+Z or earlier")
+                .contains("Warning: an earlier release recorded this period", "2026-03-01T12:00:18Z may be missing");
+        restore("--to-time", "2026-03-02T00:00:00Z");
+        assertThat(output.toString()).contains("Restored revision 8", "Warning: an earlier release");
+
+        assertThat(run("restore", "--data-dir", temp.resolve("gap").toString(), "--to-time", "2026-03-01T12:00:28Z"))
+                .isOne();
+        assertThat(output.toString()).contains("which can be restored is 2026-03-01T12:00:23Z");
+        assertThat(restoreKeys("--to-time", "2026-03-01T12:00:23Z")).containsExactly("kept=2", "leased=1");
+    }
+
+    private Repository openRepository(InstantSource clock) throws IOException {
+        return Repository.open(
+                new FileBlobStore(temp.resolve("copies")),
+                KeyEncryptionKey.of(Files.readAllBytes(temp.resolve("key"))),
+                clock);
+    }
+
+    /** Stores the recorded snapshot once more, as if a cluster had taken it at a time and revision. */
+    private void storeSnapshotOf(String cluster, RunId id, String time, long claimedRevision) throws IOException {
+        try (Repository repository = openRepository(InstantSource.fixed(Instant.parse(time)))
+                        .forCluster(_ -> new Origin(cluster, 1));
+                RunWriter writer = repository.beginRun(id)) {
+            writer.add("snapshot.db", Files.readAllBytes(temp.resolve("snapshot")));
+            ObjectNode metadata = Json.object();
+            metadata.putObject("etcd")
+                    .put("revision", claimedRevision)
+                    .put("history", cluster)
+                    .put("version", "3.6.4")
+                    .put("reachedBy", time)
+                    .put("heldUntil", time);
+            writer.commit(metadata);
+            repository.recordVerification(id, new Verification(Instant.now(), true, 1, "restored"));
+        }
+    }
+
+    @Test
+    void continuesAboveTheRevisionsOfALaterTimeline() throws IOException {
+        storeSnapshotOf(
+                "restored", new RunId("shop/etcd/snapshot/manual", "manual"), "2026-03-02T00:00:00Z", 1_000_004_711);
+
+        Path data = restore("shop/main");
+
+        assertThat(output.toString()).contains("continues from revision " + (revision + 2_000_000_000));
+        try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
+            assertThat(restored.compactedRevision()).isEqualTo(revision + 2_000_000_000);
+            assertThat(restored.verify()).extracting(Finding::kind).containsExactly(Finding.Kind.NO_CHECKSUM);
+        }
+        restore("shop/main", "--continue-from", "1000000000");
+        assertThat(output.toString()).contains("Warning: the location has recorded revision 1000004711");
+        assertThat(run("restore", "shop/main", "--data-dir", temp.resolve("low").toString(), "--continue-from", "1"))
+                .isEqualTo(2);
+    }
+
+    /** Returns the IDs of the members, from which etcd derives the cluster ID. */
+    private List<String> restoreMember(String name, String arguments) throws IOException {
+        String cluster = " --initial-cluster m1=http://127.0.0.1:1,m2=http://127.0.0.1:2 --name ";
+        Path data = restore((arguments + cluster + name).split(" ", -1));
+        List<String> ids = new ArrayList<>();
+        try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
+            restored.forEachEntry("members", (id, _) -> ids.add(new String(id, StandardCharsets.UTF_8)));
+        }
+        assertThat(ids).hasSize(2);
+        return ids;
+    }
+
+    @Test
+    void formsAClusterOnlyFromMembersWithTheSameState() throws IOException {
+        installRepositoryWithoutSamples();
+
+        List<String> first = restoreMember("m1", "--to-time 2026-03-01T12:00:18Z");
+        String same = "shop/main first --to-revision 5 --continue-from 1000000005";
+        assertThat(output.toString()).contains("Restore the other members to the same point: " + same);
+
+        assertThat(restoreMember("m2", same)).isEqualTo(first);
+        assertThat(restoreMember("m2", "--to-revision 5")).isEqualTo(first);
+        assertThat(restoreMember("m2", "--to-revision 6 --continue-from 1000000005"))
+                .doesNotContainAnyElementsOf(first);
+        assertThat(restoreMember("m2", "--to-revision 5 --bump-revision 7")).doesNotContainAnyElementsOf(first);
+        assertThat(restoreMember("m2", "--to-revision 5 --initial-cluster-token mine"))
+                .doesNotContainAnyElementsOf(restoreMember("m1", "--to-revision 6 --initial-cluster-token mine"));
+    }
+
+    @Test
+    void treatsTakenOverSnapshotsAsThoseOfTheirSuccessor() throws IOException {
+        String series = "shop/etcd/main";
+        storeSnapshotOf("lost", new RunId(series, "lost-1"), "2026-03-02T01:00:00Z", revision);
+        storeSnapshotOf("lost", new RunId(series, "lost-2"), "2026-03-02T02:00:00Z", revision);
+        storeSnapshotOf("heir", new RunId(series, "heir-1"), "2026-03-02T03:00:00Z", revision);
+        String data = temp.resolve("data").toString();
+        assertThat(run("restore", "--data-dir", data, "--to-time", "2026-03-02T01:00:00Z"))
+                .isOne();
+        assertThat(output.toString())
+                .contains("several clusters", "lost-1 (cluster lost", "none of cluster heir is old enough")
+                .doesNotContain("lost-2");
+
+        try (Repository repository = openRepository(InstantSource.system())) {
+            Takeovers.record(repository, series, "heir", List.of("lost"), Instant.parse("2026-03-02T04:00:00Z"));
+        }
+
+        restore();
+        assertThat(output.toString()).contains("from shop/main heir-1", "the state at 2026-03-02T03:00:00Z");
+        restore("--to-time", "2026-03-02T01:00:00Z");
+        assertThat(output.toString()).contains("from shop/main lost-1").doesNotContain("Warning");
+        assertThat(run("restore", "--data-dir", data, "--to-time", "2026-03-02T02:30:00Z"))
+                .isOne();
+        assertThat(output.toString()).contains("which can be restored is 2026-03-02T02:00:00Z");
+
+        storeSnapshotOf("lost", new RunId(series, "lost-3"), "2026-03-02T05:00:00Z", revision);
+        assertThat(run("restore", "--data-dir", data)).isOne();
+        assertThat(output.toString()).contains("several clusters", "lost-3", "heir-1");
     }
 
     @Test

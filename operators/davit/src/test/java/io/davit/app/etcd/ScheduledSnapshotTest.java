@@ -79,8 +79,12 @@ class ScheduledSnapshotTest {
         assertThat(run("etcd", "restore", "--data-dir", fresh.toString()))
                 .as(output.toString())
                 .isZero();
-        assertThat(output.toString()).contains(" from default/store store-");
+        assertThat(output.toString()).contains(" from default/store store-", "This is the state at 2");
+        assertThat(run("etcd", "restore", "--data-dir", fresh.toString(), "--bump-revision", "3000000000"))
+                .as(output.toString())
+                .isZero();
         try (EmbeddedStore store = EmbeddedStore.open(fresh.resolve("store"))) {
+            assertThat(store.revision()).isBetween(4_000_000_000L, 4_000_100_000L);
             assertThat(store.get("/registry/configmaps/default/kept")).isPresent();
         }
     }

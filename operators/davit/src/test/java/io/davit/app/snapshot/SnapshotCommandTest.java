@@ -54,10 +54,18 @@ class SnapshotCommandTest {
                     .contains("already exists: specify a new directory", "is in use by another Davit");
         }
         Path fresh = temp.resolve("fresh");
-        assertThat(run("snapshot", "restore", snapshot.toString(), "--data", fresh.toString()))
+        assertThat(run(
+                        "snapshot",
+                        "restore",
+                        snapshot.toString(),
+                        "--data",
+                        fresh.toString(),
+                        "--bump-revision",
+                        "2000000000"))
                 .as(output.toString())
                 .isZero();
         try (EmbeddedStore store = EmbeddedStore.open(fresh.resolve("store"))) {
+            assertThat(store.revision()).isBetween(2_000_000_000L, 2_000_100_000L);
             assertThat(store.get(KEY)).isPresent();
         }
     }

@@ -8,6 +8,7 @@ import io.davit.repository.error.RepositoryException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -60,6 +61,7 @@ public final class ChangeLog {
     private final Journal journal;
     private final Journal mergedJournal;
     private final Journal highWatermarkJournal;
+    private final SampleLog samples;
 
     /**
      * @param name the name of the history in the repository
@@ -68,6 +70,12 @@ public final class ChangeLog {
         this.journal = repository.journal(name);
         this.mergedJournal = repository.journal(name + "/merged");
         this.highWatermarkJournal = repository.journal(name + "/markers");
+        this.samples = new SampleLog(repository, name);
+    }
+
+    /** Returns the record of which revision the cluster had at which time. */
+    public SampleLog samples() {
+        return samples;
     }
 
     /** The location of a segment. */
@@ -99,6 +107,23 @@ public final class ChangeLog {
                 .orElse(number));
     }
 
+    /** Returns the highest revision that this history is known to have reached, even if its changes are lost. */
+    public long highestRevision() {
+        NavigableSet<Long> marked = highWatermarkJournal.recordNumbers();
+        NavigableSet<Long> numbers = segmentNumbers();
+        long written = numbers.isEmpty() ? 0 : endOfSegment(numbers.last());
+        return Math.max(Math.max(written, marked.isEmpty() ? 0 : marked.last()), samples.lastRevision());
+    }
+
+    /** Returns the last revision of the segment that follows a revision; that revision if the segment is unreadable. */
+    long endOfSegment(long afterRevision) {
+        return journal.read(List.of(afterRevision))
+                .flatMap(Optional::stream)
+                .mapToLong(bytes -> ChangeLogSegment.fromBytes(bytes).lastRevision())
+                .findFirst()
+                .orElse(afterRevision);
+    }
+
     /** Closes the log permanently, because etcd now has a different history, which starts with later snapshots. */
     public void close() {
         journal.append(END_OF_LOG_RECORD_NUMBER, new byte[0]);
@@ -110,6 +135,7 @@ public final class ChangeLog {
 
     /** Deletes all segments, including the record that closes the log. */
     public void delete() {
+        samples.delete();
         highWatermarkJournal.delete(highWatermarkJournal.recordNumbers());
         mergedJournal.delete(mergedJournal.recordNumbers());
         journal.delete(journal.recordNumbers());
@@ -119,7 +145,12 @@ public final class ChangeLog {
      * @return false if another writer has already written the segment after that revision
      */
     boolean addSegment(ChangeLogSegment changeLogSegment) {
-        boolean added = journal.append(changeLogSegment.afterRevision(), changeLogSegment.toBytes());
+        byte[] bytes = changeLogSegment.toBytes();
+        // A request that is repeated after its response was lost conflicts with itself.
+        boolean added = journal.append(changeLogSegment.afterRevision(), bytes)
+                || journal.read(List.of(changeLogSegment.afterRevision()))
+                        .flatMap(Optional::stream)
+                        .anyMatch(stored -> Arrays.equals(stored, bytes));
         if (added) {
             writeHighWatermark(changeLogSegment.lastRevision());
         }
@@ -355,6 +386,7 @@ public final class ChangeLog {
      */
     public void mergeSegments() {
         deleteBefore(Long.MAX_VALUE, highWatermarkJournal, highWatermarkJournal.recordNumbers());
+        samples.merge();
         NavigableSet<Long> numbers = segmentNumbers();
         if (numbers.size() < 3) {
             return;

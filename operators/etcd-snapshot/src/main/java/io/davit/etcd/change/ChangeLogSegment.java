@@ -86,6 +86,7 @@ record ChangeLogSegment(long afterRevision, long lastRevision, List<KeyChange> c
                 .setKeyValue(change.keyValue())
                 .setReceivedUnixNanos(received == null ? 0 : ChronoUnit.NANOS.between(Instant.EPOCH, received))
                 .setLive(change.live())
+                .setSampled(change.sampled())
                 .build();
     }
 
@@ -94,6 +95,7 @@ record ChangeLogSegment(long afterRevision, long lastRevision, List<KeyChange> c
                 RevisionKey.read(stored.getRevisionKey().toByteArray()),
                 stored.getKeyValue(),
                 stored.getReceivedUnixNanos() == 0 ? null : Instant.EPOCH.plusNanos(stored.getReceivedUnixNanos()),
-                stored.getLive());
+                stored.getLive(),
+                stored.getSampled());
     }
 }

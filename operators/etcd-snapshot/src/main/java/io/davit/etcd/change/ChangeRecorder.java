@@ -29,9 +29,6 @@ public final class ChangeRecorder implements AutoCloseable {
      */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(6);
 
-    /** How long a member may lag behind the revision that another has reported. */
-    private static final Duration MAX_LAG = Duration.ofSeconds(5);
-
     /** A segment ends with the revision that makes it reach this size. */
     private static final int TARGET_SEGMENT_BYTES = 2 << 20;
 
@@ -70,8 +67,7 @@ public final class ChangeRecorder implements AutoCloseable {
     private long pendingSinceNanos;
     private long lastResponseNanos = System.nanoTime();
 
-    /** When the member was last known to have every recorded revision. */
-    private long lastInSyncNanos = System.nanoTime();
+    private long conflictCount;
 
     private List<KeyChange> pendingChanges = new ArrayList<>();
     private Map<Long, Long> pendingLeaseTtls = new HashMap<>();
@@ -113,12 +109,27 @@ public final class ChangeRecorder implements AutoCloseable {
         return writtenRevision;
     }
 
+    /** Returns whether changes have been received that are not written yet. */
+    boolean hasPendingChanges() {
+        return !pendingChanges.isEmpty();
+    }
+
+    /** Returns the last revision that was received. */
+    long observedRevision() {
+        return observedRevision;
+    }
+
+    /** Returns how often another recorder has written a segment first. */
+    long conflictCount() {
+        return conflictCount;
+    }
+
     /**
-     * Waits briefly for changes, and writes those received.
+     * Waits briefly for changes, and writes those received. Changes that another recorder has written are skipped.
      *
      * @throws EtcdException with the reason {@code Compacted} or {@code Gap} if changes are lost, so that the log can
-     *     continue only from a new snapshot; with {@code Overtaken} if another process is writing the log; with {@code
-     *     WentBack} if etcd lacks recorded revisions, so that it has a different history
+     *     continue only from a new snapshot; with {@code WentBack} if etcd lacks recorded revisions, so that it has a
+     *     different history; with {@code Overtaken} if the segment of another recorder is unreadable
      */
     public void poll() throws InterruptedException {
         try {
@@ -126,7 +137,7 @@ public final class ChangeRecorder implements AutoCloseable {
         } catch (EtcdException e) {
             // The changes that etcd sent before it failed may exist nowhere else.
             if (e.reason() != Reason.Overtaken) {
-                flush();
+                flushAll();
             }
             throw e;
         }
@@ -173,9 +184,8 @@ public final class ChangeRecorder implements AutoCloseable {
      * until it reached this revision again, with different changes.
      */
     private void failIfRolledBack(long revision) {
-        if (revision >= writtenRevision) {
-            lastInSyncNanos = System.nanoTime();
-        } else if (System.nanoTime() - lastInSyncNanos > MAX_LAG.toNanos()) {
+        // Only a linearizable read tells a restored cluster from a member that lags.
+        if (revision < writtenRevision && member.awaitLinearizableRead().revision() < writtenRevision) {
             throw new EtcdException(
                     Reason.WentBack,
                     "etcd at %s is at revision %d, but changes up to %d are recorded: it was restored to an earlier state"
@@ -199,13 +209,17 @@ public final class ChangeRecorder implements AutoCloseable {
         awaitingFragment = true;
         subRevision = revision == observedRevision ? subRevision + 1 : 0;
         observedRevision = revision;
+        if (revision <= writtenRevision) {
+            return;
+        }
         if (pendingChanges.isEmpty()) {
             pendingSinceNanos = System.nanoTime();
         }
         KeyChange change = event.getType() == Event.EventType.DELETE
                 ? KeyChange.delete(revision, subRevision, keyValue.getKey())
                 : KeyChange.put(revision, subRevision, keyValue.toByteString());
-        pendingChanges.add(change.withReceivedTime(clock.instant(), revision > startRevision));
+        pendingChanges.add(change.withReceivedTime(clock.instant(), revision > startRevision)
+                .asSampled());
         pendingBytes += pendingChanges.getLast().estimatedBytes();
         if (pendingBytes > MAX_SEGMENT_BYTES) {
             throw new EtcdException(
@@ -224,22 +238,39 @@ public final class ChangeRecorder implements AutoCloseable {
         return seconds > 0 ? seconds : EXPIRED_LEASE_TTL_SECONDS;
     }
 
-    /** Writes the revisions that have been received completely. */
+    /** Writes all revisions that have been received completely, unless another recorder does. */
+    void flushAll() {
+        while (lastCompleteRevision() > writtenRevision) {
+            flush();
+        }
+    }
+
+    private long lastCompleteRevision() {
+        return awaitingFragment ? observedRevision - 1 : observedRevision;
+    }
+
+    /** Writes the revisions that have been received completely, or else drops those that another recorder has. */
     private void flush() {
-        long last = awaitingFragment ? observedRevision - 1 : observedRevision;
+        long last = lastCompleteRevision();
         if (last <= writtenRevision) {
             return;
         }
         List<KeyChange> complete = pendingChanges.stream()
                 .takeWhile(change -> change.revision() <= last)
                 .toList();
-        if (!changeLog.addSegment(new ChangeLogSegment(writtenRevision, last, complete, pendingLeaseTtls))) {
-            throw new EtcdException(
-                    Reason.Overtaken,
-                    "another writer has already recorded the changes after revision %d".formatted(writtenRevision));
+        if (changeLog.addSegment(new ChangeLogSegment(writtenRevision, last, complete, pendingLeaseTtls))) {
+            writtenRevision = last;
+        } else {
+            conflictCount++;
+            long end = changeLog.endOfSegment(writtenRevision);
+            if (end == writtenRevision) {
+                throw new EtcdException(
+                        Reason.Overtaken,
+                        "another writer has already recorded the changes after revision %d".formatted(writtenRevision));
+            }
+            writtenRevision = end;
         }
-        writtenRevision = last;
-        pendingChanges = new ArrayList<>(pendingChanges.subList(complete.size(), pendingChanges.size()));
+        pendingChanges.removeIf(change -> change.revision() <= writtenRevision);
         pendingLeaseTtls = pendingChanges.isEmpty() ? new HashMap<>() : pendingLeaseTtls;
         pendingBytes =
                 pendingChanges.stream().mapToInt(KeyChange::estimatedBytes).sum();

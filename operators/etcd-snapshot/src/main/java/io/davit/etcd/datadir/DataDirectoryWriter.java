@@ -7,10 +7,12 @@ import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcdfile.BoltWriter;
 import io.davit.etcdfile.EtcdDatabase;
+import io.davit.etcdfile.LatestWrites;
 import io.davit.etcdfile.RevisionKey;
 import io.davit.model.file.PortableFiles;
 import io.davit.model.json.Json;
 import io.davit.storage.Archive;
+import io.etcd.jetcd.api.KeyValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +20,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -27,28 +33,46 @@ import tools.jackson.databind.node.ObjectNode;
  * applied.
  *
  * <p>The revision is bumped and all earlier ones are marked as compacted. Clients that saw later revisions of the lost
- * cluster thus never see them again with different content: their watches fail and they relist.
+ * cluster thus never see them again with different content: their watches fail and they relist. The database holds only
+ * what that compaction retains, because etcd would never free the rest, and counts it against its quota.
  */
 public final class DataDirectoryWriter {
 
-    /** The default revision bump, as etcd's documentation recommends. It is more than a cluster writes in days. */
-    public static final long DEFAULT_REVISION_BUMP = 1_000_000_000;
-
     private static final String MEMBER_DIRECTORY = "member";
+    private static final String KEY_BUCKET = "key";
 
     private final EtcdDatabase snapshot;
     private final ChangeSet changes;
     private final InitialCluster cluster;
-    private final long revisionBump;
+    private final long continuedRevision;
+    private final boolean keepsHistory;
 
     /**
-     * @param revisionBump the amount by which to bump the revision
+     * @param continuedRevision the revision at which the cluster continues
      */
-    public DataDirectoryWriter(EtcdDatabase snapshot, ChangeSet changes, InitialCluster cluster, long revisionBump) {
+    public DataDirectoryWriter(
+            EtcdDatabase snapshot, ChangeSet changes, InitialCluster cluster, long continuedRevision) {
+        this(snapshot, changes, cluster, continuedRevision, false);
+    }
+
+    private DataDirectoryWriter(
+            EtcdDatabase snapshot,
+            ChangeSet changes,
+            InitialCluster cluster,
+            long continuedRevision,
+            boolean keepsHistory) {
         this.snapshot = snapshot;
         this.changes = changes;
         this.cluster = cluster;
-        this.revisionBump = revisionBump;
+        this.continuedRevision = continuedRevision;
+        this.keepsHistory = keepsHistory;
+    }
+
+    /** Returns a writer that keeps the superseded writes too, because etcd's {@link RevisionHash} covers them. */
+    public static DataDirectoryWriter forVerification(
+            EtcdDatabase snapshot, ChangeSet changes, InitialCluster cluster) {
+        return new DataDirectoryWriter(
+                snapshot, changes, cluster, Math.max(snapshot.revision(), changes.lastRevision()), true);
     }
 
     /**
@@ -56,9 +80,8 @@ public final class DataDirectoryWriter {
      *
      * @param name the member's name
      * @param directory must not contain a member's data
-     * @return the revision at which the cluster continues
      */
-    public long write(String name, Path directory) throws IOException {
+    public void write(String name, Path directory) throws IOException {
         Peer self = cluster.members().stream()
                 .filter(peer -> peer.name().equals(name))
                 .findFirst()
@@ -73,10 +96,9 @@ public final class DataDirectoryWriter {
         Path part = Files.createTempDirectory(
                 directory, MEMBER_DIRECTORY + ".part", PortableFiles.ownerOnlyDirectory(directory));
         try {
-            long revision = writeAll(self, part);
+            writeAll(self, part);
             Files.move(part, memberDirectory, StandardCopyOption.ATOMIC_MOVE);
             PortableFiles.syncDirectory(directory);
-            return revision;
         } finally {
             Archive.delete(part);
         }
@@ -92,17 +114,22 @@ public final class DataDirectoryWriter {
         }
     }
 
-    private long writeAll(Peer self, Path member) throws IOException {
+    private void writeAll(Peer self, Path member) throws IOException {
         Path snap = Files.createDirectory(member.resolve("snap"));
         Path wal = Files.createDirectory(member.resolve("wal"));
         RaftFiles raft = new RaftFiles(cluster);
         raft.writeLog(wal, self);
         raft.writeSnapshot(snap);
-        long revision = Math.max(snapshot.revision(), changes.lastRevision()) + revisionBump;
         try (BoltWriter database = new BoltWriter(snap.resolve("db"))) {
+            Set<Long> attachedLeases;
+            try (BoltWriter.Bucket keys = database.startBucket(KEY_BUCKET)) {
+                attachedLeases = writeKeys(keys);
+            }
             for (String bucket : snapshot.buckets()) {
-                try (BoltWriter.Bucket copy = database.startBucket(bucket)) {
-                    writeBucket(bucket, copy, revision, raft.lastIndex());
+                if (!bucket.equals(KEY_BUCKET)) {
+                    try (BoltWriter.Bucket copy = database.startBucket(bucket)) {
+                        writeBucket(bucket, copy, attachedLeases, raft.lastIndex());
+                    }
                 }
             }
             database.finish();
@@ -110,24 +137,51 @@ public final class DataDirectoryWriter {
         PortableFiles.syncDirectory(snap);
         PortableFiles.syncDirectory(wal);
         PortableFiles.syncDirectory(member);
-        return revision;
     }
 
-    private void writeBucket(String bucket, BoltWriter.Bucket copy, long revision, long index) throws IOException {
-        switch (bucket) {
-            case "key" -> {
-                snapshot.forEachEntry(bucket, copy::put);
-                long last = snapshot.revision();
-                changes.forEach(change -> {
-                    if (change.revision() > last) {
-                        copy.put(
-                                change.revisionKey().toBytes(),
-                                change.keyValue().toByteArray());
-                    }
-                });
+    /** Writes the keys, and returns the leases of those that were written after the snapshot. */
+    private Set<Long> writeKeys(BoltWriter.Bucket keys) throws IOException {
+        IntPredicate retained = keepsHistory ? _ -> true : findLatestWrites()::get;
+        int[] position = {0};
+        snapshot.forEachEntry(KEY_BUCKET, (revision, keyValue) -> {
+            // The revision bump of etcdutl leaves an entry without a value, which is not a write.
+            if (keyValue.length == 0 ? keepsHistory : retained.test(position[0]++)) {
+                keys.put(revision, keyValue);
             }
-            case "meta" -> writeAll(copy, bucketWithOverrides(bucket, metaBucket(revision, index)));
-            case "lease" -> writeAll(copy, bucketWithOverrides(bucket, leaseBucket()));
+        });
+        Set<Long> leases = new HashSet<>();
+        forEachChangeAfterSnapshot(change -> {
+            if (retained.test(position[0]++)) {
+                keys.put(change.revisionKey().toBytes(), change.keyValue().toByteArray());
+                leases.add(KeyValue.parseFrom(change.keyValue()).getLease());
+            }
+        });
+        return leases;
+    }
+
+    private BitSet findLatestWrites() throws IOException {
+        return LatestWrites.find(visitor -> {
+            snapshot.forEachWrite(Long.MAX_VALUE, visitor);
+            forEachChangeAfterSnapshot(change -> visitor.visit(
+                    KeyValue.parseFrom(change.keyValue()).getKey().toByteArray(),
+                    change.revisionKey().deletion()));
+        });
+    }
+
+    private void forEachChangeAfterSnapshot(ChangeSet.Visitor visitor) throws IOException {
+        long last = snapshot.revision();
+        changes.forEach(change -> {
+            if (change.revision() > last) {
+                visitor.visit(change);
+            }
+        });
+    }
+
+    private void writeBucket(String bucket, BoltWriter.Bucket copy, Set<Long> attachedLeases, long index)
+            throws IOException {
+        switch (bucket) {
+            case "meta" -> writeAll(copy, bucketWithOverrides(bucket, metaBucket(index)));
+            case "lease" -> writeAll(copy, bucketWithOverrides(bucket, leaseBucket(attachedLeases)));
             case "members" -> writeAll(copy, membersBucket());
             case "members_removed", "alarm" -> {} // These belong to the lost cluster.
             default -> snapshot.forEachEntry(bucket, copy::put);
@@ -152,8 +206,8 @@ public final class DataDirectoryWriter {
         }
     }
 
-    private Map<byte[], byte[]> metaBucket(long revision, long index) {
-        byte[] compacted = new RevisionKey(revision, 0, false).toBytes();
+    private Map<byte[], byte[]> metaBucket(long index) {
+        byte[] compacted = new RevisionKey(continuedRevision, 0, false).toBytes();
         ObjectNode voters = Json.object();
         cluster.members().forEach(peer -> voters.withArray("voters").add(RaftFiles.toUnsigned(peer.id())));
         Map<byte[], byte[]> meta = newSortedMap();
@@ -167,13 +221,17 @@ public final class DataDirectoryWriter {
 
     /**
      * Returns the leases to write. Without them, keys whose leases were granted after the snapshot would never expire.
+     * Which other leases the change log names depends on how its segments were merged, and so may differ among members.
      */
-    private Map<byte[], byte[]> leaseBucket() throws IOException {
+    private Map<byte[], byte[]> leaseBucket(Set<Long> attachedLeases) {
         Map<byte[], byte[]> leases = newSortedMap();
-        changes.leaseTtls()
-                .forEach((id, seconds) -> leases.put(
+        changes.leaseTtls().forEach((id, seconds) -> {
+            if (attachedLeases.contains(id)) {
+                leases.put(
                         toBytes(id),
-                        Lease.newBuilder().setId(id).setTtl(seconds).build().toByteArray()));
+                        Lease.newBuilder().setId(id).setTtl(seconds).build().toByteArray());
+            }
+        });
         return leases;
     }
 

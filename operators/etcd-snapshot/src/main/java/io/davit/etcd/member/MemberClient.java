@@ -26,6 +26,7 @@ import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberPromoteRequest;
 import io.etcd.jetcd.api.MemberRemoveRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.StatusRequest;
@@ -111,15 +112,25 @@ public final class MemberClient implements AutoCloseable {
         return endpoint;
     }
 
+    /** The revision of a cluster at some moment between a request and its response. */
+    public record ClusterRevision(long clusterId, long revision) {}
+
     /**
      * Waits until the member has applied everything that the cluster has committed so far.
      *
      * @throws EtcdException with the reason {@code Unavailable} if it is partitioned from the other members
      */
-    public void awaitLinearizableRead() {
+    public ClusterRevision awaitLinearizableRead() {
+        return readRevision(REQUEST_TIMEOUT);
+    }
+
+    /** Like {@link #awaitLinearizableRead}, with another timeout. */
+    public ClusterRevision readRevision(Duration timeout) {
         // A linearizable read of any key does that, even if the key does not exist.
         RangeRequest request = RangeRequest.newBuilder().setKey(PLACEHOLDER_KEY).build();
-        call(connection.requiringLeader(), KVGrpc.getRangeMethod(), request, REQUEST_TIMEOUT);
+        ResponseHeader header = call(connection.requiringLeader(), KVGrpc.getRangeMethod(), request, timeout)
+                .getHeader();
+        return new ClusterRevision(header.getClusterId(), header.getRevision());
     }
 
     /** Returns the member's local status, even if it is partitioned from the others. */

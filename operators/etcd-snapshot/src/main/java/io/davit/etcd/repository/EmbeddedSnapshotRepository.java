@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 
@@ -45,9 +46,11 @@ public final class EmbeddedSnapshotRepository {
                 RunWriter run = repository.beginRun(id)) {
             progress.accept("taking the snapshot");
             Path file = folder.resolve(ARCHIVE_NAME);
+            Instant requested = clock.instant();
             try (OutputStream out = Files.newOutputStream(file)) {
                 store.save(out);
             }
+            Instant received = clock.instant();
             progress.accept("storing the snapshot");
             try (InputStream saved = Files.newInputStream(file)) {
                 run.add(ARCHIVE_NAME, saved);
@@ -57,7 +60,11 @@ public final class EmbeddedSnapshotRepository {
                 return LatestSnapshot.save(
                         repository,
                         run.commit(SnapshotMetadata.forEmbeddedStore(
-                                        objectUid, run.id().name(), summary.hash(), summary.dataBytes())
+                                        objectUid,
+                                        run.id().name(),
+                                        summary.hash(),
+                                        summary.dataBytes(),
+                                        SnapshotMetadata.sampleOf(summary.hash().revision(), requested, received))
                                 .toJson()));
             }
         }

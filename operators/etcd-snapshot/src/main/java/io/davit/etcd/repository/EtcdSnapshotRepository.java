@@ -2,6 +2,7 @@ package io.davit.etcd.repository;
 
 import io.davit.etcd.change.ChangeLog;
 import io.davit.etcd.change.ChangeSet;
+import io.davit.etcd.change.Recording;
 import io.davit.etcd.datadir.DataDirectoryWriter;
 import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.datadir.RevisionHash;
@@ -24,11 +25,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Stores, verifies and restores the etcd snapshots in one repository, with their subsequent changes. */
 public final class EtcdSnapshotRepository {
@@ -58,7 +63,13 @@ public final class EtcdSnapshotRepository {
             Path file = folder.resolve(SNAPSHOT_FILE);
             MemberStatus status = member.status();
             Optional<String> history = resolveHistoryId(id, member, status.clusterId());
-            member.saveSnapshot(file, bytes -> progress.accept("taking the snapshot: %d MB".formatted(bytes >> 20)));
+            Instant requested = clock.instant();
+            // etcd fixes the snapshot's revision before it sends the first byte.
+            AtomicReference<@Nullable Instant> received = new AtomicReference<>();
+            member.saveSnapshot(file, bytes -> {
+                received.compareAndSet(null, clock.instant());
+                progress.accept("taking the snapshot: %d MB".formatted(bytes >> 20));
+            });
             progress.accept("comparing the snapshot with etcd");
             KeyValueHash keyValueHash = verifyHash(member, file);
             progress.accept("storing the snapshot");
@@ -75,7 +86,11 @@ public final class EtcdSnapshotRepository {
                                         status.clusterId(),
                                         history.orElse(run.id().name()),
                                         keyValueHash,
-                                        OptionalLong.of(snapshot.permanentValueBytes()))
+                                        OptionalLong.of(snapshot.permanentValueBytes()),
+                                        Optional.of(SnapshotMetadata.sampleOf(
+                                                keyValueHash.revision(),
+                                                requested,
+                                                Objects.requireNonNull(received.get()))))
                                 .toJson()));
             }
         }
@@ -96,8 +111,7 @@ public final class EtcdSnapshotRepository {
         long retained = Math.max(
                 SnapshotMetadata.of(before.get()).revision(),
                 changeLog.lastRevision().orElse(0L));
-        member.awaitLinearizableRead();
-        if (member.status().revision() < retained) {
+        if (member.awaitLinearizableRead().revision() < retained) {
             changeLog.close();
         }
         return changeLog.isClosed()
@@ -145,7 +159,7 @@ public final class EtcdSnapshotRepository {
                     return verificationResult(
                             false, 0, "it ends at revision %d instead of %d".formatted(reached, expected.revision()));
                 }
-                new DataDirectoryWriter(snapshot, changes, VERIFICATION_CLUSTER, 0)
+                DataDirectoryWriter.forVerification(snapshot, changes, VERIFICATION_CLUSTER)
                         .write(VERIFICATION_MEMBER_NAME, data);
             }
             try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
@@ -221,7 +235,8 @@ public final class EtcdSnapshotRepository {
                         "revision %d cannot be restored from %s, which covers revisions %d to %d"
                                 .formatted(until.get(), run.id(), first, revision));
             }
-            long continued = new DataDirectoryWriter(snapshot, changes, cluster, revisionBump).write(member, directory);
+            long continued = Math.addExact(revision, revisionBump);
+            new DataDirectoryWriter(snapshot, changes, cluster, continued).write(member, directory);
             return new RestoreResult(run, revision, continued);
         }
     }
@@ -250,8 +265,17 @@ public final class EtcdSnapshotRepository {
 
     /** Returns the change log of a snapshot, which all snapshots of the same history share. */
     public static ChangeLog changeLog(Repository repository, Run run) {
-        return new ChangeLog(
-                repository, run.id().series() + "/" + SnapshotMetadata.of(run).historyId());
+        return new ChangeLog(repository, recordingBase(run).changeLogName());
+    }
+
+    public static Recording.Base recordingBase(Run run) {
+        SnapshotMetadata metadata = SnapshotMetadata.of(run);
+        return new Recording.Base(
+                changeLogName(run.id().series(), metadata.historyId()), metadata.clusterId(), metadata.revision());
+    }
+
+    static String changeLogName(String series, String historyId) {
+        return series + "/" + historyId;
     }
 
     /** Deletes an expired snapshot, so that a restore does not report it as lost. */

@@ -1,7 +1,8 @@
 package io.davit.etcd.repository;
 
 import io.davit.etcd.change.ChangeSet;
-import io.davit.etcd.change.KeyChange;
+import io.davit.etcd.change.StateTime;
+import io.davit.etcd.change.Timeline;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.locations.location.ReplacedCluster;
@@ -11,8 +12,10 @@ import io.davit.repository.run.ClusterSelection;
 import io.davit.repository.run.Run;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Resolves a recovery target within one series. It never substitutes an earlier state for the requested one. */
@@ -30,31 +33,43 @@ public final class RecoveryPointResolver {
         this.runs = repository.readableRuns(series);
     }
 
-    private RecoveryPointResolver(RecoveryPointResolver all, ClusterSelection choice) {
+    private RecoveryPointResolver(RecoveryPointResolver all, Predicate<Optional<String>> clusters) {
         this.repository = all.repository;
         this.series = all.series;
         this.latestSnapshots = all.latestSnapshots.stream()
-                .filter(each -> choice.includes(each.cluster()))
+                .filter(each -> clusters.test(each.cluster()))
                 .toList();
         this.runs =
-                all.runs.stream().filter(run -> choice.includes(run.cluster())).toList();
+                all.runs.stream().filter(run -> clusters.test(run.cluster())).toList();
     }
 
     /**
-     * The end of the range that can be restored from one snapshot.
+     * The range that can be restored from one snapshot. There may be gaps between its times.
      *
      * @param revision the last restorable revision
-     * @param time the time of that revision, or of the snapshot if that is later or the only one known
+     * @param earliest the first restorable time
+     * @param latest the last restorable time
      * @param damage why later revisions cannot be restored
      */
-    public record RestorableRange(long revision, Instant time, Optional<String> damage) {}
+    public record RestorableRange(long revision, Instant earliest, Instant latest, Optional<String> damage) {}
 
     public RestorableRange restorableRange(Run run) {
         ChangeSet changes = readChanges(run, Long.MAX_VALUE);
+        Timeline timeline = readTimeline(run, changes, Instant.MAX);
+        Instant earliest = SnapshotMetadata.of(run).sample().isPresent()
+                ? timeline.earliestTime()
+                : roundUpToSecond(run.started());
+        Instant latest = timeline.latestTime()
+                .orElse(roundUpToSecond(changes.lastReceivedAt().orElse(run.started())));
         return new RestorableRange(
                 changes.lastRevision(),
-                changes.lastReceivedAt().filter(run.started()::isBefore).orElse(run.started()),
+                earliest,
+                latest.isAfter(earliest) ? latest : earliest,
                 changes.corruptionMessage().filter(_ -> !haveChangesExpired(run, changes)));
+    }
+
+    private static Instant roundUpToSecond(Instant time) {
+        return time.plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS);
     }
 
     /**
@@ -67,11 +82,21 @@ public final class RecoveryPointResolver {
             return findInSnapshots(target, now);
         }
         Optional<String> localCluster = repository.clusterId(runs);
-        ClusterSelection choice = ClusterSelection.select(runs, localCluster);
+        Takeovers takeovers = Takeovers.read(repository, series, runs, localCluster);
+        List<Run> current =
+                runs.stream().filter(run -> !takeovers.isTakenOver(run)).toList();
+        ClusterSelection choice = ClusterSelection.select(
+                current,
+                localCluster,
+                cluster -> runs.stream()
+                        .filter(run -> takeovers.lastSuccessor(run.cluster()).equals(cluster))
+                        .filter(target::isAtOrAfter)
+                        .toList());
+        Predicate<Optional<String>> chosen = cluster -> choice.includes(takeovers.lastSuccessor(cluster));
         // The user may mean another cluster, whose only snapshot is lost.
         Optional<LatestSnapshot> lost = latestSnapshots.stream()
                 .filter(each ->
-                        !choice.includes(each.cluster()) && !choice.cluster().equals(localCluster))
+                        !chosen.test(each.cluster()) && !choice.cluster().equals(localCluster))
                 .findFirst();
         if (lost.isPresent()) {
             throw new EtcdException(
@@ -81,12 +106,16 @@ public final class RecoveryPointResolver {
                                     describeUnusableSnapshot(lost.get()),
                                     lost.get().cluster().orElseThrow()));
         }
-        RecoveryPoint point = new RecoveryPointResolver(this, choice).findInSnapshots(target, now);
+        RecoveryPoint point = new RecoveryPointResolver(this, chosen).findInSnapshots(target, now);
         localCluster
                 .filter(_ -> choice.cluster().equals(localCluster))
-                .flatMap(cluster -> ReplacedCluster.findLastRun(runs, cluster))
+                .flatMap(cluster -> ReplacedCluster.findLastRun(current, cluster))
                 .ifPresent(replaced -> {
-                    throw ReplacedCluster.ambiguity(point.run(), replaced);
+                    Run suggested = current.stream()
+                            .filter(run -> run.cluster().equals(replaced.cluster()) && target.canStartFrom(run))
+                            .findFirst()
+                            .orElse(replaced);
+                    throw ReplacedCluster.ambiguity(point.run(), suggested);
                 });
         return point;
     }
@@ -100,14 +129,35 @@ public final class RecoveryPointResolver {
         }
         Run run = runs.stream().filter(target::canStartFrom).findFirst().orElseThrow(() -> noSnapshotException(target));
         if (revision != null) {
-            return new RecoveryPoint(run, resolveRevision(run, revision));
+            return endOf(run, readChangesUpTo(run, revision));
         }
         ChangeSet changes = readChanges(run, Long.MAX_VALUE);
-        long reached = time == null ? resolveLatestRevision(run, changes) : resolveRevisionAtTime(run, changes, time);
-        if (target.snapshot() == null) {
-            failIfLaterSnapshotLost(run, reached, target);
+        if (time == null) {
+            failIfDamaged(run, changes);
         }
-        return new RecoveryPoint(run, reached);
+        RecoveryPoint point = time == null ? endOf(run, changes) : resolveTime(run, changes, time);
+        if (target.snapshot() == null) {
+            failIfLaterSnapshotLost(run, point.revision(), target);
+        }
+        return point;
+    }
+
+    private RecoveryPoint endOf(Run run, ChangeSet changes) {
+        return new RecoveryPoint(
+                run,
+                changes.lastRevision(),
+                readTimeline(run, changes, Instant.MAX).timeOfLastRevision(changes.lastReceivedAt()));
+    }
+
+    private Timeline readTimeline(Run run, ChangeSet changes, Instant cutoff) {
+        SnapshotMetadata metadata = SnapshotMetadata.of(run);
+        Timeline timeline =
+                new Timeline(metadata.revision(), SnapshotMetadata.timeOf(run), changes.lastRevision(), cutoff);
+        metadata.sample().ifPresent(timeline::addSnapshot);
+        EtcdSnapshotRepository.changeLog(repository, run)
+                .samples()
+                .forEachSince(SnapshotMetadata.timeOf(run), timeline::add);
+        return timeline;
     }
 
     private ChangeSet readChanges(Run run, long until) {
@@ -115,26 +165,23 @@ public final class RecoveryPointResolver {
                 .changesAfter(SnapshotMetadata.of(run).revision(), until);
     }
 
-    private long resolveRevision(Run run, long revision) {
+    private ChangeSet readChangesUpTo(Run run, long revision) {
         ChangeSet changes = readChanges(run, revision);
         if (changes.lastRevision() < revision) {
+            failIfDamaged(run, changes);
             throw new EtcdException(
                     Reason.NoRevision,
                     "revision %d cannot be restored from %s, which covers revisions %d to %d"
                             .formatted(
-                                    revision,
-                                    run.id(),
-                                    SnapshotMetadata.of(run).revision(),
-                                    resolveLatestRevision(run, changes)));
+                                    revision, run.id(), SnapshotMetadata.of(run).revision(), changes.lastRevision()));
         }
-        return revision;
+        return changes;
     }
 
-    private long resolveLatestRevision(Run run, ChangeSet changes) {
+    private void failIfDamaged(Run run, ChangeSet changes) {
         if (changes.corruptionMessage().isPresent() && !haveChangesExpired(run, changes)) {
             throw RecoveryPoint.corruptionException(changes.corruptionMessage().get(), run, changes.lastRevision());
         }
-        return changes.lastRevision();
     }
 
     /**
@@ -153,28 +200,55 @@ public final class RecoveryPointResolver {
                         >= 2;
     }
 
-    private long resolveRevisionAtTime(Run run, ChangeSet changes, Instant time) throws IOException {
-        RevisionAtTimeFinder cutoff =
-                new RevisionAtTimeFinder(SnapshotMetadata.of(run).revision(), time);
-        changes.forEach(cutoff);
-        if (cutoff.pastCutoff && cutoff.exact) {
-            return cutoff.revision;
-        }
-        boolean unknown = cutoff.revision < changes.lastRevision()
-                || resolveLatestRevision(run, changes)
-                        < lastSnapshotRevision(SnapshotMetadata.of(run).historyId());
-        // The time that davit etcd list shows for a snapshot is rounded up to the second.
-        if (unknown && time.isAfter(cutoff.lastKnownTime(run).plusSeconds(1))) {
+    private RecoveryPoint resolveTime(Run run, ChangeSet changes, Instant time) throws IOException {
+        SnapshotMetadata metadata = SnapshotMetadata.of(run);
+        ReceiptTimes receipts = new ReceiptTimes(
+                metadata.revision(),
+                SnapshotMetadata.timeOf(run),
+                metadata.sample().isPresent(),
+                time);
+        changes.forEach(receipts);
+        Timeline timeline = readTimeline(run, changes, time);
+        long revision = Math.max(receipts.revision(), timeline.revisionAtCutoff());
+        if (timeline.contradicts(revision)) {
             throw new EtcdException(
                     Reason.NoRevision,
-                    "the state at %s cannot be restored: it was not recorded when the changes after revision %d (%s) were made. %s"
-                            .formatted(
-                                    time,
-                                    cutoff.revision,
-                                    cutoff.lastKnownTime(run),
-                                    RecoveryPoint.restoreHint(run, cutoff.revision)));
+                    "the state at %s cannot be restored: the recorded times contradict each other, so the operator's clock was wrong. It may be revision %d. %s"
+                            .formatted(time, revision, RecoveryPoint.restoreHint(run, revision)));
         }
-        return cutoff.revision;
+        if (timeline.covers(time)) {
+            return new RecoveryPoint(run, revision, new StateTime.Proven(time));
+        }
+        if (!receipts.hasLaterChange()) {
+            failIfDamaged(run, changes);
+        }
+        boolean sampled = receipts.isSampled()
+                || (!receipts.hasLaterChange() && timeline.latestTime().isPresent());
+        if (sampled) {
+            throw gapException(
+                    run, time, revision, timeline.latestTime().orElse(roundUpToSecond(receipts.reachedBy())));
+        }
+        return resolveTimeWithoutSamples(run, changes, receipts, time);
+    }
+
+    /** Resolves a time that an earlier release has recorded. It is rejected only if there is evidence of a gap. */
+    private RecoveryPoint resolveTimeWithoutSamples(Run run, ChangeSet changes, ReceiptTimes receipts, Instant time) {
+        boolean gap = !receipts.isNextChangeLive()
+                && (receipts.revision() < changes.lastRevision()
+                        || changes.lastRevision()
+                                < lastSnapshotRevision(SnapshotMetadata.of(run).historyId()));
+        Instant latest = roundUpToSecond(receipts.reachedBy());
+        if (gap && time.isAfter(latest)) {
+            throw gapException(run, time, receipts.revision(), latest);
+        }
+        return new RecoveryPoint(run, receipts.revision(), new StateTime.NoLaterThan(receipts.reachedBy()));
+    }
+
+    private static EtcdException gapException(Run run, Instant time, long revision, Instant latest) {
+        return new EtcdException(
+                Reason.NoRevision,
+                "the state at %s cannot be restored: it was not recorded when the changes after revision %d were made. The latest time before that which can be restored is %s. Revision %d is the last that is known to be older. %s"
+                        .formatted(time, revision, latest, revision, RecoveryPoint.restoreHint(run, revision)));
     }
 
     private long lastSnapshotRevision(String history) {
@@ -241,44 +315,5 @@ public final class RecoveryPointResolver {
                 Reason.NoSnapshot,
                 "%s has no %s%s: see davit etcd list"
                         .formatted(SnapshotSeries.displayName(series), target.describe(), cause));
-    }
-
-    /** Finds the last revision that is known to have been written by a given time. */
-    private static final class RevisionAtTimeFinder implements ChangeSet.Visitor {
-
-        private final Instant time;
-        private long revision;
-        private Instant lastReceivedAt = Instant.MIN;
-
-        /** Whether a change was received after the cutoff time. */
-        private boolean pastCutoff;
-
-        /** Whether the change that follows the revision is known to have been made after the cutoff time. */
-        private boolean exact;
-
-        RevisionAtTimeFinder(long revision, Instant time) {
-            this.revision = revision;
-            this.time = time;
-        }
-
-        @Override
-        public void visit(KeyChange change) {
-            Instant at = change.receivedAt();
-            if (pastCutoff || at == null || change.revision() <= revision) {
-                return;
-            }
-            if (at.isAfter(time)) {
-                pastCutoff = true;
-                exact = change.live() && change.revision() == revision + 1;
-            } else {
-                revision = change.revision();
-                lastReceivedAt = at;
-            }
-        }
-
-        /** Returns the last time at which etcd is known to have been at the revision. */
-        Instant lastKnownTime(Run snapshot) {
-            return lastReceivedAt.isAfter(snapshot.started()) ? lastReceivedAt : snapshot.started();
-        }
     }
 }

@@ -17,10 +17,13 @@ public record RecoveryTarget(
         @Nullable Instant time) {
 
     boolean canStartFrom(Run run) {
-        return (snapshot == null ? run.isVerified() : run.id().name().equals(snapshot))
-                && (revision == null
-                        ? includes(run.started())
-                        : SnapshotMetadata.of(run).revision() <= revision);
+        return (snapshot == null ? run.isVerified() : run.id().name().equals(snapshot)) && isAtOrAfter(run);
+    }
+
+    boolean isAtOrAfter(Run run) {
+        return revision == null
+                ? includes(SnapshotMetadata.timeOf(run))
+                : SnapshotMetadata.of(run).revision() <= revision;
     }
 
     boolean includes(Instant instant) {

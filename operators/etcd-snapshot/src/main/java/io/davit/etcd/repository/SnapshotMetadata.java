@@ -1,8 +1,11 @@
 package io.davit.etcd.repository;
 
+import io.davit.etcd.change.RevisionSample;
 import io.davit.etcd.member.KeyValueHash;
 import io.davit.model.json.Json;
 import io.davit.repository.run.Run;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
@@ -18,6 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param historyId the name of the change log that follows the snapshot; a restored etcd starts a new history
  * @param reportedHash the hash that etcd reported at the snapshot's revision
  * @param dataBytes the size of the current data; empty if it was not recorded
+ * @param sample when the store was at the snapshot's revision; empty if an earlier release took the snapshot
  */
 public record SnapshotMetadata(
         String objectUid,
@@ -26,7 +30,8 @@ public record SnapshotMetadata(
         long clusterId,
         String historyId,
         KeyValueHash reportedHash,
-        OptionalLong dataBytes) {
+        OptionalLong dataBytes,
+        Optional<RevisionSample> sample) {
 
     private static final String METADATA_KEY = "etcd";
 
@@ -35,9 +40,16 @@ public record SnapshotMetadata(
 
     /** Returns the metadata for a snapshot of an {@linkplain EmbeddedStoreSource embedded store}. */
     static SnapshotMetadata forEmbeddedStore(
-            String objectUid, String history, KeyValueHash reportedHash, long dataBytes) {
+            String objectUid, String history, KeyValueHash reportedHash, long dataBytes, RevisionSample sample) {
         return new SnapshotMetadata(
-                objectUid, "", EMBEDDED_STORE_VERSION, 0, history, reportedHash, OptionalLong.of(dataBytes));
+                objectUid,
+                "",
+                EMBEDDED_STORE_VERSION,
+                0,
+                history,
+                reportedHash,
+                OptionalLong.of(dataBytes),
+                Optional.of(sample));
     }
 
     /** Returns whether the snapshot is of an {@linkplain EmbeddedStoreSource embedded store} rather than of etcd. */
@@ -68,6 +80,9 @@ public record SnapshotMetadata(
                 .put("compactedRevision", reportedHash.compactedRevision())
                 .put("hash", reportedHash.hash());
         dataBytes.ifPresent(bytes -> metadata.withObjectProperty(METADATA_KEY).put("dataBytes", bytes));
+        sample.ifPresent(times -> metadata.withObjectProperty(METADATA_KEY)
+                .put("reachedBy", times.reachedBy().toString())
+                .put("heldUntil", times.heldUntil().toString()));
         return metadata;
     }
 
@@ -83,7 +98,23 @@ public record SnapshotMetadata(
                         metadata.path("revision").asLong(0),
                         metadata.path("compactedRevision").asLong(0),
                         metadata.path("hash").asInt(0)),
-                metadata.path("dataBytes").longValueOpt());
+                metadata.path("dataBytes").longValueOpt(),
+                metadata.path("reachedBy")
+                        .stringValueOpt()
+                        .map(reachedBy -> new RevisionSample(
+                                metadata.path("revision").asLong(0),
+                                Instant.parse(reachedBy),
+                                Instant.parse(metadata.path("heldUntil").asString()))));
+    }
+
+    /** Returns the sample of a snapshot that was requested and received at these times. Users type the latter. */
+    static RevisionSample sampleOf(long revision, Instant requested, Instant received) {
+        return new RevisionSample(revision, received.plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS), requested);
+    }
+
+    /** Returns the time of a snapshot, after which none of its changes was made. */
+    public static Instant timeOf(Run run) {
+        return of(run).sample().map(RevisionSample::reachedBy).orElse(run.started());
     }
 
     /** Returns whether a run is a snapshot. The other runs in a repository are backups of objects. */

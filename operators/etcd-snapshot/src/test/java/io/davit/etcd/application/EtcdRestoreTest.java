@@ -99,6 +99,8 @@ class EtcdRestoreTest {
         EtcdRestore restored = cluster.awaitReady(cluster.apply(restoreYaml("again", members)));
 
         assertThat(restored.getStatus().members()).containsExactly("etcd-0");
+        assertThat(restored.getStatus().continuedRevision()).isEqualTo(1_000_000_002);
+        assertThat(restored.getStatus().restoredState()).matches("[-0-9]+T[:.0-9]+Z");
         Path restoredDirectory = folder.resolve("restored");
         downloadDataDirectory(client, cluster.namespace(), restoredDirectory.resolve("data"));
         try (EtcdServer etcd = EtcdServer.start(
@@ -108,12 +110,19 @@ class EtcdRestoreTest {
             assertThat(etcd.runEtcdctl("get", "ship", "-w", "fields"))
                     .as("the revision goes on a billion later")
                     .containsPattern("\"Revision\" : 1000000\\d{3}");
+            cluster.awaitReady(cluster.<EtcdSnapshot>apply("""
+                    apiVersion: davit.io/v1
+                    kind: EtcdSnapshot
+                    metadata: {name: restored}
+                    spec: {etcd: {endpoints: ['%s']}}
+                    """.formatted(etcd.url())));
         }
 
         EtcdRestore over = cluster.apply(restoreYaml("over", members));
         assertThat(cluster.awaitReason(over, "NotEmpty").getMessage()).contains("spec.overwrite");
         String forced = restoreYaml("forced", "overwrite: true, " + members);
         EtcdRestore first = cluster.awaitReady(cluster.apply(forced));
+        assertThat(first.getStatus().continuedRevision()).isEqualTo(2_000_000_002);
 
         cluster.delete(first);
         cluster.awaitDeleted(first);

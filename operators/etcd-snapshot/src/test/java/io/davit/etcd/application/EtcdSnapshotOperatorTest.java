@@ -1,6 +1,7 @@
 package io.davit.etcd.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.davit.await.Await;
@@ -10,7 +11,10 @@ import io.davit.crds.etcd.EtcdRestore;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.change.ChangeLog;
+import io.davit.etcd.member.MemberClient;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
+import io.davit.etcd.repository.RecoveryPointResolver;
+import io.davit.etcd.repository.RecoveryTarget;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.operator.runtime.Operators;
 import io.davit.pki.CertificateDirectory;
@@ -19,13 +23,18 @@ import io.davit.pki.Keyring;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.Verification;
 import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.LocalEtcd;
 import io.davit.storage.etcd.NeedsEtcd;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -46,6 +55,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -204,6 +214,133 @@ class EtcdSnapshotOperatorTest {
             cluster.advance(Duration.ofMinutes(1)); // past the periodic checks of a running recording
             etcd.runEtcdctl("put", "ship", "changed again");
             await().until(() -> changeLog.lastRevision().orElseThrow() == snapshot + 2);
+        }
+        cluster.delete(schedule);
+    }
+
+    private static EtcdSnapshotSchedule applySchedule(TestCluster cluster, String name, String url) {
+        return cluster.apply("""
+                apiVersion: davit.io/v1
+                kind: EtcdSnapshotSchedule
+                metadata: {name: %s}
+                spec: {schedule: '0 3 1 1 *', etcd: {endpoints: ['%s']}}
+                """.formatted(name, url));
+    }
+
+    private static Optional<Condition> findCondition(KubernetesClient client, HasMetadata resource, String type) {
+        GenericKubernetesResource current = client.genericKubernetesResources("davit.io/v1", resource.getKind())
+                .inNamespace(resource.getMetadata().getNamespace())
+                .withName(resource.getMetadata().getName())
+                .get();
+        return current.<List<Object>>get("status", "conditions").stream()
+                .map(each -> client.getKubernetesSerialization().convertValue(each, Condition.class))
+                .filter(condition -> condition.getType().equals(type))
+                .findFirst();
+    }
+
+    private static Condition awaitCondition(KubernetesClient client, HasMetadata resource, String type, String reason) {
+        return Await.atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(200))
+                .until(
+                        () -> findCondition(client, resource, type),
+                        found -> found.map(Condition::getReason).equals(Optional.of(reason)))
+                .orElseThrow();
+    }
+
+    @Test
+    void recordsWithoutLeadingUntilTheScheduleIsDeleted(TestCluster cluster, @Autowired Operators operators)
+            throws Exception {
+        try (EtcdServer own = EtcdServer.start(Files.createDirectory(folder.resolve("unled")));
+                MemberClient member = MemberClient.forEndpoint(own.url(), null)) {
+            EtcdSnapshotSchedule schedule = cluster.awaitReady(applySchedule(cluster, "unled", own.url()));
+            operators.stop();
+            try (Repository repository = openRepository()) {
+                ChangeLog changeLog = EtcdSnapshotRepository.changeLog(
+                        repository,
+                        repository.runs(cluster.namespace() + "/etcd/unled").getFirst());
+                for (int i = 0; i < 4; i++) {
+                    own.runEtcdctl("put", "ship", "unled");
+                    long revision = member.status().revision();
+                    Await.atMost(Duration.ofMinutes(1))
+                            .until(() -> changeLog.lastRevision().equals(Optional.of(revision)));
+                }
+
+                cluster.delete(schedule);
+
+                Await.atMost(Duration.ofMinutes(1))
+                        .pollInterval(Duration.ofMillis(500))
+                        .alias("the recording ends")
+                        .until(() -> {
+                            own.runEtcdctl("put", "ship", "unwanted");
+                            return member.status().revision() > changeLog.highestRevision() + 15;
+                        });
+            } finally {
+                operators.start();
+            }
+        }
+    }
+
+    @Test
+    void reportsTheCurrentCauseOfEachOutage(TestCluster cluster, KubernetesClient client) {
+        try (LocalEtcd own = LocalEtcd.start(folder.resolve("outages"))) {
+            EtcdSnapshotSchedule schedule = cluster.awaitReady(
+                    applySchedule(cluster, "outages", own.url().toString()));
+
+            own.kill();
+            assertThat(awaitCondition(client, schedule, "ChangesKept", "Unavailable")
+                            .getStatus())
+                    .isEqualTo("False");
+            cluster.awaitReason(schedule, "Unavailable");
+            own.start();
+            awaitCondition(client, schedule, "ChangesKept", "Following");
+            cluster.awaitReady(schedule);
+
+            client.resource(schedule)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"spec\": {\"etcd\": {\"secretRef\": {\"name\": \"lost\"}}}}");
+            assertThat(awaitCondition(client, schedule, "ChangesKept", "Missing")
+                            .getMessage())
+                    .endsWith("/lost does not exist");
+            cluster.delete(schedule);
+        }
+    }
+
+    @Test
+    void reportsForeignRunsWithTheNextSnapshotAndRecordsTheirTakeover(TestCluster cluster, KubernetesClient client)
+            throws Exception {
+        EtcdSnapshotSchedule schedule = cluster.awaitReady(applySchedule(cluster, "heir", etcd.url()));
+        String series = cluster.namespace() + "/etcd/heir";
+        try (Repository repository = openRepository();
+                MemberClient member = MemberClient.forEndpoint(etcd.url(), null)) {
+            String own = repository.runs(series).getFirst().cluster().orElseThrow();
+            new EtcdSnapshotRepository(
+                            repository.forCluster(_ -> new Origin("lost", 1)), folder, InstantSource.system())
+                    .takeSnapshot(member, new RunId(series, "foreign"), "foreign", _ -> {});
+            cluster.awaitReady(cluster.apply(
+                    snapshotYaml("heir-next", etcd.url()).replace("spec: {", "spec: {scheduleRef: {name: heir}, ")));
+
+            assertThat(awaitCondition(client, schedule, "ForeignRuns", "NotTakenOver")
+                            .getMessage())
+                    .endsWith("{by: %s, from: [lost]}".formatted(own));
+            RecoveryTarget latest = new RecoveryTarget(null, null, null);
+            assertThatThrownBy(() -> new RecoveryPointResolver(repository, series).find(latest, Instant.now()))
+                    .hasMessageContaining("several clusters");
+
+            client.resource(schedule)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"spec\": {\"takeover\": {\"by\": \"%s\", \"from\": [\"lost\"]}}}".formatted(own));
+
+            Await.atMost(Duration.ofMinutes(1))
+                    .ignoreExceptionsInstanceOf(RepositoryException.class)
+                    .until(() -> new RecoveryPointResolver(repository, series)
+                            .find(latest, Instant.now())
+                            .run()
+                            .cluster()
+                            .equals(Optional.of(own)));
+            Await.atMost(Duration.ofMinutes(1))
+                    .until(() -> findCondition(client, schedule, "ForeignRuns").isEmpty());
         }
         cluster.delete(schedule);
     }

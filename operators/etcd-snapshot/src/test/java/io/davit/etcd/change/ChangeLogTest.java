@@ -55,6 +55,13 @@ class ChangeLogTest {
         return found;
     }
 
+    @Test
+    void tellsItsOwnRepeatedWriteFromThatOfAnotherRecorder() {
+        assertThat(changeLog.addSegment(segment(10, 11))).isTrue();
+        assertThat(changeLog.addSegment(segment(10, 12))).isFalse();
+        assertThat(changeLog.endOfSegment(10)).isEqualTo(11);
+    }
+
     private static List<Long> range(long first, long last) {
         return LongStream.rangeClosed(first, last).boxed().toList();
     }

@@ -3,7 +3,6 @@ package io.davit.etcd.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.MemberClient;
@@ -23,6 +22,7 @@ import io.davit.storage.Archive;
 import io.davit.storage.etcd.EtcdServer;
 import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,8 +111,8 @@ class RecoveryTest {
         return revision;
     }
 
-    /** @param keys all entries of etcd's database */
-    private record State(long revision, List<ByteString> keys) {}
+    /** @param keys the keys that exist at the revision, with their versions and values */
+    private record State(long revision, List<String> keys) {}
 
     /** Opens the repository anew, as the command does. */
     private State restore(RecoveryTarget target) throws IOException {
@@ -123,19 +123,19 @@ class RecoveryTest {
             InitialCluster cluster = InitialCluster.parse("m1=http://127.0.0.1:2380", "restored");
             snapshotRepository(repository)
                     .restore(point.run(), Optional.of(point.revision()), cluster, "m1", 1000, data);
-            return readState(data.resolve("member/snap/db"), point.revision());
+            return new State(point.revision(), readKeys(data.resolve("member/snap/db"), 0));
         } finally {
             Archive.delete(data);
         }
     }
 
-    private static State readState(Path file, long revision) throws IOException {
-        List<ByteString> keys = new ArrayList<>();
+    private static List<String> readKeys(Path file, long revision) throws IOException {
         try (EtcdDatabase database = EtcdDatabase.open(file)) {
-            database.forEachEntry(
-                    "key", (at, value) -> keys.add(ByteString.copyFrom(at).concat(ByteString.copyFrom(value))));
+            return database.list("", revision).stream()
+                    .map(entry -> "%s, version %d: %s"
+                            .formatted(entry, entry.version(), new String(entry.value(), StandardCharsets.UTF_8)))
+                    .toList();
         }
-        return new State(revision, keys);
     }
 
     @ParameterizedTest(name = "with changes: {0}")
@@ -157,8 +157,7 @@ class RecoveryTest {
             putRandomKey();
             takeSnapshot("second");
         }
-        State expected =
-                readState(etcd.saveSnapshot("expected.db"), member.status().revision());
+        State expected = new State(member.status().revision(), readKeys(etcd.saveSnapshot("expected.db"), 0));
         assertThat(restore(LATEST_TARGET)).isEqualTo(expected);
 
         int explicit = 0;
@@ -204,16 +203,25 @@ class RecoveryTest {
             Matcher offer = INTACT_REVISION_PATTERN.matcher(String.valueOf(e.getMessage()));
             assertThat(offer.find()).as("%s: %s", description, e.getMessage()).isTrue();
             long intact = Long.parseLong(offer.group(1));
-            // Each revision after the first has one entry.
             assertThat(restore(new RecoveryTarget(offer.group(2), intact, null)).keys())
                     .as(description)
-                    .isEqualTo(expected.keys().subList(0, (int) intact - 1));
+                    .isEqualTo(readKeys(folder.resolve("expected.db"), intact));
             return 1;
         }
     }
 
     private long revisionAt(Instant time) throws IOException {
         return restore(new RecoveryTarget(null, null, time)).revision();
+    }
+
+    /** Takes a sample as the sampler does, and returns a time that it covers. */
+    private Instant sampleQuietMoment(Run run) {
+        Instant reachedBy = Instant.now();
+        Instant moment = Instant.now();
+        EtcdSnapshotRepository.changeLog(repository, run)
+                .samples()
+                .add(List.of(new RevisionSample(member.status().revision(), reachedBy, Instant.now())));
+        return moment;
     }
 
     @Test
@@ -223,44 +231,44 @@ class RecoveryTest {
         List<Instant> times = new ArrayList<>();
         try (ChangeRecorder recorder = startRecorder(first)) {
             for (int i = 0; i < 4; i++) {
-                times.add(Instant.now());
+                times.add(sampleQuietMoment(first));
                 putAndRecord(recorder);
                 if (i == 2) {
                     takeSnapshot("second");
                 }
             }
+            times.add(sampleQuietMoment(first));
         }
         EtcdSnapshotRepository.changeLog(repository, first).mergeSegments();
 
         for (int i = 0; i < times.size(); i++) {
             assertThat(revisionAt(times.get(i))).isEqualTo(i + 1);
         }
-        assertThat(revisionAt(Instant.now())).isEqualTo(5);
-        assertThat(new RecoveryPointResolver(repository, SERIES)
-                        .restorableRange(first)
-                        .time())
-                .isBetween(times.getLast(), Instant.now());
+        RecoveryPointResolver.RestorableRange range =
+                new RecoveryPointResolver(repository, SERIES).restorableRange(first);
+        assertThat(revisionAt(range.earliest())).isPositive();
+        assertThat(revisionAt(range.latest())).isPositive();
+        assertThatThrownBy(() -> revisionAt(Instant.now())).hasMessageContaining("changes after revision 5");
         assertThatThrownBy(() -> revisionAt(before)).hasMessageContaining("no verified snapshot at or before");
         assertThatThrownBy(() -> revisionAt(Instant.now().plusSeconds(3600))).hasMessageContaining("in the future");
     }
 
     @Test
-    void rejectsATargetTimeInARecordingGap() throws Exception {
+    void doesNotTakeAnOpenWatchAsProofOfATime() throws Exception {
         Run first = takeSnapshot("first");
-        long revision = putRandomKey();
         Instant later = Instant.now().plusSeconds(3600);
         try (ChangeRecorder late = new ChangeRecorder(
                 member, EtcdSnapshotRepository.changeLog(repository, first), 1, InstantSource.fixed(later))) {
-            while (late.writtenRevision() < revision) {
-                late.poll();
-            }
+            late.poll(); // the watch is created
+            putAndRecord(late);
         }
         RecoveryPointResolver points = new RecoveryPointResolver(repository, SERIES);
 
         assertThatThrownBy(() -> points.find(new RecoveryTarget(null, null, later.minusSeconds(60)), later))
-                .hasMessageContaining("not recorded when the changes after revision 1");
-        assertThat(points.find(new RecoveryTarget(null, null, later), later).revision())
-                .isEqualTo(revision);
+                .hasMessageContaining("not recorded when the changes after revision 1")
+                .hasMessageContaining("which can be restored is " + SnapshotMetadata.timeOf(first));
+        assertThat(revisionAt(SnapshotMetadata.timeOf(first))).isOne();
+        assertThat(points.find(LATEST_TARGET, later).time()).isEqualTo(new StateTime.NoLaterThan(later));
     }
 
     @Test

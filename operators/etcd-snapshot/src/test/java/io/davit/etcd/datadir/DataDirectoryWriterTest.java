@@ -45,11 +45,12 @@ class DataDirectoryWriterTest {
                 KeyValueHash keyValueHash = member.hashKv(revision);
                 assertThat(RevisionHash.compute(snapshot, keyValueHash).hash()).isEqualTo(keyValueHash.hash());
 
-                long restored = new DataDirectoryWriter(snapshot, ChangeSet.NONE, SINGLE_MEMBER_CLUSTER, 1000)
+                new DataDirectoryWriter(snapshot, ChangeSet.NONE, SINGLE_MEMBER_CLUSTER, revision + 1000)
                         .write("m1", folder.resolve("found/data"));
-                assertThat(restored).isEqualTo(revision + 1000);
+                DataDirectoryWriter.forVerification(snapshot, ChangeSet.NONE, SINGLE_MEMBER_CLUSTER)
+                        .write("m1", folder.resolve("verified"));
             }
-            try (EtcdDatabase database = EtcdDatabase.open(folder.resolve("found/data/member/snap/db"))) {
+            try (EtcdDatabase database = EtcdDatabase.open(folder.resolve("verified/member/snap/db"))) {
                 KeyValueHash keyValueHash = member.hashKv(revision);
                 assertThat(RevisionHash.compute(database, keyValueHash).hash()).isEqualTo(keyValueHash.hash());
             }

@@ -138,6 +138,39 @@ class EtcdSnapshotRepositoryTest {
     }
 
     @Test
+    void restoresOnlyCurrentValuesSoThatTheDatabaseFitsItsQuota() throws Exception {
+        String value = "x".repeat(100_000);
+        put("deleted", value);
+        put("report", value);
+        put("untouched", "1");
+        Run first = takeSnapshot("first");
+        try (ChangeRecorder recorder = new ChangeRecorder(
+                member,
+                EtcdSnapshotRepository.changeLog(repository, first),
+                SnapshotMetadata.of(first).revision())) {
+            String lease = etcd.runEtcdctl("lease", "grant", "3600").split(" ", -1)[1];
+            etcd.runEtcdctl("put", "deleted", "leased", "--lease=" + lease);
+            etcd.runEtcdctl("del", "deleted");
+            for (int i = 0; i < 20; i++) {
+                put("report", i + value);
+            }
+            recordUntil(recorder, member.status().revision());
+        }
+        Path restored = folder.resolve("restored");
+
+        snapshotRepository.restore(first, Optional.empty(), INITIAL_CLUSTER, "m1", 1000, restored.resolve("data"));
+
+        assertThat(Files.size(restored.resolve("data/member/snap/db"))).isLessThan(200_000);
+        try (EtcdServer found = EtcdServer.start(restored, "--quota-backend-bytes=1000000")) {
+            assertThat(found.runEtcdctl("get", "", "--prefix").lines())
+                    .containsExactly("report", "19" + value, "untouched", "1");
+            assertThat(found.runEtcdctl("get", "report", "-w", "fields")).contains("\"Version\" : 21");
+            assertThat(found.runEtcdctl("lease", "list")).contains("found 0 leases");
+            assertThat(found.runEtcdctl("put", "report", value)).startsWith("OK");
+        }
+    }
+
+    @Test
     void restoresSeveralMembersFromOneSnapshot() throws Exception {
         put("kept", "1");
         Run run = takeSnapshot("only");
@@ -185,17 +218,15 @@ class EtcdSnapshotRepositoryTest {
     }
 
     @Test
-    void onlyOneOfTwoLeadersWritesTheChangeLog() throws Exception {
+    void twoRecordersWriteEachChangeOnce() throws Exception {
         Run first = takeSnapshot("first");
         ChangeLog changeLog = EtcdSnapshotRepository.changeLog(repository, first);
         long start = SnapshotMetadata.of(first).revision();
         try (ChangeRecorder old = new ChangeRecorder(member, changeLog, start);
                 ChangeRecorder successor = new ChangeRecorder(member, changeLog, start)) {
             recordUntil(old, put("a", "1"));
-            long last = put("a", "2");
-            assertThatThrownBy(() -> recordUntil(successor, last))
-                    .isInstanceOfSatisfying(
-                            EtcdException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Overtaken));
+            recordUntil(successor, put("a", "2"));
+            recordUntil(old, put("b", "1"));
         }
         try (ChangeRecorder next =
                 new ChangeRecorder(member, changeLog, changeLog.lastRevision().orElseThrow())) {

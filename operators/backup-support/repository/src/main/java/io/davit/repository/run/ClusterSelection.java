@@ -3,10 +3,9 @@ package io.davit.repository.run;
 import io.davit.repository.error.RepositoryException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +24,21 @@ public record ClusterSelection(Optional<String> cluster) {
      * @throws RepositoryException if several clusters remain
      */
     public static ClusterSelection select(List<Run> runs, Optional<String> localCluster) {
+        return select(
+                runs,
+                localCluster,
+                cluster -> runs.stream()
+                        .filter(run -> run.cluster().equals(cluster))
+                        .toList());
+    }
+
+    /**
+     * Like {@link #select(List, Optional)}, for a restore that cannot use every run.
+     *
+     * @param usableRuns returns the runs that the error may suggest for a cluster, newest first
+     */
+    public static ClusterSelection select(
+            List<Run> runs, Optional<String> localCluster, Function<Optional<String>, List<Run>> usableRuns) {
         if (localCluster.isPresent()
                 && runs.stream()
                         .anyMatch(run -> run.isVerified() && run.cluster().equals(localCluster))) {
@@ -35,27 +49,31 @@ public record ClusterSelection(Optional<String> cluster) {
                 .findFirst()
                 .map(Run::started)
                 .orElse(Instant.MIN);
-        Map<Optional<String>, Run> newest = new LinkedHashMap<>();
-        for (Run run : runs) {
-            if (run.cluster().isPresent() || run.started().isAfter(firstRecorded)) {
-                newest.merge(
-                        run.cluster(),
-                        run,
-                        (newer, older) -> older.isVerified() && !newer.isVerified() ? older : newer);
-            }
-        }
-        if (newest.size() > 1) {
+        List<Optional<String>> clusters = runs.stream()
+                .filter(run -> run.cluster().isPresent() || run.started().isAfter(firstRecorded))
+                .map(Run::cluster)
+                .distinct()
+                .toList();
+        if (clusters.size() > 1) {
             throw new RepositoryException(
                     RepositoryException.Reason.Ambiguous,
                     "several clusters wrote %s in this location, so the newest may belong to the wrong one. Specify one by name: %s"
                             .formatted(
                                     runs.getFirst().id().series(),
-                                    newest.values().stream()
-                                            .map(ClusterSelection::describe)
+                                    clusters.stream()
+                                            .map(cluster -> suggest(cluster, usableRuns.apply(cluster)))
                                             .collect(Collectors.joining(", "))));
         }
-        return new ClusterSelection(
-                newest.keySet().stream().flatMap(Optional::stream).findFirst());
+        return new ClusterSelection(clusters.stream().flatMap(Optional::stream).findFirst());
+    }
+
+    private static String suggest(Optional<String> cluster, List<Run> usable) {
+        return usable.stream()
+                .filter(Run::isVerified)
+                .findFirst()
+                .or(() -> usable.stream().findFirst())
+                .map(ClusterSelection::describe)
+                .orElse("none of cluster %s is old enough".formatted(cluster.orElse("unknown")));
     }
 
     private static String describe(Run run) {
