@@ -77,7 +77,8 @@ public final class TrialRestore {
                             .collect(Collectors.groupingBy(
                                     ObjectEntry::resource, LinkedHashMap::new, Collectors.toList()))
                             .forEach((name, objects) -> {
-                                replaceInstalledCrd(name);
+                                replaceInstalledCrd(
+                                        name, objects.getFirst().path().version());
                                 objects.stream()
                                         .gather(Gatherers.mapConcurrent(
                                                 CONCURRENCY, item -> verifyObject(dryRunClient, item)))
@@ -120,8 +121,12 @@ public final class TrialRestore {
         }
     }
 
-    /** Replaces the CRD of the previous resource with that of the next, because each CRD's schemas take memory. */
-    private void replaceInstalledCrd(String next) {
+    /**
+     * Replaces the CRD of the previous resource with that of the next, because each CRD's schemas take memory.
+     *
+     * @param version the version in which the run has the resource's objects
+     */
+    private void replaceInstalledCrd(String next, String version) {
         if (next.equals(currentResource)) {
             return;
         }
@@ -136,22 +141,40 @@ public final class TrialRestore {
         ObjectEntry crd = crdsByName.get(next);
         if (crd != null) {
             // A failure is reported when the CRD itself is verified.
-            verifyObject(writeClient, crd);
+            verifyObject(writeClient, crd, object -> storeIn(version, object));
             writeClient.awaitEstablished(crd.path());
             installedCrd = crd.path();
         }
     }
 
+    /**
+     * Makes a version the storage version of a CRD. The conversion webhook is not available here, and without it, a
+     * round trip through another version would prune the fields that only this one has.
+     */
+    private static void storeIn(String version, ObjectNode crd) {
+        JsonNode versions = crd.at("/spec/versions");
+        if (versions.valueStream().anyMatch(each -> each.path("name").asText().equals(version))) {
+            versions.forEach(each -> ((ObjectNode) each)
+                    .put("storage", each.path("name").asText().equals(version)));
+        }
+    }
+
     private Optional<Unrestorable> verifyObject(ClusterObjectClient server, ObjectEntry item) {
-        return InFlightBytesLimiter.withPermits(item.entry(), () -> createAndCompare(server, item))
+        return verifyObject(server, item, _ -> {});
+    }
+
+    private Optional<Unrestorable> verifyObject(
+            ClusterObjectClient server, ObjectEntry item, Consumer<ObjectNode> edit) {
+        return InFlightBytesLimiter.withPermits(item.entry(), () -> createAndCompare(server, item, edit))
                 .map(cause -> new Unrestorable(
                         item.path().toString(),
                         cause.length() > MAX_CAUSE_LENGTH ? cause.substring(0, MAX_CAUSE_LENGTH) + "…" : cause));
     }
 
-    private Optional<String> createAndCompare(ClusterObjectClient server, ObjectEntry item) {
+    private Optional<String> createAndCompare(ClusterObjectClient server, ObjectEntry item, Consumer<ObjectNode> edit) {
         ObjectNode desired =
                 normalize(item.resource(), ObjectJson.read(item.entry().path(), runReader.read(item.entry())));
+        edit.accept(desired);
         ObjectPath path = item.path();
         if (ClusterOwnedObjects.isDefaultServiceCidr(path)) {
             // This server already has a ServiceCIDR of that name, with different immutable ranges.

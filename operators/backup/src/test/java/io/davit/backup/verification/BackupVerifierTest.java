@@ -194,6 +194,28 @@ class BackupVerifierTest {
     }
 
     @Test
+    void verifiesObjectsInAnotherVersionThanTheStoredOneWithoutTheirConversion() {
+        Verification verification = new BackupVerifier().verify(runOf("""
+                apiextensions.k8s.io/v1/customresourcedefinitions/pools.example.org {"kind":"CustomResourceDefinition","spec":{
+                 "group":"example.org","scope":"Namespaced","names":{"plural":"pools","kind":"Pool"},
+                 "conversion":{"strategy":"Webhook","webhook":{"conversionReviewVersions":["v1"],
+                  "clientConfig":{"service":{"namespace":"shop","name":"web"}}}},
+                 "versions":[
+                  {"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object",
+                   "properties":{"size":{"type":"integer"}}}}},
+                  {"name":"v2","served":true,"storage":false,"schema":{"openAPIV3Schema":{"type":"object",
+                   "properties":{"liters":{"type":"integer"}}}}}]}}
+                example.org/v2/pools/shop/good {"kind":"Pool","liters":7}
+                example.org/v2/pools/shop/pruned {"kind":"Pool","size":7}
+                """));
+
+        assertThat(verification.unrestorableObjects())
+                .singleElement()
+                .asString()
+                .contains("shop/pruned");
+    }
+
+    @Test
     void ignoresServerPopulatedAndNetworkFields() {
         Verification verification = new BackupVerifier().verify(runOf(FOREIGN_OBJECTS));
 
