@@ -544,6 +544,9 @@ spec:
                             type: string
                           maxItems: 64
                           type: array
+                        repeatable:
+                          description: If true, an interrupted restore command runs again without an approval. Set it only if the command replaces what it finds, even while its interrupted run is still going on.
+                          type: boolean
                         restore:
                           description: 'The command that reads the data from standard input during a restore, such as [pg_restore, -d, shop].'
                           items:

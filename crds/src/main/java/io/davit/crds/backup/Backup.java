@@ -611,7 +611,28 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
                     + " deployments.apps/operators/postgres, namespaces/operators for everything in that namespace,"
                     + " or none. A restore starts nothing else before all dumps are in.")
             @Nullable
-            List<@NotBlank String> prerequisites) {
+            List<@NotBlank String> prerequisites,
+
+            @JsonPropertyDescription(
+                    "If true, an interrupted restore command runs again without an approval. Set it only"
+                            + " if the command replaces what it finds, even while its interrupted run is still going on.")
+            @Nullable
+            Boolean repeatable) {
+
+        /** Creates a command that is not repeatable. */
+        public Command(
+                String name,
+                @Nullable String namespace,
+                io.fabric8.kubernetes.api.model.@Nullable LabelSelector podSelector,
+                @Nullable String container,
+                @Nullable String image,
+                @Nullable List<io.fabric8.kubernetes.api.model.EnvVar> env,
+                List<String> dump,
+                @Nullable List<String> restore,
+                @Nullable List<String> claimNames,
+                @Nullable List<String> prerequisites) {
+            this(name, namespace, podSelector, container, image, env, dump, restore, claimNames, prerequisites, null);
+        }
 
         /** Creates a command that names no prerequisites. */
         public Command(

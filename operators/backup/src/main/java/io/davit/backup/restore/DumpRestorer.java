@@ -130,6 +130,9 @@ final class DumpRestorer {
             return skipped(dump, "live data would be overwritten");
         }
         if (ownState.equals(Optional.of(DumpMarks.State.Started))) {
+            if (!Boolean.TRUE.equals(command.repeatable())) {
+                throw interrupted(dump);
+            }
             progress.warn(dump + ": its restore command was interrupted, and runs again on what it has left");
         }
         for (DataPath volume : database.volumes()) {
@@ -167,6 +170,13 @@ final class DumpRestorer {
 
     private Result skipped(DataPath dump, String reason) {
         return new Result.Skipped(reason + ": to restore it anyway, " + advice.toOverwrite(dump));
+    }
+
+    /** The approval to overwrite does not cover a second run, because a command that adds rows would double them. */
+    private IOException interrupted(DataPath dump) {
+        return new IOException(
+                "its restore command was interrupted, and may still be running or have loaded some or all of the dump: check the database. Then restore again. To load the dump once more, empty the database unless the command does, and %s; to keep what it has, use %s"
+                        .formatted(advice.toOverwrite(dump), advice.toExclude(dump)));
     }
 
     private IOException lacksDump(DataPath dump) {

@@ -3,12 +3,14 @@ package io.davit.backup.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.client.StandardStatus;
+import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
@@ -29,6 +31,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.annotation.DirtiesContext.ClassMode;
@@ -325,6 +329,45 @@ class BackupOperatorTest {
         assertThat(shop.awaitFinished(late).failure())
                 .extracting(Failure::reason)
                 .isEqualTo("DeadlineExceeded");
+    }
+
+    @ParameterizedTest(name = "repeatable: {0}")
+    @ValueSource(booleans = {false, true})
+    @Tag("slow")
+    void loadsAnInterruptedDumpAgainOnlyIfItIsRepeatable(
+            boolean repeatable, TestCluster cluster, KubernetesClient client, @Autowired Operators operators) {
+        Workload shop = new Workload(cluster, client);
+        shop.grantRole("edit");
+        shop.createPvcAndStartPod("db", "", "accessModes: [ReadWriteOnce]");
+        shop.awaitFinished(shop.backUp("dump", """
+                sources: [{command: {name: db, podSelector: {matchLabels: {app: shop}}, dump: [echo, row], repeatable: %s,
+                  restore: [sh, -c, 'cat >>/data/rows; test -e /data/fast || sleep 600']}}]""".formatted(repeatable)));
+        shop.exec("db", "touch /data/rows");
+        cluster.apply("""
+                apiVersion: davit.io/v1
+                kind: Restore
+                metadata: {name: interrupted}
+                spec: {backup: dump, conflictPolicies: {commands: Update}}
+                """);
+        Await.atMost(Duration.ofMinutes(1))
+                .until(() -> shop.exec("db", "cat /data/rows").equals("row"));
+
+        operators.stop();
+        shop.exec("db", "touch /data/fast");
+        operators.start();
+
+        Restore.Status status = cluster.await(
+                        Restore.class,
+                        "interrupted",
+                        each -> each.getStatus().completionTime() != null
+                                || each.getStatus().failure() != null)
+                .getStatus();
+        assertThat(shop.exec("db", "cat /data/rows")).isEqualTo(repeatable ? "row\nrow" : "row");
+        assertThat(status.changes())
+                .filteredOn(change -> change.object().startsWith("commands/"))
+                .singleElement()
+                .extracting(Restore.Change::action)
+                .isEqualTo(repeatable ? "Restored" : "Failed");
     }
 
     @Test
