@@ -157,13 +157,25 @@ public final class MemberClient implements AutoCloseable {
         try {
             return requestHash(revision);
         } catch (EtcdException e) {
-            // The current revision can be hashed even if it is compacted, but only by requesting revision 0.
-            KeyValueHash existing = e.reason() == Reason.Compacted ? requestHash(0) : null;
-            if (existing == null || existing.revision() != revision) {
+            if (e.reason() != Reason.Compacted) {
                 throw e;
             }
-            return existing;
+            return hashCurrentKv(revision);
         }
+    }
+
+    /**
+     * Returns the hash at a compacted revision, which etcd computes only while that is the current one.
+     *
+     * @throws EtcdException with the reason {@code Compacted} if it no longer is
+     */
+    public KeyValueHash hashCurrentKv(long revision) {
+        KeyValueHash current = requestHash(0);
+        if (current.revision() != revision) {
+            throw new EtcdException(
+                    Reason.Compacted, "etcd at %s has compacted revision %d".formatted(endpoint, revision));
+        }
+        return current;
     }
 
     private KeyValueHash requestHash(long revision) {
