@@ -18,7 +18,6 @@ import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
 import io.fabric8.kubernetes.api.model.ResourceQuotaStatus;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -131,7 +130,8 @@ public final class ResourceQuotaController implements Controller {
 
         @Override
         public void onDelete(ServerResource resource, ObjectMeta object) {
-            RecalculationSchedule schedule = object.getNamespace() == null ? null : schedules.get(object.getNamespace());
+            RecalculationSchedule schedule =
+                    object.getNamespace() == null ? null : schedules.get(object.getNamespace());
             if (schedule != null) {
                 schedule.onUsageReleased();
                 cluster.enqueue(new Key(null, object.getNamespace()));

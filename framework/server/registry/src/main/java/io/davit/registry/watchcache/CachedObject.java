@@ -48,7 +48,8 @@ public final class CachedObject {
         if (stored == null) {
             StoreException error = unreadable != null
                     ? unreadable
-                    : new StoreException("the value of " + Json.quote(entry.key()) + " is not a Kubernetes object in JSON");
+                    : new StoreException(
+                            "the value of " + Json.quote(entry.key()) + " is not a Kubernetes object in JSON");
             return new CachedObject(entry.key(), new byte[0], entry.createRevision(), entry.modRevision(), error);
         }
         byte[] json = StoredJson.withRevision(stored, entry.modRevision());

@@ -1,9 +1,9 @@
 package io.davit.registry.watchcache;
 
 import io.davit.model.json.Json;
-import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -132,7 +132,8 @@ public final class StoredJson {
             return value;
         }
         try {
-            return Json.parse(value) instanceof ObjectNode object && object.path("metadata").isObject()
+            return Json.parse(value) instanceof ObjectNode object
+                            && object.path("metadata").isObject()
                     ? Json.bytes(inStorageOrder(object))
                     : null;
         } catch (RuntimeException notJson) {

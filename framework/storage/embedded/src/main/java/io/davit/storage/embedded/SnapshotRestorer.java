@@ -1,9 +1,9 @@
 package io.davit.storage.embedded;
 
-import io.davit.storage.memory.MemoryStore;
-import io.davit.storage.StoreCopier;
 import io.davit.storage.Archive;
+import io.davit.storage.StoreCopier;
 import io.davit.storage.StoreException;
+import io.davit.storage.memory.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
