@@ -37,7 +37,7 @@ import org.rocksdb.RocksIterator;
  * store is reopened. Reads of acknowledged data continue.</li>
  * </ul>
  */
-public final class EmbeddedStore implements CheckpointStore {
+public final class EmbeddedStore implements Store, CheckpointStore {
 
     /* More writes than fit into the buffers that are not yet in sorted tables. Only those can have holes that RocksDB does not notice. */
     private static final long MAX_UNFLUSHED_REVISIONS = 500_000;

@@ -6,6 +6,7 @@ import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
 import io.davit.storage.Page;
 import io.davit.storage.SharedStore;
+import io.davit.storage.Store;
 import io.davit.storage.StoreException;
 import io.davit.storage.Subscription;
 import io.davit.storage.UnavailableException;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Reads are linearizable. A write is delivered to this process's watches before it returns, unless etcd's event
  * takes longer than {@link #MAX_DELIVERY_WAIT}.
  */
-public final class EtcdStore implements SharedStore {
+public final class EtcdStore implements Store, SharedStore {
 
     /** The name of the etcd snapshot file in a {@linkplain #checkpoint(Path) checkpoint}. */
     public static final String SNAPSHOT = "snapshot.db";
