@@ -122,7 +122,8 @@ public final class EtcdSnapshotRepository {
     private static KeyValueHash verifyHash(MemberClient member, Path file) throws IOException {
         try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
             KeyValueHash keyValueHash = member.hashKv(snapshot.revision());
-            if (keyValueHash.compactedRevision() < snapshot.compactedRevision()) {
+            if (snapshot.compactedRevision() == snapshot.revision()
+                    && keyValueHash.compactedRevision() < snapshot.revision()) {
                 // For the revision of a compaction, etcd 3.6 returns a stored hash that covers what was removed.
                 keyValueHash = member.hashCurrentKv(snapshot.revision());
             }

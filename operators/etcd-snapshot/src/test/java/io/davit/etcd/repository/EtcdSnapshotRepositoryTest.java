@@ -1,6 +1,7 @@
 package io.davit.etcd.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.etcd.change.ChangeLog;
@@ -93,6 +94,19 @@ class EtcdSnapshotRepositoryTest {
                 .mapToLong(line -> Long.parseLong(line.split(": ")[1]))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void takesASnapshotOfABusyEtcdThatWasNeverCompacted() throws Exception {
+        long revision = put("key", "before");
+
+        Run run = snapshotRepository.takeSnapshot(member, new RunId(SERIES, "busy"), "test", action -> {
+            if (action.startsWith("comparing")) {
+                assertThatNoException().isThrownBy(() -> put("key", "after"));
+            }
+        });
+
+        assertThat(SnapshotMetadata.of(run).revision()).isEqualTo(revision);
     }
 
     @Test
