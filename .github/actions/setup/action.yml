@@ -17,5 +17,5 @@ runs:
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       shell: bash
     # In a container, HOME is /github/home, but Java takes the home directory from /etc/passwd.
-    - run: mkdir -p "$HOME/.m2" && ln -sT "$HOME/.m2" /root/.m2
+    - run: mkdir -p "$HOME/.m2" && ln -sT "$HOME/.m2" ~root/.m2
       shell: bash
