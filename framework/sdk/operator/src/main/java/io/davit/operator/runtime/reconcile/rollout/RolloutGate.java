@@ -22,6 +22,7 @@ import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,7 @@ final class RolloutGate {
     private final Rollouts.Memo memo;
     private final ObjectDigests written;
     private final Set<String> admittedMethods = new TreeSet<>();
+    private final Set<String> admittedObjects = new HashSet<>();
     private final List<Step> unreadReferences;
     private final boolean edited;
     private Inputs inputs;
@@ -90,6 +92,9 @@ final class RolloutGate {
         // If a guess were recorded, the same result would not be judged once it is certain.
         if (arguments.permit().allows(Permit.DELETE) || !step.canDisrupt() || isExplained(step, scope)) {
             result.forEach(written::add);
+        }
+        if (arguments.permit().allows(Permit.DELETE)) {
+            result.forEach(each -> admittedObjects.add(ObjectDigests.nameOf(each)));
         }
         admittedMethods.add(step.name());
         memo.admittedMethods.add(step.name());
@@ -204,6 +209,7 @@ final class RolloutGate {
         Need need = state.waiting() instanceof Wait wait ? wait.held().need() : Need.NONE;
         Held first = new Held(Set.of(), inputs(), admittedMethods, Map.of(), Edit.NONE, need);
         HeldChanges changes = new HeldChanges(plan, heldWithThisRelease().orElse(first), this::inputs);
+        admittedObjects.forEach(changes::onUnchanged);
         hold = new Hold(rollouts, resource, state.applied(), unchanged, written, changes, it -> isExplained(it, scope));
     }
 
