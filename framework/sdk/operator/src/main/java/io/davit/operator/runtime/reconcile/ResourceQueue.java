@@ -152,6 +152,10 @@ public final class ResourceQueue {
         }
     }
 
+    ResourceReconciler reconciler() {
+        return reconciler;
+    }
+
     boolean isIdle() {
         return loop.isIdle();
     }

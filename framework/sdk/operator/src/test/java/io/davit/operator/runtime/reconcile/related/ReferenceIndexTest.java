@@ -57,4 +57,26 @@ class ReferenceIndexTest {
         assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(labelled, null)))
                 .containsExactly(OTHER_RESOURCE);
     }
+
+    @Test
+    void keepsTheOtherReferrersOfAnObjectWhenOneIsUnregistered() {
+        Key object = new Key("a", "ca");
+        referenceIndex.registerNames(RESOURCE, object);
+        referenceIndex.registerNames(OTHER_RESOURCE, new Key("a", "cb"), object);
+
+        referenceIndex.unregister(RESOURCE);
+
+        assertThat(referenceIndex.resourcesReferencing(object)).containsExactly(OTHER_RESOURCE);
+        assertThat(referenceIndex.namesRegisteredBy(RESOURCE)).isEmpty();
+        assertThat(referenceIndex.namesRegisteredBy(OTHER_RESOURCE)).containsExactly(object, new Key("a", "cb"));
+    }
+
+    @Test
+    void selectionNamesNoObjectAndMatchesNewLabels() {
+        referenceIndex.registerLabels(RESOURCE, Map.of("app", "web"));
+
+        assertThat(referenceIndex.namesRegisteredBy(RESOURCE)).isEmpty();
+        assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("x", Map.of("app", "web")))))
+                .containsExactly(RESOURCE);
+    }
 }

@@ -1,0 +1,308 @@
+package io.davit.operator.runtime.reconcile.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.Desired;
+import io.davit.operator.Operator;
+import io.davit.operator.Reported;
+import io.davit.operator.Template;
+import io.davit.operator.runtime.reconcile.Site;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Edit;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Need;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** "Work on a resource while it waits" in {@code paced-rollouts.md}. */
+class HoldTest extends PacedTests {
+
+    @Operator(name = "sites")
+    static final class Plain {
+        @Desired
+        Deployment server(Site site) {
+            return site.workload(Deployment.class, "");
+        }
+    }
+
+    /** The release after {@link Plain}, whose server needs a new claim. */
+    @Operator(name = "sites")
+    static final class Grown {
+        @Desired
+        PersistentVolumeClaim claims(Site site) {
+            return claim();
+        }
+
+        @Desired
+        Deployment server(Site site, PersistentVolumeClaim claims) {
+            return site.workload(Deployment.class, "schedulerName: second");
+        }
+
+        @Reported
+        Site.Status status(Site site, Deployment server) {
+            return new Site.Status(server.getSpec().getTemplate().getSpec().getSchedulerName(), null);
+        }
+    }
+
+    @Test
+    void createsOnlyInertObjectsEarly() {
+        sites.workers = List.of("old");
+        sites.mountedPages = List.of("used");
+        install("a");
+        sites.pages = List.of("index", "unused", "used");
+        sites.workers = List.of("old", "new");
+        sites.scheduler = "second";
+        release("2");
+
+        assertThat(operator.settle("a")).containsExactly("created ConfigMap a-unused");
+        assertThat(heldObjects()).contains("ConfigMap/a-used", "Deployment.apps/new");
+    }
+
+    @Test
+    void keepsWhatTheReleaseRemoves() {
+        install("a");
+        sites.pages = List.of();
+        awaitSecondRelease();
+
+        assertThat(namespace.names(ConfigMap.class)).contains("a-index");
+        assertThat(heldObjects()).contains("ConfigMap/a-index");
+    }
+
+    @Test
+    void prunesWhatALaterChangeRemovesUnlessAPodUsesIt() {
+        sites.pages = List.of("index", "used");
+        sites.mountedPages = List.of("used");
+        sites.workers = List.of("worker");
+        install("a");
+        awaitSecondRelease();
+
+        sites.pages = List.of();
+        sites.workers = List.of();
+
+        assertThat(operator.settle("a")).containsExactly("deleted ConfigMap a-index");
+    }
+
+    @Test
+    void holdsANewWorkloadBesideHeldOnesEvenAfterTheRelease() {
+        sites.workers = List.of("old");
+        install("a");
+        awaitSecondRelease();
+
+        sites.workers = List.of("old", "new");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().need()).isEqualTo(Need.CHANGE);
+    }
+
+    @Test
+    void createsANewWorkloadOfAMethodThatHasNoHeldOne() {
+        install("a");
+        awaitSecondRelease();
+
+        sites.workers = List.of("new");
+
+        assertThat(operator.settle("a")).containsExactly("created Deployment new");
+    }
+
+    @Test
+    void appliesAnEditOfOtherObjectsOnceItIsKnownToTouchNoHeldOne() {
+        install("a");
+        awaitSecondRelease();
+        namespace.edit("a", "note: second");
+
+        Report first = operator.reconcile("a");
+        assertThat(first.actions()).isEmpty();
+        assertThat(first.requeue().delay()).isZero();
+        assertThat(namespace.condition("a", "Ready")).isEqualTo("False Progressing the edit is being applied");
+
+        assertThat(operator.step("a")).containsExactly("changed ConfigMap a-index");
+        assertThat(namespace.condition("a", "Ready")).startsWith("True");
+        assertThat(state().applied().inputs().generation()).isEqualTo(2);
+        assertThat(state().applied().inputs().release()).isEqualTo("1");
+    }
+
+    @Test
+    void holdsAnEditOfAHeldObjectAsAWholeUntilItIsReverted() {
+        install("a");
+        awaitSecondRelease();
+        namespace.edit("a", "note: second, image: 'app:2', replicas: 2");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().edit()).isEqualTo(Edit.NEW);
+        assertThat(heldObjects()).contains("ConfigMap/a-index");
+        assertThat(server().getSpec().getReplicas()).isOne();
+        assertThat(namespace.condition("a", "Ready")).startsWith("False UpdatePending the edit waits");
+
+        namespace.edit("a", "note: first, image: 'app:1', replicas: 1");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().edit()).isEqualTo(Edit.NONE);
+        assertThat(namespace.condition("a", "Ready")).startsWith("True");
+    }
+
+    @Test
+    void objectThatOnlyARevertedEditHadChangedIsNoLongerHeld() {
+        install("a");
+        awaitSecondRelease();
+        namespace.edit("a", "note: second, image: 'app:2'");
+        operator.settle("a");
+        namespace.edit("a", "note: first, image: 'app:1'");
+        operator.settle("a");
+
+        namespace.edit("a", "note: third");
+
+        assertThat(operator.settle("a")).containsExactly("changed ConfigMap a-index");
+    }
+
+    @Test
+    void scalesWithTheOldTemplateAfterItHasRecordedTheSize() {
+        install("a");
+        awaitSecondRelease();
+        namespace.edit("a", "replicas: 3");
+
+        assertThat(operator.reconcile("a").requeue().delay()).isZero();
+        assertThat(state().applied().replicas().values()).containsExactly(3);
+        assertThat(server().getSpec().getReplicas()).isOne();
+
+        operator.settle("a");
+        assertThat(server().getSpec().getReplicas()).isEqualTo(3);
+        assertThat(server().getSpec().getTemplate().getSpec().getSchedulerName())
+                .isEqualTo("first");
+        assertThat(held().edit()).isEqualTo(Edit.NONE);
+    }
+
+    @Test
+    void holdsAChangeOfSizeThatArrivesWithTheRelease() {
+        install("a");
+        namespace.edit("a", "replicas: 3");
+        awaitSecondRelease();
+
+        assertThat(server().getSpec().getReplicas()).isOne();
+        assertThat(held().edit()).isEqualTo(Edit.NEW);
+    }
+
+    @Test
+    void holdsANewLabelWithoutBecomingUnready() {
+        install("a");
+        awaitSecondRelease();
+        namespace.patch(Site.class, "a", "metadata: {labels: {team: blue}}");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().need()).isEqualTo(Need.CHANGE);
+        assertThat(namespace.condition("a", "Ready")).startsWith("True");
+    }
+
+    @Test
+    void followsAFailoverWithTheSelectorOnly() {
+        install("a");
+        namespace.patch(Deployment.class, "a", "spec: {template: {metadata: {labels: {pool: first}}}}");
+        namespace.setAvailable("a", true);
+        awaitSecondRelease();
+        sites.primary = "1";
+
+        operator.reconcile("a");
+
+        assertThat(namespace.get(Service.class, "a").getSpec().getSelector())
+                .isEqualTo(Map.of("member", "1", "pool", "first"));
+        assertThat(held().need()).isEqualTo(Need.NONE);
+    }
+
+    @Test
+    void repairsAnObjectThatTheReleaseLeavesAloneButNeedsATurnForAHeldOne() {
+        install("a");
+        awaitSecondRelease();
+        namespace.delete(ConfigMap.class, "a-index");
+        assertThat(operator.settle("a")).containsExactly("created ConfigMap a-index");
+
+        namespace.delete(ConfigMap.class, "a-settings");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().need()).isEqualTo(Need.REPAIR_OR_FAILOVER);
+        assertThat(namespace.condition("a", "Ready")).contains("a repair or a failover is impossible");
+    }
+
+    @Test
+    void methodThatNeedsANewObjectKeepsItsOwnForLaterMethods() {
+        installGrown();
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(namespace.get(Site.class, "a").getStatus().note()).isEqualTo("default-scheduler");
+        assertThat(namespace.condition("a", "Ready")).startsWith("True");
+        assertThat(held().need()).isEqualTo(Need.NONE);
+    }
+
+    @Test
+    void editWaitsIfAMethodCannotRunWithoutANewObject() {
+        installGrown();
+        operator.settle("a");
+        namespace.edit("a", "image: 'app:2'");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().edit()).isEqualTo(Edit.NEW);
+    }
+
+    @Test
+    void repairNeedsATurnIfItsMethodCannotRunWithoutANewObject() {
+        installGrown();
+        operator.settle("a");
+        namespace.delete(Deployment.class, "a");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().need()).isEqualTo(Need.REPAIR_OR_FAILOVER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "davit.io/restart, a-1, POSSIBLE_FAILOVER",
+        "davit.io/replace, a-1, POSSIBLE_FAILOVER",
+        "davit.io/restart, other, NONE"
+    })
+    void requestForAHeldMemberNeedsATurn(String annotation, String member, Need need) {
+        holdMembers();
+        namespace.annotate("a", annotation, member);
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().need()).isEqualTo(need);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void heldMembersAreNeitherRemovedNorJoinedByNewOnes(int replicas) {
+        holdMembers();
+        namespace.edit("a", "replicas: " + replicas);
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().edit()).isEqualTo(Edit.NEW);
+    }
+
+    private void holdMembers() {
+        Members members = installMembers();
+        members.scheduler = "second";
+        release(members, "2");
+        assertThat(operator.settle("a")).isEmpty();
+    }
+
+    private void installGrown() {
+        release(new Plain(), "1");
+        namespace.createSite("a", 1);
+        operator.settle("a");
+        becomeReady("a");
+        release(new Grown(), "2");
+    }
+
+    private static PersistentVolumeClaim claim() {
+        return Template.of("spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}")
+                .as(PersistentVolumeClaim.class);
+    }
+
+    private Deployment server() {
+        return namespace.get(Deployment.class, "a");
+    }
+}

@@ -1,0 +1,386 @@
+package io.davit.operator.runtime.reconcile.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.Desired;
+import io.davit.operator.Observed;
+import io.davit.operator.Operator;
+import io.davit.operator.Ready;
+import io.davit.operator.Waiting;
+import io.davit.operator.runtime.reconcile.Site;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** "What waits" in {@code paced-rollouts.md}. */
+class RolloutGateTest extends PacedTests {
+
+    /** It deploys the image in the spec when a migration has finished. */
+    @Operator(name = "sites")
+    static final class Migrating {
+        String scheduler = "first";
+        boolean migrated = true;
+
+        @Desired
+        ConfigMap migration(Site site) {
+            return new ConfigMapBuilder()
+                    .addToData("image", site.getSpec().image())
+                    .build();
+        }
+
+        @Ready
+        boolean migrated(Site site, ConfigMap migration) {
+            return migrated;
+        }
+
+        @Desired
+        Deployment server(Site site, @Ready ConfigMap migration) {
+            return site.workload(Deployment.class, "schedulerName: " + scheduler);
+        }
+    }
+
+    /** It takes the name of its scheduler from the running system. */
+    @Operator(name = "sites")
+    static final class Observing {
+        String settings = "first";
+        Supplier<String> scheduler = () -> "first";
+
+        @Desired
+        ConfigMap settings(Site site) {
+            return new ConfigMapBuilder().addToData("settings", settings).build();
+        }
+
+        @Observed
+        String observed(Site site, ConfigMap settings) {
+            return scheduler.get();
+        }
+
+        @Desired
+        Deployment server(Site site, Optional<String> observed) {
+            return site.workload(Deployment.class, "schedulerName: " + observed.orElse("guess"));
+        }
+    }
+
+    @Test
+    void releaseThatRestartsPodsHoldsTheObjectsBeforeTheWorkloadToo() {
+        install("a");
+        sites.scheduler = "second";
+        sites.settings = "second";
+        release("2");
+
+        assertThat(operator.step("a")).isEmpty();
+
+        assertThat(held().causes()).containsExactly(RolloutState.RELEASE);
+        assertThat(heldObjects()).containsExactly("ConfigMap/a-settings", PacedSites.SERVER, "Service/a");
+        assertThat(held().methods()).containsExactly("pages", "route", "server", "settings", "workers");
+        assertThat(state().applied().inputs().release()).isEqualTo("1");
+        assertThat(namespace.condition("a", "Ready")).startsWith("True");
+    }
+
+    @Test
+    void releaseThatRestartsNoPodsGoesAheadAndIsRecordedAsHarmless() {
+        install("a");
+        sites.settings = "second";
+        sites.pages = List.of("about");
+        release("2");
+
+        assertThat(operator.step("a"))
+                .containsExactlyInAnyOrder(
+                        "changed ConfigMap a-settings",
+                        "created ConfigMap a-about",
+                        "changed Service a",
+                        "deleted ConfigMap a-index");
+        assertThat(state().proof()).isEqualTo(new RolloutState.Proof("2", operator.now(), true));
+        assertThat(names(state().applied().objects().keySet())).doesNotContain("ConfigMap/a-index");
+    }
+
+    @Test
+    void removalOfAWorkloadWaits() {
+        install("a");
+        sites.hasServer = false;
+        release("2");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().objects().values()).containsExactly(Fingerprint.Marker.UNDESIRED);
+    }
+
+    @Test
+    void removalOfAWorkloadWithoutAnyCauseWaitsToo() {
+        install("a");
+        sites.hasServer = false;
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().causes()).containsExactly(RolloutState.RELEASE);
+    }
+
+    @Test
+    void changeWaitsWhileTheMethodOfAWorkloadFailsAndGoesAheadOnceItIsKnownToBeHarmless() {
+        install("a");
+        sites.settings = "second";
+        sites.serverFails = true;
+        release("2");
+        assertThat(operator.step("a")).isEmpty();
+        assertThat(state().phase()).isEqualTo(Phase.PENDING);
+
+        sites.serverFails = false;
+
+        assertThat(operator.step("a")).contains("changed ConfigMap a-settings");
+        assertThat(state().phase()).isEqualTo(Phase.SETTLED);
+    }
+
+    @Test
+    void releaseIsNotRecordedUntilAllMethodsHaveReturnedWithIt() {
+        install("a");
+        sites.scheduler = "second";
+        sites.serverFails = true;
+        release("2");
+        operator.reconcile("a");
+        assertThat(state().applied().inputs().release()).isEqualTo("1");
+        assertThat(state().phase()).isEqualTo(Phase.SETTLED);
+
+        sites.serverFails = false;
+
+        assertThat(operator.step("a")).isEmpty();
+        assertThat(heldObjects()).containsExactly(PacedSites.SERVER);
+    }
+
+    @Test
+    void waitOutlastsAMethodThatFailsForAWhile() {
+        install("a");
+        sites.scheduler = "second";
+        release("2");
+        operator.settle("a");
+        sites.serverFails = true;
+
+        operator.reconcile("a");
+
+        assertThat(heldObjects()).containsExactly(PacedSites.SERVER);
+    }
+
+    @Test
+    void templateThatTheApiServerRejectsHoldsTheOtherObjects() {
+        install("a");
+        sites.settings = "second";
+        sites.mountedPages = List.of("index", "index");
+        release("2");
+
+        assertThat(operator.step("a")).isEmpty();
+        assertThat(heldObjects()).contains("ConfigMap/a-settings");
+    }
+
+    @Test
+    void changeOfAReferenceWaitsOnlyIfAnotherResourceSharesIt() {
+        install("a", "b");
+        namespace.patch(Secret.class, "a", "stringData: {key: second}");
+        assertThat(operator.settle("a")).containsExactly("changed Deployment a");
+
+        namespace.patch(Secret.class, "shared", "stringData: {key: second}");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(names(held().causes())).containsExactly("Secret/shared");
+    }
+
+    @Test
+    void resourceKeepsWaitingForAReferenceThatIsNoLongerShared() {
+        install("a", "b");
+        namespace.patch(Secret.class, "shared", "stringData: {key: second}");
+        operator.settle("a");
+        namespace.delete(Site.class, "b");
+        operator.coordinator().poll();
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(names(held().causes())).containsExactly("Secret/shared");
+    }
+
+    @Test
+    void deletionOfASharedObjectIsAChange() {
+        install("a", "b");
+        namespace.delete(Secret.class, "shared");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(names(held().causes())).containsExactly("Secret/shared");
+    }
+
+    @Test
+    void changeOfAnOwnReferenceIsRecordedEvenIfItsMethodFails() {
+        install("a");
+        namespace.patch(Secret.class, "shared", "stringData: {key: second}");
+        sites.serverFails = true;
+        operator.reconcile("a");
+        assertThat(state().applied().progress()).isInstanceOf(RolloutState.Unfinished.class);
+        namespace.createSite("b", 1);
+        sites.serverFails = false;
+        operator.settle("b");
+        operator.coordinator().poll();
+
+        assertThat(operator.settle("a")).containsExactly("changed Deployment a");
+        assertThat(state().applied().progress()).isInstanceOf(RolloutState.Finished.class);
+    }
+
+    @Test
+    void settingThatRestartsPodsWaitsAsARelease() {
+        install("a");
+        sites.scheduler = "second";
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().causes()).containsExactly(RolloutState.RELEASE);
+
+        sites.scheduler = "first";
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(state().phase()).isEqualTo(Phase.SETTLED);
+    }
+
+    @Test
+    void settingThatRestartsNoPodsGoesAhead() {
+        install("a");
+        sites.settings = "second";
+        sites.workers = List.of("worker");
+
+        assertThat(operator.settle("a"))
+                .containsExactlyInAnyOrder(
+                        "changed ConfigMap a-settings", "changed Service a", "created Deployment worker");
+    }
+
+    @Test
+    void lostWorkloadIsCreatedAgainOnlyAsItWas() {
+        install("a");
+        namespace.delete(Deployment.class, "a");
+        assertThat(operator.settle("a")).containsExactly("created Deployment a");
+
+        namespace.delete(Deployment.class, "a");
+        sites.scheduler = "second";
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().need()).isEqualTo(RolloutState.Need.REPAIR_OR_FAILOVER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "3"})
+    void returnToThePreviousObjectsGoesAheadWhateverTheReleaseIsCalled(String name) {
+        install("a");
+        awaitSecondRelease();
+        namespace.annotate("a", Request.ANNOTATION, "now");
+        operator.settle("a");
+        becomeReady("a");
+        operator.advance(MIN_READY_TIME);
+        operator.settle("a");
+        sites.scheduler = "first";
+        release(name);
+
+        assertThat(operator.step("a")).containsExactly("changed Deployment a");
+        assertThat(state().applied().inputs().release()).isEqualTo(name);
+    }
+
+    @Test
+    void editExplainsTheWritesOfAMethodThatWaitsUntilThatHasReturned() {
+        Migrating migrating = installMigrating();
+        assertThat(state().applied().progress()).isEqualTo(new RolloutState.Unfinished(Set.of("migration")));
+        assertThat(state().applied().inputs().generation()).isEqualTo(2);
+        migrating.migrated = true;
+        release(migrating, "1");
+
+        assertThat(operator.step("a")).containsExactly("changed Deployment a");
+        assertThat(state().applied().progress()).isInstanceOf(RolloutState.Finished.class);
+
+        migrating.scheduler = "second";
+        assertThat(operator.step("a")).isEmpty();
+    }
+
+    @Test
+    void editThatIsUnderWayWaitsWithANewRelease() {
+        Migrating migrating = installMigrating();
+        migrating.migrated = true;
+        migrating.scheduler = "second";
+        release(migrating, "2");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().edit()).isEqualTo(RolloutState.Edit.IN_PROGRESS);
+    }
+
+    @Test
+    void editOfMembersIsUnfinishedUntilTheLastHasRestarted() {
+        installMembers();
+        namespace.edit("a", "image: 'app:2'");
+        assertThat(operator.settle("a")).containsExactly("restarted Pod a-0", "created Pod a-0");
+        assertThat(state().applied().progress()).isEqualTo(new RolloutState.Unfinished(Set.of()));
+        namespace.setReady("a-0", true);
+
+        assertThat(operator.settle("a")).containsExactly("restarted Pod a-1", "created Pod a-1");
+        assertThat(state().applied().progress()).isInstanceOf(RolloutState.Finished.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"first, SETTLED", "second, PENDING"})
+    void forecastObservesTheSystemForTheWorkloadsThatDependOnIt(String scheduler, Phase phase) {
+        Observing observing = installObserving();
+        observing.settings = "second";
+        observing.scheduler = () -> scheduler;
+        release(observing, "2");
+
+        assertThat(operator.step("a")).hasSize(phase == Phase.SETTLED ? 1 : 0);
+        assertThat(state().phase()).isEqualTo(phase);
+    }
+
+    @Test
+    void guessThatWouldRestartPodsWaitsAndIsNotRecorded() {
+        Observing observing = installObserving();
+        RolloutState.Applied before = state().applied();
+        observing.scheduler = () -> {
+            throw new Waiting("Down", "the system is down");
+        };
+        assertThat(operator.step("a")).isEmpty();
+        assertThat(state().applied()).isEqualTo(before);
+
+        observing.scheduler = () -> "first";
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(state().phase()).isEqualTo(Phase.SETTLED);
+    }
+
+    @Test
+    void editExplainsWhatFollowsFromObservationsUntilTheResourceIsReady() {
+        Observing observing = installObserving();
+        namespace.edit("a", "image: 'app:2'");
+        operator.settle("a");
+        observing.scheduler = () -> "second";
+        assertThat(operator.settle("a")).containsExactly("changed Deployment a");
+        becomeReady("a");
+
+        observing.scheduler = () -> "third";
+
+        assertThat(operator.settle("a")).isEmpty();
+    }
+
+    private Migrating installMigrating() {
+        Migrating migrating = new Migrating();
+        installWith(migrating);
+        migrating.migrated = false;
+        namespace.edit("a", "image: 'app:2'");
+        assertThat(operator.settle("a")).containsExactly("changed ConfigMap a");
+        return migrating;
+    }
+
+    private Observing installObserving() {
+        Observing observing = new Observing();
+        installWith(observing);
+        return observing;
+    }
+
+    private void installWith(Object bean) {
+        release(bean, "1");
+        namespace.createSite("a", 1);
+        operator.settle("a");
+        becomeReady("a");
+    }
+}
