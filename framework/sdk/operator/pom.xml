@@ -177,6 +177,18 @@
                   <goal>mutationCoverage</goal>
                 </goals>
               </execution>
+              <!-- For .ci/mutants: writes the mutants of the whole core as class files. -->
+              <execution>
+                <id>export</id>
+                <configuration>
+                  <targetClasses combine.self="override">io.davit.operator.runtime.reconcile.*</targetClasses>
+                  <targetTests>*.WaitsTest</targetTests>
+                  <dryRun>true</dryRun>
+                  <features>+EXPORT</features>
+                  <outputFormats>CSV</outputFormats>
+                  <reportsDirectory>${maven.multiModuleProjectDirectory}/target/mutants</reportsDirectory>
+                </configuration>
+              </execution>
             </executions>
             <dependencies>
               <dependency>
