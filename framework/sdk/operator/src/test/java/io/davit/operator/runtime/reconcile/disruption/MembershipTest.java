@@ -11,6 +11,7 @@ import io.davit.operator.Observed;
 import io.davit.operator.Operator;
 import io.davit.operator.Ready;
 import io.davit.operator.Resources;
+import io.davit.operator.Task;
 import io.davit.operator.Template;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.reconcile.Site;
@@ -98,6 +99,32 @@ class MembershipTest extends MemberTests {
         }
     }
 
+    @Operator(name = "sites")
+    static final class Indexed {
+        private final Guard guard;
+
+        Indexed(Guard guard) {
+            this.guard = guard;
+        }
+
+        @Task(on = "spec.note")
+        Site.Status index(Site site) {
+            guard.calls.add("index");
+            return new Site.Status(site.getSpec().note(), null);
+        }
+
+        @Desired
+        List<Pod> members(Site site) {
+            return pods(site);
+        }
+
+        @Join("members")
+        void join(Site site, Pod pod, Site.Status index) {}
+
+        @BeforeDisruption("members")
+        void guard(Site site, Pod pod) {}
+    }
+
     private final Gated gated = new Gated(guard);
 
     @ParameterizedTest
@@ -141,6 +168,22 @@ class MembershipTest extends MemberTests {
         operator.awaitCalls();
 
         assertThat(operator.step("a")).contains("restarted Pod a-0");
+    }
+
+    @Test
+    void taskWaitsForAnOverdueRestartThatDoesNotNeedIt() {
+        install(new Indexed(guard));
+        namespace.edit("a", "image: 'app:2'");
+        operator.settle("a");
+        namespace.setReady("a-0", false);
+        namespace.edit("a", "note: second");
+        operator.advance(Deadlocks.GRACE_PERIOD);
+
+        operator.settle("a");
+        operator.awaitCalls();
+
+        assertThat(guard.calls).isEmpty();
+        assertThat(problems()).anyMatch(problem -> problem.contains("index"));
     }
 
     @Test

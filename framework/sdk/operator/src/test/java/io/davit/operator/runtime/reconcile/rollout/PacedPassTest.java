@@ -7,6 +7,7 @@ import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The turn of one resource, and its record. */
 class PacedPassTest extends PacedTests {
+
+    /** After a crash, the workloads of a resource without a record would count as those of an unknown release. */
+    @Test
+    void recordsANewResourceBeforeItCreatesAnything() {
+        List<Boolean> recorded = new ArrayList<>();
+        sites.beforeSettings = () ->
+                recorded.add(ANNOTATION.read(namespace.get(Site.class, "a")).isPresent());
+
+        install("a");
+
+        assertThat(recorded).containsOnly(true);
+    }
 
     @Test
     void recordsWhatANewResourceHasReceived() {

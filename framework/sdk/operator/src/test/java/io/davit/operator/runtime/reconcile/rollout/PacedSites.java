@@ -33,6 +33,7 @@ final class PacedSites {
     List<String> pages = List.of("index");
     List<String> mountedPages = List.of();
     List<String> workers = List.of();
+    Runnable beforeSettings = () -> {};
 
     @Related
     Ref<Secret> shared(Site site) {
@@ -46,6 +47,7 @@ final class PacedSites {
 
     @Desired("settings")
     ConfigMap settings(Site site) {
+        beforeSettings.run();
         return new ConfigMapBuilder()
                 .addToData("settings", settings)
                 .addToData("team", site.getMetadata().getLabels().getOrDefault("team", ""))
