@@ -22,10 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Which resources a preview visits, and in which order it expects their rollout. */
+@Tag("slow")
 class OperatorPreviewTest {
 
     @Operator(name = "sites", selector = "tier")

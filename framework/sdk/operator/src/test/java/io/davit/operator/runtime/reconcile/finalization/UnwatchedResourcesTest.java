@@ -11,12 +11,14 @@ import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.SteppedOperator;
 import io.davit.operator.runtime.reconcile.TestNamespace;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.BeanUtils;
 
 /** A resource that has left the selector while no operator was running. */
+@Tag("slow")
 class UnwatchedResourcesTest {
 
     @Operator(name = "sites", selector = "tier")

@@ -17,9 +17,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Takes resources through paced rollouts, one reconciliation at a time. */
+@Tag("slow")
 abstract class PacedTests {
 
     static final Duration MIN_READY_TIME = Pacing.DEFAULT.minReadyTime();
