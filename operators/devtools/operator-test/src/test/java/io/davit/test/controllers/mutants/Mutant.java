@@ -3,6 +3,7 @@ package io.davit.test.controllers.mutants;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.ClassWriter;
@@ -20,7 +21,7 @@ record Mutant(String className, String method, String classFile) {
         reader.accept(
                 new ClassVisitor(SpringAsmInfo.ASM_VERSION, result) {
                     @Override
-                    public MethodVisitor visitMethod(
+                    public @Nullable MethodVisitor visitMethod(
                             int access, String name, String descriptor, String signature, String[] exceptions) {
                         return name.equals(method)
                                 ? null
@@ -32,7 +33,7 @@ record Mutant(String className, String method, String classFile) {
                 .accept(
                         new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
                             @Override
-                            public MethodVisitor visitMethod(
+                            public @Nullable MethodVisitor visitMethod(
                                     int access, String name, String descriptor, String signature, String[] exceptions) {
                                 return name.equals(method)
                                         ? result.visitMethod(access, name, descriptor, signature, exceptions)
