@@ -39,7 +39,7 @@ final class SafetyChecker {
     private boolean operatorRuns = true;
     private boolean deleted;
 
-    /** Whether the last edit is a mistake in the spec of a ready resource. */
+    /** Whether the last edit is a mistake in the spec of a ready resource, and no change has begun in an outage since. */
     private boolean brokenByEdit;
 
     private final Set<String> deletedByTest = new HashSet<>();
@@ -223,15 +223,18 @@ final class SafetyChecker {
 
     private void checkRevision(StoredObject member) {
         Set<List<String>> working = fresh.apply(lastEdit.spec()).podImages();
-        state.members()
-                .filter(other -> working.contains(member.images())
-                        && state.groupOf(other).equals(state.groupOf(member)))
-                .filter(other -> !other.isReady() && !working.contains(other.images()))
-                .forEach(other -> {
-                    throw new Violation(
-                            Promise.PROVES_REVISIONS,
-                            member.id() + " was deleted while " + other.id() + " was not ready with " + other.images());
-                });
+        List<StoredObject> group = state.members()
+                .filter(other -> state.groupOf(other).equals(state.groupOf(member)))
+                .toList();
+        for (StoredObject other : group) {
+            if (working.contains(member.images()) && !other.isReady() && !working.contains(other.images())) {
+                throw new Violation(
+                        Promise.PROVES_REVISIONS,
+                        member.id() + " was deleted while " + other.id() + " was not ready with " + other.images());
+            }
+        }
+        // This member is the first to get a change. If all were down before it, the others may follow.
+        brokenByEdit = group.stream().anyMatch(StoredObject::isReady);
     }
 
     private void trackAvailability(Journal.Stored write) {

@@ -106,12 +106,39 @@ class SafetyCheckerTest {
     void rejectsReadinessBeforeAScaleDownHasEnded() {
         journal.add(new Journal.Editing(ONE_MEMBER, false));
         StoredObject ready = object("Ship", "a", "{}");
-        StoredObject created =
-                new StoredObject(ready.json().<ObjectNode>deepCopy().without("status"));
+        StoredObject created = unready(ready);
         journal.add(new Journal.Stored(null, created));
         journal.add(new Journal.Stored(created, ready));
 
         assertThatThrownBy(this::check).hasMessageEndingWith("the resource became ready before Pod a-1 was removed");
+    }
+
+    @Test
+    void rejectsABadRevisionForAMemberThatHasFailedAfterTheEdit() {
+        breakOneMemberByEditAndLoseTheOther();
+        delete(unready(pod(0)));
+
+        assertThatThrownBy(this::check)
+                .hasMessageEndingWith("Pod a-0 was deleted while Pod a-1 was not ready with [broken]");
+    }
+
+    @Test
+    void permitsAChangeForAllMembersIfTheyWereDownBeforeIt() {
+        breakOneMemberByEditAndLoseTheOther();
+        journal.add(new Journal.ReleaseInstalled("2", false));
+        delete(brokenPod());
+        journal.add(new Journal.Stored(null, brokenPod()));
+        delete(unready(pod(0)));
+
+        assertThatNoException().isThrownBy(this::check);
+    }
+
+    private void breakOneMemberByEditAndLoseTheOther() {
+        journal.add(new Journal.Stored(null, object("Ship", "a", "{}")));
+        journal.add(new Journal.Editing(TWO_MEMBERS, true));
+        delete(pod(1));
+        journal.add(new Journal.Stored(null, brokenPod()));
+        journal.add(new Journal.Stored(pod(0), unready(pod(0))));
     }
 
     private void scaleDownAndRevert(Journal.Outcome guard) {
@@ -152,6 +179,14 @@ class SafetyCheckerTest {
                 "Pod",
                 "a-" + ordinal,
                 "{\"volumes\": [{\"persistentVolumeClaim\": {\"claimName\": \"data-" + ordinal + "\"}}]}");
+    }
+
+    private static StoredObject brokenPod() {
+        return unready(object("Pod", "a-1", "{\"containers\": [{\"image\": \"broken\"}]}"));
+    }
+
+    private static StoredObject unready(StoredObject object) {
+        return new StoredObject(object.json().<ObjectNode>deepCopy().without("status"));
     }
 
     private static StoredObject claim(int ordinal) {
