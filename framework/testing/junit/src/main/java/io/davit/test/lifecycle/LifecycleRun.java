@@ -16,6 +16,9 @@ import java.util.function.Supplier;
 /** One run of a lifecycle: its events happen, the faults stop, the resource must converge, and then it is deleted. */
 final class LifecycleRun implements AutoCloseable {
 
+    /** The longest time by which a conflict or the rate limit postpones a reconciliation. */
+    private static final Duration POSTPONEMENT = Duration.ofSeconds(1);
+
     private final Scenario scenario;
     private final FreshInstallations fresh;
     private final Lifecycle lifecycle;
@@ -123,9 +126,8 @@ final class LifecycleRun implements AutoCloseable {
         if (!surroundings.operatorActs()) {
             return;
         }
-        // A second lets a reconciliation run that was postponed after a conflict.
-        installation.require(Promise.TRUTHFUL_READY, this::findFalseReadiness, List.of(Duration.ofSeconds(1)));
-        installation.require(Promise.HALTS, this::findSilentWait, List.of(Duration.ofSeconds(1)));
+        installation.require(Promise.TRUTHFUL_READY, this::findFalseReadiness, List.of(POSTPONEMENT));
+        installation.require(Promise.HALTS, this::findSilentWait, List.of(POSTPONEMENT));
         if (installation.isAtRest()) {
             surroundings.addInvariants();
         }
@@ -176,7 +178,6 @@ final class LifecycleRun implements AutoCloseable {
         checkRejectedEdit();
         surroundings.installRelease(0).ifPresent(trace::add);
         if (!surroundings.isDeleted()) {
-
             owner.correctMistake().ifPresent(trace::add);
             new Administrator(scenario.plan(), installation, installation.state(), surroundings).intervene(trace::add);
         } else {
@@ -238,6 +239,8 @@ final class LifecycleRun implements AutoCloseable {
     /** Requires that the resource converges, unless it is deleted, and that its deletion leaves no more than it should. */
     void finish() {
         if (!surroundings.isDeleted()) {
+            // A resource can look converged although the operator has yet to see a request for a task.
+            installation.advanceClock(POSTPONEMENT);
             requireConvergence();
             if (installation.isReady()) {
                 journal.add(new Journal.Converged());
