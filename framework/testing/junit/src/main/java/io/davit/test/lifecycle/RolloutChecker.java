@@ -76,7 +76,7 @@ final class RolloutChecker {
         /** Whether it was ready when the first update arrived, and nothing has happened to it since. */
         boolean steady;
 
-        /** Whether it has not been ready since before the first update. */
+        /** Whether it has reported since before the first update that it is not ready. */
         boolean unready;
 
         /** Whether it waited for the bad release when that was seen to be halted. */
@@ -156,7 +156,8 @@ final class RolloutChecker {
                     && each.resource.isReady()
                     && !each.steered
                     && (update == Update.RELEASE || sharesSecret(each));
-            each.unready = updates == 1 && named && !each.resource.isReady() && !each.steered;
+            each.unready =
+                    updates == 1 && named && scenario.hasReadyCondition() && !each.resource.isReady() && !each.steered;
             if (each.skipped && (update == Update.RELEASE ? named : sharesSecret(each))) {
                 each.forbidden.add(update);
             }

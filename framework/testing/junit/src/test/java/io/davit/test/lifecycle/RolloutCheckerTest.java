@@ -1,0 +1,98 @@
+package io.davit.test.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.Desired;
+import io.davit.operator.Operator;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.test.ships.Ship;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class RolloutCheckerTest {
+
+    @Operator(name = "ships")
+    interface WithConditions {
+        @Desired
+        Deployment server(Ship ship);
+    }
+
+    @Operator(name = "ships", standardConditions = false)
+    interface WithoutConditions {
+        @Desired
+        Deployment server(Ship ship);
+    }
+
+    private final Journal journal = new Journal();
+
+    @BeforeEach
+    void giveABadReleaseToTwoResourcesThatDoNotSayTheyAreReady() {
+        List<String> names = List.of("a", "b");
+        for (String name : names) {
+            storeResource(name, "");
+            storeWorkload(name, "good");
+        }
+        journal.add(new Journal.ReleaseInstalled("bad", true));
+        for (String name : names) {
+            storeResource(name, "{type: UpdatePending, status: 'True'}");
+            storeWorkload(name, "bad");
+        }
+    }
+
+    @Test
+    void rejectsABadReleaseForASecondUnreadyResource() {
+        assertThatThrownBy(() -> check(WithConditions.class))
+                .hasMessageContaining(Violation.Promise.SPARES_UNREADY.sentence)
+                .hasMessageEndingWith("fleet/b got RELEASE \"bad\" in Deployment b");
+    }
+
+    @Test
+    void doesNotCountResourcesAsUnreadyIfTheirOperatorWritesNoConditions() {
+        assertThatNoException().isThrownBy(() -> check(WithoutConditions.class));
+    }
+
+    private void storeResource(String name, String conditions) {
+        store("""
+                kind: Ship
+                metadata: {name: %s, namespace: fleet}
+                status: {conditions: [%s]}
+                """.formatted(name, conditions));
+    }
+
+    private void storeWorkload(String name, String release) {
+        store("""
+                kind: Deployment
+                metadata:
+                  name: %1$s
+                  namespace: fleet
+                  annotations: {%2$s: %3$s}
+                  ownerReferences: [{kind: Ship, name: %1$s, controller: true}]
+                spec: {template: {spec: {}}}
+                """.formatted(name, Scenario.RELEASE_ANNOTATION, release));
+    }
+
+    private void store(String yaml) {
+        journal.add(new Journal.Stored(null, new StoredObject(Serialization.unmarshal(yaml, JsonNode.class))));
+    }
+
+    private void check(Class<?> operator) {
+        RolloutChecker.check(
+                journal,
+                new Scenario(
+                        OperatorPlan.of(operator),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        () -> Scenario.Rollouts.NAMED,
+                        ManagedSystems.NONE,
+                        false));
+    }
+}
