@@ -293,14 +293,16 @@ final class RolloutGate {
                 : before;
     }
 
-    /** A StatefulSet stores its template, but only this release can finish updating the members that a method returns. */
+    /**
+     * The last known value of an input may precede the edit. A StatefulSet stores its template, but only this release can
+     * finish updating the members that a method returns.
+     */
     private boolean isFinal(Step step) {
         return scope.permitOf(step).allows(Permit.DELETE)
                 && Stream.concat(rollouts.inputsOf(step), Stream.of(step).filter(own -> !plan.guardsPodsOf(own)))
                         .noneMatch(each -> switch (scope.resultOf(each.name())) {
                             case StepResult.Objects result -> result.procedure() != null;
-                            case StepResult.Unknown result ->
-                                result instanceof StepResult.InProgress || each.role() == Role.EXTERNAL;
+                            case StepResult.Unknown ignored -> true;
                             case null, default -> false;
                         });
     }

@@ -49,6 +49,35 @@ class RolloutGateTest extends PacedTests {
         }
     }
 
+    /** Its server runs with the last known settings while a migration holds up the new ones. */
+    @Operator(name = "sites")
+    static final class Configuring {
+        boolean migrated = true;
+
+        @Desired("migration")
+        ConfigMap migration(Site site) {
+            return new ConfigMap();
+        }
+
+        @Ready
+        boolean migrated(Site site, ConfigMap migration) {
+            return migrated;
+        }
+
+        @Desired("settings")
+        ConfigMap settings(Site site, @Ready ConfigMap migration) {
+            return new ConfigMapBuilder()
+                    .addToData("scheduler", site.getSpec().note())
+                    .build();
+        }
+
+        @Desired
+        Deployment server(Site site, Optional<ConfigMap> settings) {
+            String scheduler = settings.map(it -> it.getData().get("scheduler")).orElse("guess");
+            return site.workload(Deployment.class, "schedulerName: " + scheduler);
+        }
+    }
+
     /** It takes the name of its scheduler from the running system. */
     @Operator(name = "sites")
     static final class Observing {
@@ -295,6 +324,20 @@ class RolloutGateTest extends PacedTests {
 
         migrating.scheduler = "second";
         assertThat(operator.step("a")).isEmpty();
+    }
+
+    @Test
+    void editExplainsTheWritesOfAMethodUntilItsOptionalInputHasReturned() {
+        Configuring configuring = new Configuring();
+        installWith(configuring);
+        configuring.migrated = false;
+        namespace.edit("a", "note: second");
+        assertThat(operator.settle("a")).isEmpty();
+
+        configuring.migrated = true;
+
+        assertThat(operator.step("a")).containsExactly("changed ConfigMap a-settings", "changed Deployment a");
+        assertThat(state().applied().progress()).isInstanceOf(RolloutState.Finished.class);
     }
 
     @Test
