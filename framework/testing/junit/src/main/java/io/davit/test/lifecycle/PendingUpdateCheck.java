@@ -38,10 +38,16 @@ final class PendingUpdateCheck {
                 .filter(object -> state.methodOf(object)
                         .filter(step -> !plan.dependsOnObservation(step))
                         .isPresent())
-                .filter(object -> !object.isTerminating())
+                .filter(object -> !object.isTerminating() && !isCreatedEarly(object))
                 .forEach(object -> earlierByUid.put(object.uid(), object));
         earlierByUid.forEach((uid, object) ->
                 releasesByUid.computeIfAbsent(uid, any -> new HashSet<>()).add(releaseOf(object)));
+    }
+
+    /** An object of a release that no workload has is not in use, so it may be pruned when that release is withdrawn. */
+    private boolean isCreatedEarly(StoredObject object) {
+        return state.all()
+                .noneMatch(other -> other.isWorkload() && releaseOf(other).equals(releaseOf(object)));
     }
 
     void exempt(String uid) {
