@@ -115,6 +115,7 @@ record Reconciliation(
             }
             StepScope scope = begin(accepted, !prepared.rejection().hasProblems());
             prepared.rejection().problems().stream().findFirst().ifPresent(scope::setSpecProblem);
+            plan.steps(Role.TASK).forEach(task -> tasks.putState(task, scope));
             attempt("rollout", rollout::start);
             Observations observations = observer.begin(scope);
             runMethods(scope, observations);

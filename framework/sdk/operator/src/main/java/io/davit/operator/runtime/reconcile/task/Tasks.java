@@ -65,6 +65,13 @@ public final class Tasks {
         return report;
     }
 
+    /** Makes a task's state available before its step runs, because the forecast of a rollout does not run that. */
+    public void putState(Step step, StepScope scope) {
+        if (decisions.get(step.name()) instanceof TaskMethod.Decision decision) {
+            scope.put(step, method(step.name()).toTaskState(decision, resource));
+        }
+    }
+
     /**
      * Runs a task's step. Its arguments are resolved only if an attempt may start, so a finished task does not depend on them.
      *
@@ -77,7 +84,6 @@ public final class Tasks {
         if (decision == null) {
             return Objects.requireNonNull(failures.get(step.name())).outcome();
         }
-        scope.put(step, task.toTaskState(decision, resource));
         if (!task.needsArguments(decision)) {
             return task.outcome(decision, resource);
         }

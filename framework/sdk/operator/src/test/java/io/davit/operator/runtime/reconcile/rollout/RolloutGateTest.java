@@ -6,6 +6,8 @@ import io.davit.operator.Desired;
 import io.davit.operator.Observed;
 import io.davit.operator.Operator;
 import io.davit.operator.Ready;
+import io.davit.operator.Task;
+import io.davit.operator.TaskState;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
@@ -75,6 +77,24 @@ class RolloutGateTest extends PacedTests {
         Deployment server(Site site, Optional<ConfigMap> settings) {
             String scheduler = settings.map(it -> it.getData().get("scheduler")).orElse("guess");
             return site.workload(Deployment.class, "schedulerName: " + scheduler);
+        }
+    }
+
+    @Operator(name = "sites")
+    static final class BackingUp {
+        String setting = "first";
+
+        @Desired
+        ConfigMap settings(Site site) {
+            return new ConfigMapBuilder().addToData("setting", setting).build();
+        }
+
+        @Task(on = "example.com/backup")
+        void backup(Site site, ConfigMap settings) {}
+
+        @Desired
+        Deployment server(Site site, TaskState<Void> backup) {
+            return site.workload(Deployment.class, "schedulerName: " + setting);
         }
     }
 
@@ -268,6 +288,16 @@ class RolloutGateTest extends PacedTests {
 
         assertThat(operator.settle("a")).isEmpty();
         assertThat(state().phase()).isEqualTo(Phase.SETTLED);
+    }
+
+    @Test
+    void forecastCallsAMethodThatTakesTheStateOfATask() {
+        BackingUp backingUp = new BackingUp();
+        installWith(backingUp);
+        backingUp.setting = "second";
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(heldObjects()).containsExactly("ConfigMap/a", PacedSites.SERVER);
     }
 
     @Test
