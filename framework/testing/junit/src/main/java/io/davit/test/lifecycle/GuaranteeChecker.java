@@ -9,10 +9,11 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /** Replays a journal, and checks those guarantees of the runtime that hold whatever the spec asks for. */
 final class GuaranteeChecker {
@@ -25,7 +26,10 @@ final class GuaranteeChecker {
     private final Set<String> deletedByTest = new HashSet<>();
     private final Set<String> permittedRemovals = new HashSet<>();
     private final Set<String> permittedRestarts = new HashSet<>();
-    private final Set<String> failedMethods = new TreeSet<>();
+
+    /** The methods whose last call has failed, with the generation that it received. */
+    private final Map<String, Long> failedMethods = new TreeMap<>();
+
     private final List<StoredObject> recentDeletions = new ArrayList<>();
     private final List<Journal.Reported> events = new ArrayList<>();
     private final Set<String> disclosures = new HashSet<>();
@@ -85,7 +89,7 @@ final class GuaranteeChecker {
             (restart ? permittedRestarts : permittedRemovals).add(call.member());
         }
         if (outcome == Journal.Outcome.FAILED && ALWAYS_NEEDED.contains(method.role())) {
-            failedMethods.add(method.name());
+            failedMethods.put(method.name(), call.generation());
         } else {
             failedMethods.remove(method.name());
         }
@@ -158,15 +162,17 @@ final class GuaranteeChecker {
                         Promise.REPORTS_DELETIONS,
                         "there is none for " + deleted.id());
             }
+            // The status write after an edit conflicts, and the new spec may not lead to the same call.
+            failedMethods.values().removeIf(generation -> generation != resource.generation());
             if (scenario.hasReadyCondition() && !failedMethods.isEmpty()) {
                 require(
                         !resource.isReady(),
                         Promise.REPORTS_FAILURES,
-                        "the resource is ready, although " + failedMethods + " failed");
+                        "the resource is ready, although " + failedMethods.keySet() + " failed");
                 require(
                         events.stream().anyMatch(event -> event.type().equals("Warning")),
                         Promise.REPORTS_FAILURES,
-                        "there is no Event, although " + failedMethods + " failed");
+                        "there is no Event, although " + failedMethods.keySet() + " failed");
             }
         }
         recentDeletions.clear();
