@@ -109,6 +109,9 @@ final class RolloutChecker {
     /** Whether nothing has happened that changes what the methods see, apart from edits and updates. */
     private boolean calm = true;
 
+    /** Whether a given object has changed, if only because a {@code partial} method has written to it. */
+    private boolean referenceChanged;
+
     private RolloutChecker(Scenario scenario) {
         this.scenario = scenario;
         this.named = scenario.rollouts().get() == Scenario.Rollouts.NAMED;
@@ -126,6 +129,11 @@ final class RolloutChecker {
         switch (fact) {
             case Journal.Stored write -> {
                 state.apply(write);
+                referenceChanged |= write.before() != null
+                        && scenario.given().stream()
+                                .anyMatch(given -> new StoredObject(given)
+                                        .id()
+                                        .equals(write.object().id()));
                 onWrite(write);
             }
             case Journal.StoredNearby(Journal.Stored write) -> onWrite(write);
@@ -221,7 +229,7 @@ final class RolloutChecker {
         one.resource = after;
         require(one.forbidden.isEmpty() || isSkipped(after), Promise.HALTS, one, "has lost its skip");
         require(
-                !after.waitsForTurn() || updates > 0 || !calm,
+                !after.waitsForTurn() || updates > 0 || referenceChanged || !calm,
                 Promise.WAITS_FOR_UPDATES,
                 one,
                 "waits, although it was only edited or its operator restarted");
