@@ -112,3 +112,11 @@
   file: apply/ReplicaHandover
   correct: "replicas.asInt(1) <= 1"
   faulty: "replicas.asInt(1) == 1"
+- name: last-known-input-finishes-edit
+  file: reconcile/rollout/RolloutGate
+  correct: "case StepResult.Unknown ignored -> true;"
+  faulty: "case StepResult.Unknown result -> result instanceof StepResult.InProgress;"
+- name: forecast-lacks-task-state
+  file: reconcile/step/StepScope
+  correct: "copy.taskStates.putAll(taskStates);"
+  faulty: ""
