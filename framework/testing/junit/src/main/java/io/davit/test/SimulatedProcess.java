@@ -165,9 +165,7 @@ final class SimulatedProcess implements AutoCloseable {
         try {
             if (operators != null) {
                 simulation.run("stop the operator", TIMEOUT, () -> {
-                    if (faults.hasCrashed()) {
-                        faults.close();
-                    }
+                    faults.closeAfterCrash();
                     operators().stop();
                 });
             }

@@ -25,6 +25,7 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
     private final WriteRequestParser writeParser;
     private final OpenWatches openWatches = new OpenWatches();
     private final CompletableFuture<Response> closed = new CompletableFuture<>();
+    private final CompletableFuture<Void> crash = new CompletableFuture<>();
     private volatile FaultPlan plan;
     private volatile RunObserver observer;
     private volatile boolean crashed;
@@ -52,6 +53,11 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
 
     public boolean hasCrashed() {
         return crashed;
+    }
+
+    /** Lets a process shut down that has crashed, or that crashes during its shutdown. */
+    public void closeAfterCrash() {
+        var unused = crash.thenRun(this::close);
     }
 
     /** Ends the delay or the expiry of watches, and returns whether there was one. */
@@ -243,6 +249,7 @@ public final class FaultInjector implements ApiTransport, AutoCloseable {
         }
         openWatches.dropSilently();
         observer.died();
+        crash.complete(null);
     }
 
     @Override
