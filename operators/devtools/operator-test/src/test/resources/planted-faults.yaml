@@ -120,3 +120,7 @@
   file: reconcile/step/StepScope
   correct: "copy.taskStates.putAll(taskStates);"
   faulty: ""
+- name: selector-leaves-missing-workload
+  file: reconcile/rollout/LiveFields
+  correct: "complete && !podLabels"
+  faulty: "!podLabels"

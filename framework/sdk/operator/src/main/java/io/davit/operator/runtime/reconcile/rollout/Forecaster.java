@@ -87,7 +87,11 @@ public record Forecaster(
     }
 
     static boolean runsServers(HasMetadata object) {
-        return Step.isWorkload(object.getClass()) && !(object instanceof Job);
+        return isServerKind(object.getClass());
+    }
+
+    static boolean isServerKind(Class<?> kind) {
+        return Step.isWorkload(kind) && kind != Job.class;
     }
 
     private final class Run {

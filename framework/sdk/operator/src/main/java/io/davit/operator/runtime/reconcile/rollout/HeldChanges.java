@@ -82,6 +82,11 @@ final class HeldChanges {
         return objects.containsKey(name);
     }
 
+    /** Returns whether an object is held, or may turn out to be held when the method first returns. */
+    boolean mayHold(Step step, String name) {
+        return isHeld(name) || !methods.contains(step.name());
+    }
+
     /** Returns whether the method has returned this digest for a held object before, with the same release. */
     boolean isHeldAs(Step step, String name, Fingerprint digest) {
         return methods.contains(step.name()) && digest.equals(objects.get(name));

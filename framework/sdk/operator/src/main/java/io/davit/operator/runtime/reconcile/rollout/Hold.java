@@ -204,8 +204,18 @@ final class Hold {
 
     private Map<String, String> usableSelector(Step step, HasMetadata desired, @Nullable HasMetadata live) {
         return desired instanceof Service wanted && live instanceof Service existing && plan.actsOnObservation(step)
-                ? LiveFields.usableSelector(rollouts.api(), wanted, existing, liveByName.values())
+                ? LiveFields.usableSelector(rollouts.api(), wanted, existing, liveByName.values(), !lacksWorkload())
                 : Map.of();
+    }
+
+    /** The pods of a missing workload may still run, with labels that are unknown. */
+    private boolean lacksWorkload() {
+        return applied.objects().keySet().stream()
+                .filter(name -> !liveByName.containsKey(name))
+                .anyMatch(name -> plan.steps(Role.DESIRED)
+                        .filter(step -> changes.mayHold(step, name))
+                        .flatMap(step -> step.kinds().stream())
+                        .anyMatch(kind -> Forecaster.isServerKind(kind) && ObjectDigests.isOfKind(name, kind)));
     }
 
     private HasMetadata updateLiveFields(Step step, HasMetadata desired, HasMetadata live) {

@@ -30,9 +30,11 @@ final class LiveFields {
     /**
      * Returns the entries of the desired selector that work with the pods as they are. That excludes a new key, and a value
      * that only a new template would give to the pods.
+     *
+     * @param complete whether all workloads exist, so that a label which none of them has is set by the system
      */
     static Map<String, String> usableSelector(
-            ApiClient api, Service desired, Service live, Collection<HasMetadata> dependents) {
+            ApiClient api, Service desired, Service live, Collection<HasMetadata> dependents, boolean complete) {
         Set<Map.Entry<String, String>> podLabels = new HashSet<>();
         dependents.stream()
                 .filter(each -> Step.isWorkload(each.getClass()))
@@ -41,8 +43,9 @@ final class LiveFields {
                         .forEachEntry((key, value) -> podLabels.add(Map.entry(key, value.asText()))));
         Map<String, String> usable = new TreeMap<>();
         live.getSpec().getSelector().forEach((key, current) -> {
+            boolean setBySystem = complete && !podLabels.contains(Map.entry(key, current));
             if (desired.getSpec().getSelector().get(key) instanceof String value
-                    && (podLabels.contains(Map.entry(key, value)) || !podLabels.contains(Map.entry(key, current)))) {
+                    && (value.equals(current) || setBySystem || podLabels.contains(Map.entry(key, value)))) {
                 usable.put(key, value);
             }
         });

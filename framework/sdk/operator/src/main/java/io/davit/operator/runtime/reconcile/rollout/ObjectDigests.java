@@ -30,8 +30,16 @@ final class ObjectDigests {
 
     /** Returns a name such as {@code Deployment.apps/shop/web}. */
     static String nameOf(Class<?> type, Key key) {
+        return prefixOf(type) + key;
+    }
+
+    static boolean isOfKind(String name, Class<?> type) {
+        return name.startsWith(prefixOf(type));
+    }
+
+    private static String prefixOf(Class<?> type) {
         String group = HasMetadata.getGroup(type);
-        return HasMetadata.getKind(type) + (group == null || group.isEmpty() ? "" : "." + group) + "/" + key;
+        return HasMetadata.getKind(type) + (group == null || group.isEmpty() ? "" : "." + group) + "/";
     }
 
     static String nameOf(DesiredObject<?> desired) {

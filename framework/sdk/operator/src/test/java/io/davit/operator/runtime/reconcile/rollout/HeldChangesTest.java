@@ -151,6 +151,15 @@ class HeldChangesTest {
         assertThat(changes.isHeld("held")).isFalse();
     }
 
+    @Test
+    void anyObjectMayBeHeldUntilItsMethodHasReturned() {
+        HeldChanges changes = after("nothing", Need.NONE);
+
+        assertThat(changes.mayHold(SERVER, "held")).isTrue();
+        assertThat(changes.mayHold(SERVER, "other")).isFalse();
+        assertThat(changes.mayHold(PLAN.step("uncompared"), "other")).isTrue();
+    }
+
     private static HeldChanges after(String changedInput, Need need) {
         Set<String> compared = Set.of("server", "members", "service");
         Held held = new Held(CAUSES, BEFORE, compared, Map.of("held", OF_RELEASE), Edit.NONE, need);

@@ -215,6 +215,32 @@ class HoldTest extends PacedTests {
     }
 
     @Test
+    void selectorKeepsThePodsOfAWorkloadThatIsMissing() {
+        install("a");
+        namespace.patch(Deployment.class, "a", "spec: {template: {metadata: {labels: {pool: first}}}}");
+        namespace.setAvailable("a", true);
+        awaitSecondRelease();
+        namespace.delete(Deployment.class, "a");
+
+        operator.reconcile("a");
+
+        assertThat(namespace.get(Service.class, "a").getSpec().getSelector()).containsEntry("pool", "first");
+        assertThat(held().need()).isEqualTo(Need.REPAIR_OR_FAILOVER);
+    }
+
+    @Test
+    void selectorFollowsAFailoverBesideAMissingObjectThatHasNoPods() {
+        install("a");
+        awaitSecondRelease();
+        namespace.delete(ConfigMap.class, "a-settings");
+        sites.primary = "1";
+
+        operator.reconcile("a");
+
+        assertThat(namespace.get(Service.class, "a").getSpec().getSelector()).containsEntry("member", "1");
+    }
+
+    @Test
     void repairsAnObjectThatTheReleaseLeavesAloneButNeedsATurnForAHeldOne() {
         install("a");
         awaitSecondRelease();

@@ -31,9 +31,19 @@ class LiveFieldsTest {
                 object(Pod.class, "b", "metadata: {labels: {member: b}}"),
                 object(ConfigMap.class, "c", "spec: {template: {metadata: {labels: {member: c}}}}"));
 
-        assertThat(LiveFields.usableSelector(API, service(selector), service("member: a, role: primary"), dependents))
+        assertThat(LiveFields.usableSelector(
+                        API, service(selector), service("member: a, role: primary"), dependents, true))
                 .as(reason)
                 .hasToString(usable);
+    }
+
+    @Test
+    void labelThatNoWorkloadHasMayBeThatOfAMissingOne() {
+        List<HasMetadata> dependents = List.of(object(Pod.class, "b", "metadata: {labels: {member: b}}"));
+        Service live = service("app: shop, member: a, pool: old");
+
+        assertThat(LiveFields.usableSelector(API, service("app: shop, member: b, pool: new"), live, dependents, false))
+                .hasToString("{app=shop, member=b}");
     }
 
     @Test
