@@ -110,8 +110,8 @@
   faulty: "true"
 - name: zero-replicas-are-kept
   file: apply/ReplicaHandover
-  correct: "replicas.asInt(1) <= 1"
-  faulty: "replicas.asInt(1) == 1"
+  correct: "Math.max(replicas, 1)"
+  faulty: "replicas"
 - name: last-known-input-finishes-edit
   file: reconcile/rollout/RolloutGate
   correct: "case StepResult.Unknown ignored -> true;"
@@ -124,3 +124,7 @@
   file: reconcile/rollout/LiveFields
   correct: "complete && !podLabels"
   faulty: "!podLabels"
+- name: patched-zero-is-kept
+  file: apply/ReplicaHandover
+  correct: "|| replicas == 1"
+  faulty: "|| replicas <= 1"

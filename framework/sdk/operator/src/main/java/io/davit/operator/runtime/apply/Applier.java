@@ -88,7 +88,7 @@ public final class Applier {
                 }
                 throw e;
             }
-            recordApply(cacheKey, manifest.digest(), appliedDigestOf(created), true);
+            recordApply(cacheKey, manifest, created, true);
             return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, List.of());
         }
         requireAdoptable(live, desired);
@@ -97,8 +97,10 @@ public final class Applier {
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         ApplyHistory previousHistory = historyByObject.get(cacheKey);
-        if (previousHistory == null && dryRunShowsNoChange(kind, manifest, live)) {
-            recordApply(cacheKey, manifest.digest(), appliedDigestOf(live), false);
+        if (previousHistory == null
+                && !ReplicaHandover.mayNeedStart(manifest.tree(), live)
+                && dryRunShowsNoChange(kind, manifest, live)) {
+            recordApply(cacheKey, manifest, live, false);
             return new ApplyResult<>(live, ApplyResult.Outcome.UNCHANGED, List.of());
         }
         List<String> fields = FieldDiff.findChangedPaths(manifest.tree(), api.tree(live));
@@ -127,7 +129,7 @@ public final class Applier {
             } else if (desired.settings().recreate() && Recreation.isImmutableFieldError(e)) {
                 Manifest replacement = buildManifest(desired, null);
                 T created = recreate(kind, replacement, live, desired);
-                recordApply(cacheKey, replacement.digest(), appliedDigestOf(created), true);
+                recordApply(cacheKey, replacement, created, true);
                 return new ApplyResult<>(created, ApplyResult.Outcome.CREATED, fields);
             } else {
                 throw e;
@@ -137,7 +139,7 @@ public final class Applier {
         boolean same = response.getMetadata()
                 .getResourceVersion()
                 .equals(live.getMetadata().getResourceVersion());
-        recordApply(cacheKey, manifest.digest(), appliedDigestOf(response), !same);
+        recordApply(cacheKey, manifest, response, !same);
         return new ApplyResult<>(response, same ? ApplyResult.Outcome.UNCHANGED : ApplyResult.Outcome.CHANGED, fields);
     }
 
@@ -211,7 +213,7 @@ public final class Applier {
     }
 
     private boolean isUpToDate(String cacheKey, Manifest manifest, HasMetadata live) {
-        long applied = appliedDigestOf(live);
+        long applied = stateOf(live, manifest);
         if (applied == manifest.digest()) {
             return true;
         }
@@ -320,7 +322,9 @@ public final class Applier {
         }
     }
 
-    private void recordApply(String cacheKey, long desired, long applied, boolean written) {
+    private void recordApply(String cacheKey, Manifest manifest, HasMetadata result, boolean written) {
+        long desired = manifest.digest();
+        long applied = stateOf(result, manifest);
         long now = api.platform().nanoTime();
         historyByObject.compute(
                 cacheKey,
@@ -343,6 +347,14 @@ public final class Applier {
                 .orElse("another client");
         return "%s and %s both set %s of %s; omit the field from %s, or stop the other writer"
                 .formatted(ownershipMetadata.operatorName(), other, field, object, methodName);
+    }
+
+    /** The applied fields do not show who has stopped a workload, so each generation at zero is applied once. */
+    private static long stateOf(HasMetadata live, Manifest manifest) {
+        return appliedDigestOf(live)
+                + (ReplicaHandover.mayNeedStart(manifest.tree(), live)
+                        ? live.getMetadata().getGeneration()
+                        : 0);
     }
 
     private static long appliedDigestOf(HasMetadata object) {

@@ -11,6 +11,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.DesiredObject;
+import io.davit.operator.runtime.apply.ReplicaHandover;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.dependent.ObjectUsage;
 import io.davit.operator.runtime.reconcile.disruption.Roster;
@@ -182,9 +183,7 @@ final class Hold {
         usableSelector(step, desired.object(), live)
                 .keySet()
                 .forEach(key -> content.withObject("/spec/selector").remove(key));
-        if (live == null
-                || !isScalable(step)
-                || !(LiveFields.replicasOf(desired.object()) instanceof Integer replicas)) {
+        if (live == null || !isScalable(step) || !(sizeOf(desired.object(), live) instanceof Integer replicas)) {
             return new Hash(ObjectDigests.of(content));
         }
         content.withObjectProperty("spec").remove("replicas");
@@ -195,6 +194,14 @@ final class Hold {
             return digest;
         }
         return new Hash(digest.text() + "/" + replicas);
+    }
+
+    /** See {@link ReplicaHandover}. */
+    private @Nullable Integer sizeOf(HasMetadata desired, HasMetadata live) {
+        Integer replicas = LiveFields.replicasOf(desired);
+        return replicas == null && ReplicaHandover.isStoppedBy(rollouts.api(), plan.name(), live)
+                ? Integer.valueOf(1)
+                : replicas;
     }
 
     /** A workload that is a member itself would be scaled down without its guard. */
@@ -227,7 +234,7 @@ final class Hold {
         });
         // The record only shows that the size needs no turn. The spec may have changed since.
         if (isScalable(step)
-                && LiveFields.replicasOf(desired) instanceof Integer replicas
+                && sizeOf(desired, live) instanceof Integer replicas
                 && replicas.equals(applied.replicas().get(ObjectDigests.nameOf(live)))
                 && !replicas.equals(LiveFields.replicasOf(live))) {
             if (plan.guardsPodsOf(step)) {

@@ -25,6 +25,9 @@ final class PacedSites {
 
     static final String SERVER = "Deployment.apps/a";
 
+    /** The size in a spec that leaves the server's to an autoscaler. */
+    static final int AUTOSCALED = -1;
+
     String scheduler = "first";
     String settings = "first";
     String primary = "0";
@@ -78,9 +81,12 @@ final class PacedSites {
         String volumes = mountedPages.stream()
                 .map(page -> "{name: %s, configMap: {name: %s}}".formatted(page, Resources.name(site, page)))
                 .collect(Collectors.joining(", "));
-        return Optional.of(site.workload(
-                        Deployment.class, "schedulerName: %s, volumes: [%s]".formatted(scheduler, volumes)))
-                .filter(any -> hasServer);
+        Deployment server =
+                site.workload(Deployment.class, "schedulerName: %s, volumes: [%s]".formatted(scheduler, volumes));
+        if (site.getSpec().replicas() == AUTOSCALED) {
+            server.getSpec().setReplicas(null);
+        }
+        return Optional.of(server).filter(any -> hasServer);
     }
 
     @Desired("worker")
