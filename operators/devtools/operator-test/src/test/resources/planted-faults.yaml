@@ -128,3 +128,7 @@
   file: apply/ReplicaHandover
   correct: "|| replicas == 1"
   faulty: "|| replicas <= 1"
+- name: terminating-claim-is-unnoticed
+  file: reconcile/disruption/StatefulSetGroup
+  correct: "query.memory().forgetClaimsOf(pod);"
+  faulty: ""

@@ -20,6 +20,7 @@ record Administrator(OperatorPlan plan, Installation installation, NamespaceStat
     void intervene(Consumer<String> trace) {
         withdrawObsoleteRequests().ifPresent(trace);
         resolveMutualWait().ifPresent(trace);
+        repeatReplacement().ifPresent(trace);
         deleteEvictedPods(trace);
     }
 
@@ -52,6 +53,16 @@ record Administrator(OperatorPlan plan, Installation installation, NamespaceStat
                                 .anyMatch(it -> it.message().contains(BYPASS + "=" + member.name())))
                 .findFirst()
                 .flatMap(member -> surroundings.annotate("an administrator", BYPASS, member.name()));
+    }
+
+    /** Follows the operator's advice if it has forgotten a replacement that had deleted a PVC. */
+    private Optional<String> repeatReplacement() {
+        return state.members()
+                .filter(member -> installation.problems().stream()
+                        .anyMatch(it -> it.reason().equals("VolumeTerminating")
+                                && it.message().endsWith("=" + member.name())))
+                .findFirst()
+                .flatMap(surroundings::requestReplacement);
     }
 
     /** A ReplicaSet leaves its evicted pods behind, and a method that requires the selected pods to be ready waits for them. */

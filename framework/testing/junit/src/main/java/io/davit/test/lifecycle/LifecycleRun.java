@@ -219,8 +219,8 @@ final class LifecycleRun implements AutoCloseable {
     /** A resource that has had a bad release may need the pending update to recover. */
     private Optional<String> findNeglect() {
         boolean explained = installation.problems().stream()
-                        .anyMatch(problem ->
-                                List.of("UpdatePending", "UnknownMember").contains(problem.reason()))
+                        .anyMatch(problem -> List.of("UpdatePending", "UnknownMember", "VolumeTerminating")
+                                .contains(problem.reason()))
                 || installation.resource().filter(StoredObject::hasFailedTask).isPresent();
         boolean broken = installation
                 .state()

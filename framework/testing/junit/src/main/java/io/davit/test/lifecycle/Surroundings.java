@@ -305,15 +305,15 @@ final class Surroundings {
     }
 
     private Optional<String> requestDisruption(boolean replace, int choice) {
-
         Stream<StoredObject> members = state.members().filter(member -> !replace || member.is(Pod.class));
-        return choose(members, choice).flatMap(member -> {
-            String annotation = replace ? REPLACE : RESTART;
-            if (replace) {
-                journal.add(new Journal.ReplacementRequested(member.id()));
-            }
-            return annotate("an administrator", annotation, member.name());
-        });
+        return choose(members, choice)
+                .flatMap(member ->
+                        replace ? requestReplacement(member) : annotate("an administrator", RESTART, member.name()));
+    }
+
+    Optional<String> requestReplacement(StoredObject member) {
+        journal.add(new Journal.ReplacementRequested(member.id()));
+        return annotate("an administrator", REPLACE, member.name());
     }
 
     /** One pod fails at a time, as replicated systems assume, unless the scenario is harsh. */

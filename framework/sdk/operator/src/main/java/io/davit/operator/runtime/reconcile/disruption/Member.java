@@ -49,7 +49,9 @@ public record Member(Id id, Health health, Permit permit, Set<Trait> traits, Str
         /** It is a pod, which can be replaced together with its PVCs. */
         REPLACEABLE,
         /** A PVC that must be deleted with it still exists. */
-        VOLUMES_LEFT;
+        VOLUMES_LEFT,
+        /** One of its PVCs is being deleted, and exists only as long as its pod. */
+        VOLUME_TERMINATING;
 
         public void addIf(boolean holds, Set<Trait> traits) {
             if (holds) {

@@ -21,11 +21,16 @@ public final class MemberMemory {
      */
     record Deferral(String stored, Roster roster) {}
 
-    private record PodStorage(String podUid, Storage storage) {}
+    /** @param terminating whether one of the PVCs goes when the pod does */
+    record Claims(Storage storage, boolean terminating) {
+        static final Claims UNKNOWN = new Claims(Storage.UNKNOWN, false);
+    }
+
+    private record PodClaims(String podUid, Claims claims) {}
 
     private record Wait(Member.Id member, Offer.Type step) {}
 
-    private final Map<Key, PodStorage> storageByPod = new HashMap<>();
+    private final Map<Key, PodClaims> claimsByPod = new HashMap<>();
     private Map<Wait, Instant> deferredSince = Map.of();
     private @Nullable Deferral pendingDeferral;
 
@@ -49,14 +54,18 @@ public final class MemberMemory {
     }
 
     /** Looks up the PVCs of a scheduled pod once, because Kubernetes does not delete them while it exists. */
-    Storage storageOf(Pod pod, Supplier<Optional<Storage>> lookUp) {
+    Claims claimsOf(Pod pod, Supplier<Optional<Claims>> lookUp) {
         String uid = pod.getMetadata().getUid();
-        PodStorage known = storageByPod.get(Key.of(pod));
+        PodClaims known = claimsByPod.get(Key.of(pod));
         if (known != null && known.podUid().equals(uid)) {
-            return known.storage();
+            return known.claims();
         }
-        Optional<Storage> found = pod.getSpec().getNodeName() == null ? Optional.empty() : lookUp.get();
-        found.ifPresent(storage -> storageByPod.put(Key.of(pod), new PodStorage(uid, storage)));
-        return found.orElse(Storage.UNKNOWN);
+        Optional<Claims> found = pod.getSpec().getNodeName() == null ? Optional.empty() : lookUp.get();
+        found.ifPresent(claims -> claimsByPod.put(Key.of(pod), new PodClaims(uid, claims)));
+        return found.orElse(Claims.UNKNOWN);
+    }
+
+    void forgetClaimsOf(Key pod) {
+        claimsByPod.remove(pod);
     }
 }

@@ -93,6 +93,7 @@ public record Procedures(
             return new Procedure(roster, members, effects, command, scope.now())
                     .run(new Circumstances(taskUnderWay || hasCallOnSystem(key), deadlocks, membership.revisions()))
                     .and(checkRequests(roster, members, command))
+                    .and(checkVolumes(roster, members, command))
                     .and(Requeue.at(
                             Deadlocks.endOfGracePeriod(roster, scope.now()).orElse(null)));
         } finally {
@@ -107,6 +108,22 @@ public record Procedures(
                         && (step.role() != Role.EXTERNAL
                                 || (plan.dependsOnObservation(step)
                                         && !step.externalAnnotation().endless())));
+    }
+
+    /** Only an administrator can end this, because the pod may hold the last copy of the data. */
+    private static Report checkVolumes(Roster roster, List<Member> members, String command) {
+        return Report.EMPTY.withProblems(members.stream()
+                .filter(each -> each.is(Member.Trait.VOLUME_TERMINATING)
+                        && roster.phaseOf(each.id()) instanceof Roster.Phase phase
+                        && !phase.isLeaving()
+                        && !roster.isRequested(Roster.Request.REPLACE, each))
+                .map(each -> new Problem(
+                        null,
+                        Severity.WAITING,
+                        "VolumeTerminating",
+                        "%1$s loses its data at its next restart, because its PVC is being deleted; to replace it now, run %2$s %3$s=%1$s"
+                                .formatted(each.id().name(), command, Roster.Request.REPLACE.annotation)))
+                .toList());
     }
 
     private static Report checkRequests(Roster roster, List<Member> members, String command) {

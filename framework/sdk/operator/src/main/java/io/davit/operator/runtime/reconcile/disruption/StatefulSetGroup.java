@@ -12,6 +12,7 @@ import io.davit.operator.runtime.reconcile.dependent.FinishedPods;
 import io.davit.operator.runtime.reconcile.dependent.ObjectUsage;
 import io.davit.operator.runtime.reconcile.disruption.Member.Health;
 import io.davit.operator.runtime.reconcile.disruption.Member.Trait;
+import io.davit.operator.runtime.reconcile.disruption.MemberMemory.Claims;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.status.Readiness;
@@ -111,16 +112,18 @@ final class StatefulSetGroup implements MemberGroup {
             return new Member(id, Health.MISSING, permit, traits, "", Storage.UNKNOWN);
         }
         Health health = healthOf(pod, set);
-        Storage storage = set == null || health == Health.TERMINATING
-                ? Storage.UNKNOWN
-                : query.memory().storageOf(pod, () -> lookUpStorage(set, id.key()));
-        return new Member(id, health, permit, traits, pod.getMetadata().getUid(), storage);
+        Claims claims = set == null || health == Health.TERMINATING
+                ? Claims.UNKNOWN
+                : query.memory().claimsOf(pod, () -> lookUpClaims(set, id.key()));
+        Trait.VOLUME_TERMINATING.addIf(claims.terminating(), traits);
+        return new Member(id, health, permit, traits, pod.getMetadata().getUid(), claims.storage());
     }
 
-    private Optional<Storage> lookUpStorage(StatefulSet set, Key pod) {
+    private Optional<Claims> lookUpClaims(StatefulSet set, Key pod) {
         List<PersistentVolumeClaim> claims = claimsOf(pod);
         return claims.size() == set.getSpec().getVolumeClaimTemplates().size()
-                ? Optional.of(Storage.of(claims))
+                ? Optional.of(
+                        new Claims(Storage.of(claims), claims.stream().anyMatch(HasMetadata::isMarkedForDeletion)))
                 : Optional.empty();
     }
 
@@ -208,6 +211,7 @@ final class StatefulSetGroup implements MemberGroup {
         }
         List<PersistentVolumeClaim> volumes = remainingVolumes(pod, entry);
         for (HasMetadata volume : volumes) {
+            query.memory().forgetClaimsOf(pod);
             report = report.and(client.deleteVolume(query.resource(), query.step(), volume, member));
         }
         // The controller may have recreated the pod with the old PVC, whose deletion it then blocks.

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetOrdinals;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -196,6 +197,34 @@ class StatefulSetGroupTest extends MemberTests {
         createMember("a-0");
         assertThat(operator.settle("a")).isEmpty();
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void asksToRepeatAReplacementWhoseRecordWasLostAfterItsClaimWasDeleted() {
+        install(2);
+        namespace.annotate("a", "davit.io/replace", "a-0");
+        assertThat(operator.step("a")).containsExactly("replaced Pod a-0");
+        namespace.purge(Pod.class, "a-0");
+        createPod("a-0", "first", Instant.EPOCH);
+        namespace.create(
+                PodDisruptionBudget.class, "a", "spec: {maxUnavailable: 0, selector: {matchLabels: {app: a}}}");
+        operator.reconcile("a");
+        assertThat(namespace.get(PersistentVolumeClaim.class, "data-a-0").isMarkedForDeletion())
+                .isTrue();
+        namespace.annotate("a", "sites/member-state", null);
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .startsWith("VolumeTerminating")
+                .contains("a-0 loses its data at its next restart")
+                .contains("davit.io/replace=a-0");
+
+        namespace.delete(PodDisruptionBudget.class, "a");
+        namespace.annotate("a", "davit.io/replace", "a-0");
+        assertThat(operator.settle("a")).containsExactly("replaced Pod a-0");
+        assertThat(problems()).noneMatch(problem -> problem.toString().startsWith("VolumeTerminating"));
     }
 
     @Test
