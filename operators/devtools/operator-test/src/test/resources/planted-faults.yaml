@@ -132,3 +132,7 @@
   file: reconcile/disruption/StatefulSetGroup
   correct: "query.memory().forgetClaimsOf(pod);"
   faulty: ""
+- name: restored-status-hides-edit
+  file: reconcile/rollout/Rollouts
+  correct: " && !wasRestoredDuringEdit(resource)"
+  faulty: ""

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,14 +61,24 @@ record RolloutAnnotation(String operatorName) {
 
     /** Returns empty also for a malformed value, because the state can be rebuilt from the live objects. */
     Optional<RolloutState> read(HasMetadata resource, @Nullable String text) {
+        return read(resource, text, resource.getMetadata().getUid()::equals);
+    }
+
+    /** Returns the state of the resource from which this one was copied or restored. */
+    Optional<RolloutState> readOriginal(HasMetadata resource) {
+        return read(
+                resource,
+                textOf(resource),
+                uid -> !uid.equals(resource.getMetadata().getUid()));
+    }
+
+    private Optional<RolloutState> read(HasMetadata resource, @Nullable String text, Predicate<String> uid) {
         if (text == null) {
             return Optional.empty();
         }
         try {
             JsonNode json = MAPPER.readTree(text);
-            return json.path("uid").asText().equals(resource.getMetadata().getUid())
-                    ? Optional.of(parse(json))
-                    : Optional.empty();
+            return uid.test(json.path("uid").asText()) ? Optional.of(parse(json)) : Optional.empty();
         } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
             LOG.debug("Ignoring the annotation {} of {}: {}", key(), Key.of(resource), e.getMessage());
             return Optional.empty();

@@ -93,13 +93,24 @@ public record Rollouts(
                                 dependents.listDependents(resource, step).isEmpty())) {
             return RolloutState.unrecorded(pacing.release(), 0, unfinished, Map.of());
         }
-        boolean observed = statusWriter.isCurrentGenerationObserved(resource);
+        boolean observed = statusWriter.isCurrentGenerationObserved(resource) && !wasRestoredDuringEdit(resource);
         boolean failed = statusWriter.storedConditions(resource).stream().anyMatch(RolloutMessages::reportsFailure);
         return RolloutState.unrecorded(
                 null,
                 observed ? generationOf(resource) : 0,
                 observed && !statusWriter.isReady(resource) ? unfinished : new Unknown(),
                 failed ? Map.of(RolloutState.RELEASE, new Turn(now, true, null, true)) : Map.of());
+    }
+
+    /** A restored resource starts at generation 1 again, which its status may name for an earlier spec. */
+    private boolean wasRestoredDuringEdit(HasMetadata resource) {
+        Inputs current = Inputs.of(api, pacing.release(), resource);
+        return annotation()
+                .readOriginal(resource)
+                .map(original -> original.applied().inputs())
+                .filter(applied ->
+                        applied.generation() != current.generation() || !Objects.equals(applied.spec(), current.spec()))
+                .isPresent();
     }
 
     private static long generationOf(HasMetadata resource) {
