@@ -3,6 +3,8 @@ package io.davit.test.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.plan.Role;
+import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.storage.Change;
 import io.davit.storage.Entry;
@@ -56,6 +58,9 @@ final class Installation implements AutoCloseable {
 
     /** The CA is older than the simulation, and differs between JVMs. */
     private static final String ROOT_CA_KEY = "/kube-root-ca.crt";
+
+    /** A little more than the time for which an evicted pod counts as disrupted, even if it is ready again. */
+    private static final Duration EVICTION_EXPIRY = Duration.ofMinutes(3);
 
     private final Scenario scenario;
     private final Journal journal;
@@ -177,6 +182,18 @@ final class Installation implements AutoCloseable {
     }
 
     void advanceClock(Duration by) {
+        // One jump would let a rollout's deadline pass before a PodDisruptionBudget has forgotten its last eviction.
+        if (scenario.isPaced()
+                && scenario.plan().has(Role.GUARD)
+                && by.compareTo(Pacing.DEFAULT.progressDeadline()) >= 0) {
+            jump(EVICTION_EXPIRY);
+            jump(by.minus(EVICTION_EXPIRY));
+        } else {
+            jump(by);
+        }
+    }
+
+    private void jump(Duration by) {
         journal.add(new Journal.TimePassed(by));
         sandbox.advanceClock(by);
         awaitIdle();
