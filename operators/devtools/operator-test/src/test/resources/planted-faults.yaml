@@ -136,3 +136,7 @@
   file: reconcile/rollout/Rollouts
   correct: " && !wasRestoredDuringEdit(resource)"
   faulty: ""
+- name: held-edit-explains-restart
+  file: reconcile/rollout/RolloutGate
+  correct: " && heldEdit != Edit.NEW"
+  faulty: ""

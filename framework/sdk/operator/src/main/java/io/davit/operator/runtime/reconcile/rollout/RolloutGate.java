@@ -124,14 +124,19 @@ final class RolloutGate {
 
     /** Returns whether an edit, a changed reference, a turn or a rollback accounts for another result of a method. */
     private boolean isExplained(Step step, StepScope results) {
-        return inputs.isEditOf(recorded)
+        return isExplained(step, results, Edit.NONE, Set.of());
+    }
+
+    /** An edit or a reference that is held explains nothing further, because all objects that it changes are held. */
+    private boolean isExplained(Step step, StepScope results, Edit heldEdit, Set<String> heldCauses) {
+        return (inputs.isEditOf(recorded) && heldEdit != Edit.NEW)
                 || state.applied().isUnfinished(step)
                 || state.turns().containsKey(RolloutState.RELEASE)
                 || isRollback()
                 || rollouts.inputsOf(step)
                         .flatMap(input -> referencesOf(input, results).stream())
-                        .anyMatch(
-                                digests -> recorded.changedIn(digests).findAny().isPresent());
+                        .flatMap(recorded::changedIn)
+                        .anyMatch(reference -> !heldCauses.contains(reference));
     }
 
     private boolean isRollback() {
@@ -208,9 +213,11 @@ final class RolloutGate {
                 .forEach(admittedMethods::add);
         Need need = state.waiting() instanceof Wait wait ? wait.held().need() : Need.NONE;
         Held first = new Held(Set.of(), inputs(), admittedMethods, Map.of(), Edit.NONE, need);
-        HeldChanges changes = new HeldChanges(plan, heldWithThisRelease().orElse(first), this::inputs);
+        Held before = heldWithThisRelease().orElse(first);
+        HeldChanges changes = new HeldChanges(plan, before, this::inputs);
         admittedObjects.forEach(changes::onUnchanged);
-        hold = new Hold(rollouts, resource, state.applied(), unchanged, written, changes, it -> isExplained(it, scope));
+        Predicate<Step> explained = step -> isExplained(step, scope, before.edit(), before.causes());
+        hold = new Hold(rollouts, resource, state.applied(), unchanged, written, changes, explained);
     }
 
     /** A guess counts only when it is written, and restarts no guarded member. */

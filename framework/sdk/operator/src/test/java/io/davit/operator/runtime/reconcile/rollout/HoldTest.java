@@ -148,6 +148,26 @@ class HoldTest extends PacedTests {
     }
 
     @Test
+    void heldEditDoesNotLetAnotherReleaseOfTheSameNameRestartOtherPods() {
+        sites.workers = List.of("worker");
+        sites.mountedPages = List.of("used");
+        install("a");
+        sites.pages = sites.mountedPages = List.of("index", "used");
+        release("2");
+        operator.settle("a");
+        namespace.edit("a", "note: second");
+        operator.settle("a");
+        assertThat(held().edit()).isEqualTo(Edit.NEW);
+        assertThat(heldObjects()).doesNotContain("Deployment.apps/worker");
+
+        sites.scheduler = "second";
+        release("2");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(heldObjects()).contains("Deployment.apps/worker");
+    }
+
+    @Test
     void objectThatOnlyARevertedEditHadChangedIsNoLongerHeld() {
         install("a");
         awaitSecondRelease();
