@@ -61,7 +61,7 @@ record RolloutAnnotation(String operatorName) {
 
     /** Returns empty also for a malformed value, because the state can be rebuilt from the live objects. */
     Optional<RolloutState> read(HasMetadata resource, @Nullable String text) {
-        return read(resource, text, resource.getMetadata().getUid()::equals);
+        return read(resource, text, uid -> uid.equals(resource.getMetadata().getUid()));
     }
 
     /** Returns the state of the resource from which this one was copied or restored. */
