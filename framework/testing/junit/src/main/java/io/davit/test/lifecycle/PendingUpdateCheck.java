@@ -28,8 +28,12 @@ final class PendingUpdateCheck {
         this.state = state;
     }
 
-    /** Notes the objects when a release is installed. The operator may restart or replace a pod at any time, as a repair. */
-    void begin() {
+    /**
+     * Notes the objects when a release is installed. The operator may restart or replace a pod at any time, as a repair.
+     *
+     * @param removalsBegun the members that may have left the system, whose removal the operator must complete
+     */
+    void begin(Set<String> removalsBegun) {
         earlierByUid.clear();
         pending = false;
         state.all()
@@ -38,7 +42,8 @@ final class PendingUpdateCheck {
                 .filter(object -> state.methodOf(object)
                         .filter(step -> !plan.dependsOnObservation(step))
                         .isPresent())
-                .filter(object -> !object.isTerminating() && !isCreatedEarly(object))
+                .filter(object -> !object.isTerminating() && !removalsBegun.contains(object.id()))
+                .filter(object -> !isCreatedEarly(object))
                 .forEach(object -> earlierByUid.put(object.uid(), object));
         earlierByUid.forEach((uid, object) ->
                 releasesByUid.computeIfAbsent(uid, any -> new HashSet<>()).add(releaseOf(object)));

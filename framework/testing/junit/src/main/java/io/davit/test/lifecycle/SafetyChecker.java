@@ -91,7 +91,7 @@ final class SafetyChecker {
                 knownToBeDown.addAll(down);
                 pendingUpdate.run();
             }
-            case Journal.ReleaseInstalled ignored -> pendingUpdate.begin();
+            case Journal.ReleaseInstalled ignored -> pendingUpdate.begin(removalsBegun);
             case Journal.OperatorRuns(boolean runs) -> operatorRuns = runs;
             case Journal.OutcomeUnknown ignored -> {
                 groupsByMember.keySet().stream().filter(this::mayBeRemoved).forEach(removalsBegun::add);
