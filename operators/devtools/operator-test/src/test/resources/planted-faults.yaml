@@ -140,3 +140,7 @@
   file: reconcile/rollout/RolloutGate
   correct: " && heldEdit != Edit.NEW"
   faulty: ""
+- name: edit-ends-turn-at-once
+  file: reconcile/rollout/RolloutTransitions
+  correct: "wasReady == turn.wasReady() ? turn.since() : facts.now()"
+  faulty: "turn.since()"

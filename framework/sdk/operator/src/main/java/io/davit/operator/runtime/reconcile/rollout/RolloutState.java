@@ -86,7 +86,7 @@ record RolloutState(
     record Proof(String release, Instant time, boolean unaffected) {}
 
     /**
-     * @param since when the update began, or last made progress
+     * @param since when the update began, last made progress, or was first edited
      * @param wasReady whether the resource was ready before and has not been edited, so that a failure is the update's
      * @param readySince null unless it is ready again
      */

@@ -171,11 +171,13 @@ record RolloutTransitions(Pacing pacing) {
     private static Turn observe(Turn turn, Facts facts) {
         // An edit does not lift a halt, because that failure came before it.
         boolean wasReady = turn.wasReady() && (turn.failed() || !facts.edited());
+        // From an edit on, the turn lasts as long as that of a resource which was edited while it waited.
+        Instant since = wasReady == turn.wasReady() ? turn.since() : facts.now();
         if (facts.health() == Health.UNKNOWN) {
-            return new Turn(turn.since(), wasReady, turn.readySince(), turn.failed());
+            return new Turn(since, wasReady, turn.readySince(), turn.failed());
         }
         return new Turn(
-                facts.lastDisruption().filter(turn.since()::isBefore).orElse(turn.since()),
+                facts.lastDisruption().filter(since::isBefore).orElse(since),
                 wasReady,
                 facts.health() == Health.READY ? Objects.requireNonNullElse(turn.readySince(), facts.now()) : null,
                 turn.failed());

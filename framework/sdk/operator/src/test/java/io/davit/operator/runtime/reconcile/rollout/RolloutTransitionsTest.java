@@ -140,6 +140,29 @@ class RolloutTransitionsTest {
     }
 
     @Test
+    void onlyTheFirstEditOfAReadyResourceRestartsItsTurn() {
+        check(
+                turns(),
+                it -> !it.after().turns().isEmpty(),
+                it -> it.after().turns().values().stream()
+                        .map(Turn::since)
+                        .allMatch(
+                                (it.facts().edited()
+                                                        && it.turnBefore().wasReady()
+                                                        && !it.turnBefore().failed()
+                                                ? NOW
+                                                : it.turnBefore().since())::equals));
+    }
+
+    @Test
+    void editDoesNotEndTheTurnOfAResourceThatIsStillUpdating() {
+        check(
+                turns(),
+                it -> it.turnBefore().wasReady() && it.isUnready() && it.facts().request() != Request.SKIP,
+                it -> !it.after().turns().isEmpty());
+    }
+
+    @Test
     void otherFailureHaltsAtOnceIfItStallsAndElseAtTheDeadline() {
         check(
                 turns(),
