@@ -37,7 +37,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
     private static final Logger LOG = LoggerFactory.getLogger(SimulatedSandbox.class);
     private static final String NAMESPACE = Testbed.NAMESPACE;
 
-    /** The simulated time in which the operator must come to rest. */
+    /** How long the operator may wait for timers before it is idle. The hours that the loss of a Lease takes do not count. */
     private static final Duration MAX_SETTLING_TIME = Duration.ofMinutes(30);
 
     private static final Duration BUSY_TIMEOUT = Duration.ofMinutes(2);
@@ -90,7 +90,7 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
 
     @Override
     public boolean settle() {
-        long limit = simulation.nanoTime() + MAX_SETTLING_TIME.toNanos();
+        long remainingNanos = MAX_SETTLING_TIME.toNanos();
         long deadline = System.nanoTime() + BUSY_TIMEOUT.toNanos();
         while (simulation.runUntilIdle() && System.nanoTime() - deadline < 0) {
             SimulatedProcess current = process;
@@ -103,9 +103,11 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
             } else if (current.faults().releaseEvents()) {
                 continue;
             } else if (waitsForTimer(current.operators())) {
-                if (!simulation.advanceToNextTimer(limit)) {
+                long start = simulation.nanoTime();
+                if (!simulation.advanceToNextTimer(start + remainingNanos)) {
                     return false;
                 }
+                remainingNanos -= simulation.nanoTime() - start;
             } else if (waitsForOutside(current.operators())) {
                 awaitOutside(current.operators());
             } else {
