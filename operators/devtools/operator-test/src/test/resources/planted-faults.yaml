@@ -144,3 +144,7 @@
   file: reconcile/rollout/RolloutTransitions
   correct: "wasReady == turn.wasReady() ? turn.since() : facts.now()"
   faulty: "turn.since()"
+- name: lost-roster-ignores-terminating-member
+  file: reconcile/disruption/DisruptionPlanner
+  correct: ": each.health() == Health.TERMINATING)"
+  faulty: ": false)"

@@ -34,7 +34,10 @@ final class DisruptionPlanner {
     private final Roster roster;
     private final List<Member> members;
 
-    /** The members that keep another from being disrupted or admitted. There are few, even among many members. */
+    /**
+     * The members that keep another from being disrupted or admitted. There are few, even among many members. A roster that
+     * was rebuilt lacks those that were terminating.
+     */
     private final List<Member> unsettled;
 
     DisruptionPlanner(Roster roster, List<Member> members) {
@@ -42,7 +45,8 @@ final class DisruptionPlanner {
         this.members = members;
         this.unsettled = members.stream()
                 .filter(each -> roster.phaseOf(each.id()) instanceof Phase phase
-                        && (each.health() != Health.READY || (phase != Phase.ACTIVE && phase != Phase.DEFERRED)))
+                        ? each.health() != Health.READY || (phase != Phase.ACTIVE && phase != Phase.DEFERRED)
+                        : each.health() == Health.TERMINATING)
                 .toList();
     }
 
@@ -303,7 +307,7 @@ final class DisruptionPlanner {
         Member member = step.member();
         boolean needsOthers = step.lowersAvailability() || step.type() == Offer.Type.ADMIT;
         for (Member other : unsettled) {
-            Phase phase = roster.entryOf(other).phase();
+            Phase phase = Objects.requireNonNullElse(roster.phaseOf(other.id()), Phase.ACTIVE);
             if (other.id().equals(member.id()) || deadlocks.waitsFor(other.id(), member.id())) {
                 continue;
             }

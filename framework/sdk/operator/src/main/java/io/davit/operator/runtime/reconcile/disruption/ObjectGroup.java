@@ -80,7 +80,12 @@ final class ObjectGroup implements MemberGroup {
                         && !remainingVolumes(entry).isEmpty(),
                 traits);
         if (live == null) {
-            return new Member(id, Member.Health.MISSING, query.desired().permit(), traits, "", Storage.UNKNOWN);
+            // A restored resource does not adopt a member that is already terminating.
+            boolean terminating = cached.getOrDefault(id.key(), Optional.empty())
+                    .filter(HasMetadata::isMarkedForDeletion)
+                    .isPresent();
+            Member.Health health = terminating ? Member.Health.TERMINATING : Member.Health.MISSING;
+            return new Member(id, health, query.desired().permit(), traits, "", Storage.UNKNOWN);
         }
         boolean ready = form.readiness().isReady(query.scope(), query.step(), live);
         return new Member(

@@ -184,6 +184,18 @@ class DisruptionPlannerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        outdated, terminating unlisted             | a-0 waits: a-1 is not ready
+        undesired, terminating unlisted undesired  | a-0 waits: a-1 is not ready
+        down outdated, terminating unlisted        | RESTART a-0
+        outdated, terminating unlisted other-group | RESTART a-0
+        outdated, missing unlisted undesired       | RESTART a-0
+        """)
+    void waitsForATerminatingMemberThatTheRosterHasLost(String members, String expected) {
+        assertThat(describePlan(members)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         down joining, down outdated         | RESTART a-1; JOIN a-0
         down joining, down undesired        | REMOVE a-1; JOIN a-0
         down removing, down outdated        | RESTART a-1; REMOVE a-0

@@ -142,6 +142,26 @@ class ObjectGroupTest extends MemberTests {
         namespace.awaitEvent("Normal Replaced Replaced Pod a-0, because an administrator requested it");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void waitsForATerminatingMemberAfterTheRosterIsLost(boolean orphaned) {
+        installPods(3);
+        namespace.patch(Pod.class, "a-2", "metadata: {finalizers: [example.com/drain]}");
+        namespace.edit("a", "replicas: 1");
+        operator.settle("a");
+        namespace.annotate("a", "sites/member-state", null);
+        if (orphaned) {
+            namespace.patch(Pod.class, "a-2", "metadata: {ownerReferences: null}");
+        }
+
+        operator.settle("a");
+        assertThat(guard.calls).containsExactly("remove a-2");
+
+        namespace.patch(Pod.class, "a-2", "metadata: {finalizers: null}");
+        operator.settle("a");
+        assertThat(guard.calls).containsExactly("remove a-2", "remove a-1");
+    }
+
     @Test
     void restartsNoPodThatItsMethodCouldNotCreateAgain() {
         installPods(2);
