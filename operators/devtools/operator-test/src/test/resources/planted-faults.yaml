@@ -148,3 +148,7 @@
   file: reconcile/disruption/DisruptionPlanner
   correct: ": each.health() == Health.TERMINATING)"
   faulty: ": false)"
+- name: guessed-reference-hides-deadlock
+  file: reconcile/step/Waits
+  correct: "? causesOfGuess(source)"
+  faulty: "? Stream.of(source)"

@@ -43,8 +43,20 @@ public record Waits(OperatorPlan plan, StepScope scope) {
 
     private Stream<Step> unknownInputsOf(Step step) {
         return step.inputStepNames()
-                .filter(name -> scope.resultOf(name) instanceof StepResult.Unknown)
-                .map(plan::step);
+                .map(plan::step)
+                .flatMap(source -> scope.resultOf(source.name()) instanceof StepResult.Absent && isGuess(source)
+                        ? causesOfGuess(source)
+                        : Stream.of(source))
+                .filter(source -> scope.resultOf(source.name()) instanceof StepResult.Unknown);
+    }
+
+    /** A reference that is only a guess may name another object once these methods have returned. */
+    private Stream<Step> causesOfGuess(Step reference) {
+        return MethodWalk.ofInputs(plan, reference, this::isGuess).steps().stream();
+    }
+
+    private boolean isGuess(Step step) {
+        return scope.permitOf(step) != Permit.NOTHING && !scope.permitOf(step).allows(Permit.DELETE);
     }
 
     private boolean hasProcedure(Step step) {

@@ -2,15 +2,20 @@ package io.davit.operator.runtime.reconcile.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.Derived;
 import io.davit.operator.Desired;
+import io.davit.operator.Done;
 import io.davit.operator.Outcome;
 import io.davit.operator.Ready;
+import io.davit.operator.Ref;
+import io.davit.operator.Related;
 import io.davit.operator.Task;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -44,6 +49,21 @@ class WaitsTest {
 
         @Task
         void export(Item item, Outcome<Deployment> proxy);
+    }
+
+    interface Credentials {
+
+        @Task
+        void rotate(Item item);
+
+        @Derived
+        String name(Item item, Optional<Done> rotate);
+
+        @Related
+        Ref<Secret> secret(Item item, String name);
+
+        @Desired
+        StatefulSet servers(Item item, Secret secret);
     }
 
     private static final OperatorPlan PLAN = OperatorPlan.of(Tiers.class);
@@ -81,6 +101,31 @@ class WaitsTest {
             String method, boolean restarting, boolean known, boolean expected) {
         assertThat(waits(restarting, known).hasInputBehindProcedure(PLAN.step(method)))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # name | secret | exists | servers wait for
+        UPDATE | UPDATE | false  | [rotate]
+        UPDATE | UPDATE | true   | []
+        DELETE | UPDATE | false  | []
+        UPDATE | DELETE | false  | []
+        """)
+    void methodWaitsForTheCauseOfAGuessThatNamesAMissingObject(
+            Permit name, Permit secret, boolean exists, String expected) {
+        OperatorPlan plan = OperatorPlan.of(Credentials.class);
+        StepScope scope = new StepScope(new Item(), Instant.EPOCH, step -> List.of());
+        scope.put(plan.step("rotate"), new StepResult.Unavailable(PROGRESS));
+        scope.put(plan.step("name"), new StepResult.Value("initial", name));
+        scope.put(
+                plan.step("secret"),
+                exists
+                        ? new StepResult.Objects(List.of(), secret)
+                        : new StepResult.Absent(PROGRESS, List.of(), List.of(), secret));
+
+        assertThat(new Waits(plan, scope)
+                        .of(plan.step("servers")).stream().map(Step::name).toList())
+                .hasToString(expected);
     }
 
     private static Waits waits(boolean restarting, boolean proxyKnown) {
