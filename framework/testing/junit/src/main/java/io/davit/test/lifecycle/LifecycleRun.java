@@ -73,13 +73,16 @@ final class LifecycleRun implements AutoCloseable {
             if (!RejectedEditCheck.tolerates(action) && !surroundings.hasTrouble()) {
                 checkRejectedEdit();
             }
-            // A crash between these and the operator's reaction loses records, which takes an administrator.
+            // If the operator stops before it has reacted to these, records are lost, which takes an administrator.
             if (!(action instanceof Action.Replace || action instanceof Action.Recreate)) {
                 interruptions.schedule(interruptionsFrom(index + 1));
             }
             int line = trace.size();
             perform(action).ifPresent(description -> trace.add(line, description));
             settle();
+            if (action instanceof Action.Replace) {
+                installation.advanceClock(POSTPONEMENT);
+            }
             if (action instanceof Action.Rest
                     && installation.isAtRest()
                     && !hasSeen(Journal.ReleaseInstalled.class)
