@@ -80,8 +80,8 @@ final class Installation implements AutoCloseable {
         scenario.releases().stream()
                 .findFirst()
                 .ifPresent(release -> release.install().run());
-        this.sandbox = testbed.open(seed, interceptor);
         scenario.systems().reset(this::readinessOfMembers);
+        this.sandbox = testbed.open(seed, interceptor);
         this.neighbors = new Neighbors(scenario, sandbox);
         this.writes = sandbox.store().watch("/registry/", sandbox.store().revision(), this::onChange);
     }

@@ -32,6 +32,7 @@ final class FakeSystems implements ManagedSystems {
         members = next;
         misuses.clear();
         systemsByPrefix.clear();
+        openAccounts.clear();
         accounts = new AccountService(openAccounts, misuses::add);
     }
 
