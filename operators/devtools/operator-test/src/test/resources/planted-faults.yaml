@@ -152,3 +152,7 @@
   file: reconcile/step/Waits
   correct: "? causesOfGuess(source)"
   faulty: "? Stream.of(source)"
+- name: guessed-members-hide-deadlock
+  file: reconcile/disruption/Membership
+  correct: "return !desiredOf(step).permit().allows(Permit.DELETE);"
+  faulty: "return !desiredOf(step).permit().allows(Permit.UPDATE);"

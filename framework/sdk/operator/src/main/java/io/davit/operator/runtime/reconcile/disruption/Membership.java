@@ -235,9 +235,9 @@ public final class Membership {
         return roster.isSettledAt(RosterAnnotation.groupOf(step), guarded.revisionOf(desiredOf(step)));
     }
 
-    /** Returns whether the members cannot change until the method gets further. */
+    /** Returns whether a member may have to wait until the method gets further. A guess restarts none that serves. */
     boolean isWaiting(Step step) {
-        return !desiredOf(step).permit().allows(Permit.UPDATE);
+        return !desiredOf(step).permit().allows(Permit.DELETE);
     }
 
     MemberMemory memory() {

@@ -57,7 +57,7 @@ public record Procedures(
                         .collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
-    /** Returns those of a guarded method, its guard and its {@code @Join} method that cannot be called. */
+    /** Returns those of a guarded method, its guard and its {@code @Join} method that cannot do their part. */
     private Stream<Step> waitingSteps(Step method, Membership membership, Roster roster, StepScope scope) {
         String group = RosterAnnotation.groupOf(method);
         boolean rollingBack = roster.isDisrupted(group)

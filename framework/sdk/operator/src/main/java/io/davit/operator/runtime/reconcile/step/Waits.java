@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 /** Finds the methods for which a method waits in one reconciliation. */
 public record Waits(OperatorPlan plan, StepScope scope) {
 
-    /** Returns the methods without a result on which it depends, and those whose guarded procedure must end first. */
+    /**
+     * Returns the methods without a result that keep it from being called, or from returning more than a guess, and those
+     * whose guarded procedure must end first.
+     */
     public Set<Step> of(Step step) {
         Set<Step> awaited = new LinkedHashSet<>();
         collect(step, awaited);
@@ -22,8 +25,12 @@ public record Waits(OperatorPlan plan, StepScope scope) {
         return step.inputs().stream()
                 .anyMatch(input -> input instanceof Input.Result result
                         && (ArgumentResolver.isRequired(plan, result) || result.requiresReady())
-                        && scope.resultOf(result.stepName()) instanceof StepResult.Unknown
-                        && of(plan.step(result.stepName())).stream().anyMatch(this::hasProcedure));
+                        && isBehindProcedure(plan.step(result.stepName())));
+    }
+
+    private boolean isBehindProcedure(Step source) {
+        return (isUnknown(source) || isMissingGuess(source))
+                && of(source).stream().anyMatch(this::hasProcedure);
     }
 
     private void collect(Step step, Set<Step> awaited) {
@@ -42,17 +49,25 @@ public record Waits(OperatorPlan plan, StepScope scope) {
     }
 
     private Stream<Step> unknownInputsOf(Step step) {
-        return step.inputStepNames()
-                .map(plan::step)
-                .flatMap(source -> scope.resultOf(source.name()) instanceof StepResult.Absent && isGuess(source)
-                        ? causesOfGuess(source)
-                        : Stream.of(source))
-                .filter(source -> scope.resultOf(source.name()) instanceof StepResult.Unknown);
+        Stream<Step> inputs = isGuess(step)
+                ? causesOfGuess(step)
+                : step.inputStepNames()
+                        .map(plan::step)
+                        .flatMap(source -> isMissingGuess(source) ? causesOfGuess(source) : Stream.of(source));
+        return inputs.filter(this::isUnknown);
     }
 
-    /** A reference that is only a guess may name another object once these methods have returned. */
-    private Stream<Step> causesOfGuess(Step reference) {
-        return MethodWalk.ofInputs(plan, reference, this::isGuess).steps().stream();
+    private Stream<Step> causesOfGuess(Step guess) {
+        return MethodWalk.ofInputs(plan, guess, this::isGuess).steps().stream();
+    }
+
+    private boolean isUnknown(Step step) {
+        return scope.resultOf(step.name()) instanceof StepResult.Unknown;
+    }
+
+    /** A reference to a missing object may name another one once it is certain. */
+    private boolean isMissingGuess(Step step) {
+        return scope.resultOf(step.name()) instanceof StepResult.Absent && isGuess(step);
     }
 
     private boolean isGuess(Step step) {

@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,6 +50,12 @@ class WaitsTest {
 
         @Task
         void export(Item item, Outcome<Deployment> proxy);
+
+        @Related
+        Ref<Secret> token(Item item, Optional<Deployment> proxy);
+
+        @Task
+        void upload(Item item, Secret token);
     }
 
     interface Credentials {
@@ -117,15 +124,38 @@ class WaitsTest {
         StepScope scope = new StepScope(new Item(), Instant.EPOCH, step -> List.of());
         scope.put(plan.step("rotate"), new StepResult.Unavailable(PROGRESS));
         scope.put(plan.step("name"), new StepResult.Value("initial", name));
-        scope.put(
-                plan.step("secret"),
-                exists
-                        ? new StepResult.Objects(List.of(), secret)
-                        : new StepResult.Absent(PROGRESS, List.of(), List.of(), secret));
+        scope.put(plan.step("secret"), reference(exists, secret));
 
         assertThat(new Waits(plan, scope)
                         .of(plan.step("servers")).stream().map(Step::name).toList())
                 .hasToString(expected);
+    }
+
+    @Test
+    void guessWaitsForItsCause() {
+        OperatorPlan plan = OperatorPlan.of(Credentials.class);
+        StepScope scope = new StepScope(new Item(), Instant.EPOCH, step -> List.of());
+        scope.put(plan.step("rotate"), new StepResult.Unavailable(PROGRESS));
+        scope.put(plan.step("name"), new StepResult.Value("initial", Permit.UPDATE));
+        scope.put(plan.step("secret"), new StepResult.Objects(List.of(), Permit.UPDATE));
+        scope.put(plan.step("servers"), new StepResult.Objects(List.of(), Permit.UPDATE));
+
+        assertThat(new Waits(plan, scope).of(plan.step("servers"))).containsExactly(plan.step("rotate"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UPDATE, false, true", "UPDATE, true, false", "DELETE, false, false"})
+    void guessThatNamesAMissingObjectPutsATaskBehindARestart(Permit token, boolean exists, boolean expected) {
+        Waits waits = waits(true, false);
+        waits.scope().put(PLAN.step("token"), reference(exists, token));
+
+        assertThat(waits.hasInputBehindProcedure(PLAN.step("upload"))).isEqualTo(expected);
+    }
+
+    private static StepResult reference(boolean exists, Permit permit) {
+        return exists
+                ? new StepResult.Objects(List.of(), permit)
+                : new StepResult.Absent(PROGRESS, List.of(), List.of(), permit);
     }
 
     private static Waits waits(boolean restarting, boolean proxyKnown) {
