@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.operator.BeforeDisruption;
 import io.davit.operator.Desired;
 import io.davit.operator.Disruption;
+import io.davit.operator.Done;
 import io.davit.operator.External;
 import io.davit.operator.Join;
 import io.davit.operator.Observed;
@@ -20,6 +21,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -125,6 +127,22 @@ class MembershipTest extends MemberTests {
         void guard(Site site, Pod pod) {}
     }
 
+    @Operator(name = "sites")
+    record Guessing(Guard system) {
+        @Task(on = "example.com/index")
+        void index(Site site) {
+            system.calls.add("index");
+        }
+
+        @Desired
+        List<Pod> members(Site site, Optional<Done> index) {
+            return pods(site);
+        }
+
+        @BeforeDisruption("members")
+        void guard(Site site, Pod pod) {}
+    }
+
     private final Gated gated = new Gated(guard);
 
     @ParameterizedTest
@@ -184,6 +202,24 @@ class MembershipTest extends MemberTests {
 
         assertThat(guard.calls).isEmpty();
         assertThat(problems()).anyMatch(problem -> problem.contains("index"));
+    }
+
+    @Test
+    void taskStartsDuringAnOverdueRestartIfTheMembersAreAGuessWithoutIt() {
+        install(new Guessing(guard));
+        namespace.edit("a", "image: 'app:2'");
+        operator.settle("a");
+        namespace.setReady("a-0", false);
+        namespace.annotate("a", "example.com/index", "1");
+        operator.settle("a");
+        operator.awaitCalls();
+        assertThat(guard.calls).isEmpty();
+
+        operator.advance(Deadlocks.GRACE_PERIOD);
+        operator.settle("a");
+        operator.awaitCalls();
+
+        assertThat(guard.calls).containsExactly("index");
     }
 
     @Test
