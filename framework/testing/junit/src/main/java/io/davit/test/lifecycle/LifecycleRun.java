@@ -313,5 +313,6 @@ final class LifecycleRun implements AutoCloseable {
     @Override
     public void close() {
         installation.close();
+        surroundings.endDisturbances();
     }
 }

@@ -462,6 +462,13 @@ final class Surroundings {
         return end(List.copyOf(remedies.keySet()), "the trouble ends");
     }
 
+    /** The fakes outlive a lifecycle, which may fail before its trouble ends. */
+    void endDisturbances() {
+        scenario.disturbances().stream()
+                .filter(remedies::containsKey)
+                .forEach(each -> each.end().run());
+    }
+
     Optional<String> recoverExceptForRollout() {
         return end(otherTroubles(), "the trouble ends, apart from that of a rollout");
     }

@@ -98,6 +98,9 @@ class LifecyclesTest {
         String report = failureOf(lifecycles);
 
         assertThat(report).contains("Secret a was deleted, although the spec asks for it");
+        assertThat(vault.sealed)
+                .as("whether the disturbance has outlasted the failure")
+                .isFalse();
         // Besides the creation and the two ends of the outage, one edit causes a reconcile. If it returns to the first
         // spec, the edit before it is needed too.
         assertThat(report.lines().dropWhile(line -> !line.equals("Events:")).filter(line -> line.startsWith("  ")))
