@@ -20,6 +20,8 @@ import io.davit.operator.runtime.reconcile.rollout.Fingerprint.Marker;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Applied;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Edit;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Need;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Progress;
+import io.davit.operator.runtime.reconcile.rollout.RolloutState.Unfinished;
 import io.davit.operator.runtime.reconcile.rollout.RolloutTransitions.Returned;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Permit;
@@ -41,7 +43,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -280,8 +284,11 @@ final class Hold {
         return result instanceof StepResult.Unknown unknown && unknown.cause().equals(NOT_CREATED);
     }
 
-    /** @param missing the methods that have not returned, or only a guess */
-    Returned conclude(Set<String> causes, Inputs inputs, List<Step> missing) {
+    /**
+     * @param missing the methods that have not returned, or only a guess
+     * @param complete tells whether a method's result has reached all of its objects
+     */
+    Returned conclude(Set<String> causes, Inputs inputs, List<Step> missing, Predicate<Step> complete) {
         boolean exhaustive = missing.isEmpty();
         if (blocksMethods
                 && applied.objects().keySet().stream()
@@ -299,10 +306,25 @@ final class Hold {
                 : applied.inputs();
         boolean inProgress = applied.inputs().release() != null
                 && Stream.concat(heldMethods.stream(), missing.stream()).anyMatch(applied::isUnfinished);
+        Progress progress = progressOf(delivered.isEditOf(applied.inputs()), complete);
         return new Returned(
-                new Applied(delivered.completedWith(inputs.related()), next.objects(), replicas, next.progress()),
+                new Applied(delivered.completedWith(inputs.related()), next.objects(), replicas, progress),
                 changes.conclude(causes, edit ? Edit.NEW : inProgress ? Edit.IN_PROGRESS : Edit.NONE, exhaustive),
                 true);
+    }
+
+    /** An edit that goes ahead may take several reconciliations, and a further update may hold the rest of it. */
+    private Progress progressOf(boolean editBegins, Predicate<Step> complete) {
+        Predicate<Step> unfinished = step -> heldMethods.contains(step)
+                ? applied.isUnfinished(step)
+                : (editBegins || applied.isUnfinished(step)) && !complete.test(step);
+        return applied.progress() instanceof Unfinished
+                        || plan.steps(Role.DESIRED).anyMatch(unfinished)
+                ? new Unfinished(plan.steps(Role.DESIRED)
+                        .filter(unfinished.negate())
+                        .map(Step::name)
+                        .collect(Collectors.toCollection(TreeSet::new)))
+                : applied.progress();
     }
 
     private List<? extends HasMetadata> liveObjectsOf(Step step) {

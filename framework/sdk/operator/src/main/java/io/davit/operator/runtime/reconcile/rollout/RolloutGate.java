@@ -259,7 +259,8 @@ final class RolloutGate {
                 .filter(step -> !scope.permitOf(step).allows(Permit.DELETE))
                 .toList();
         if (hold != null) {
-            Returned returned = hold.conclude(causes(), inputs(), missing);
+            Returned returned = hold.conclude(
+                    causes(), inputs(), missing, step -> ready || (isFinal(step) && !plan.dependsOnObservation(step)));
             if (forecast != null) {
                 memo.disruptive = forecast.verdict() == Verdict.DISRUPTIVE ? returned.held() : null;
             }

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.BeforeDisruption;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.Reported;
@@ -12,10 +13,12 @@ import io.davit.operator.runtime.reconcile.rollout.RolloutState.Need;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +52,31 @@ class HoldTest extends PacedTests {
         Site.Status status(Site site, Deployment server) {
             return new Site.Status(server.getSpec().getTemplate().getSpec().getSchedulerName(), null);
         }
+    }
+
+    /** The note in the spec concerns only its members. */
+    @Operator(name = "sites")
+    static final class TwoTiers {
+        String serverScheduler = "first";
+        String memberScheduler = "first";
+
+        @Desired
+        Deployment server(Site site) {
+            return site.workload(Deployment.class, "schedulerName: " + serverScheduler);
+        }
+
+        @Desired
+        List<Pod> members(Site site) {
+            String spec = site.podSpec("schedulerName: %s, subdomain: %s"
+                    .formatted(memberScheduler, site.getSpec().note()));
+            return Stream.of("a-0", "a-1")
+                    .map(name -> Template.of("{metadata: {name: %s}, spec: %s}".formatted(name, spec))
+                            .as(Pod.class))
+                    .toList();
+        }
+
+        @BeforeDisruption("members")
+        void guard(Site site, Pod pod) {}
     }
 
     @Test
@@ -165,6 +193,35 @@ class HoldTest extends PacedTests {
 
         assertThat(operator.settle("a")).isEmpty();
         assertThat(heldObjects()).contains("Deployment.apps/worker");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, IN_PROGRESS, False", "true, NONE, True"})
+    void editThatHasGoneAheadWaitsWithTheNextReleaseUnlessItHasFinished(boolean finished, Edit edit, String ready) {
+        TwoTiers tiers = new TwoTiers();
+        release(tiers, "1");
+        namespace.createSite("a", 1);
+        operator.settle("a");
+        namespace.names(Pod.class).forEach(pod -> namespace.setReady(pod, true));
+        becomeReady("a");
+        tiers.serverScheduler = "second";
+        release(tiers, "2");
+        operator.settle("a");
+        namespace.edit("a", "note: second");
+        assertThat(operator.settle("a")).containsExactly("restarted Pod a-0", "created Pod a-0");
+        namespace.setReady("a-0", true);
+        if (finished) {
+            operator.settle("a");
+            namespace.setReady("a-1", true);
+            becomeReady("a");
+        }
+
+        tiers.memberScheduler = "second";
+        release(tiers, "3");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(held().edit()).isEqualTo(edit);
+        assertThat(namespace.condition("a", "Ready")).startsWith(ready);
     }
 
     @Test
