@@ -156,3 +156,11 @@
   file: reconcile/disruption/Membership
   correct: "return !desiredOf(step).permit().allows(Permit.DELETE);"
   faulty: "return !desiredOf(step).permit().allows(Permit.UPDATE);"
+- name: edit-during-wait-is-finished-at-once
+  file: reconcile/rollout/Hold
+  correct: "(editBegins || applied.isUnfinished(step))"
+  faulty: "applied.isUnfinished(step)"
+- name: wait-outlasts-its-release
+  file: reconcile/rollout/RolloutGate
+  correct: "(withdrawn || unreadReferences.isEmpty())"
+  faulty: "unreadReferences.isEmpty()"

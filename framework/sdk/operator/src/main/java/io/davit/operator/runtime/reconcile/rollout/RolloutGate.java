@@ -276,7 +276,9 @@ final class RolloutGate {
             delivered = inputs.completedWith(recorded.related());
         }
         Applied applied = written.recordIn(state.applied(), exhaustive);
-        boolean conclusive = exhaustive || forecast != null || (unaffected && unreadReferences.isEmpty());
+        boolean withdrawn = state.waiting() != null && heldWithThisRelease().isEmpty();
+        boolean conclusive =
+                exhaustive || forecast != null || (unaffected && (withdrawn || unreadReferences.isEmpty()));
         return new Returned(applied.with(delivered, progressOf(delivered, exhaustive, ready)), null, conclusive);
     }
 

@@ -6,6 +6,8 @@ import io.davit.operator.Desired;
 import io.davit.operator.Observed;
 import io.davit.operator.Operator;
 import io.davit.operator.Ready;
+import io.davit.operator.Ref;
+import io.davit.operator.Related;
 import io.davit.operator.Task;
 import io.davit.operator.TaskState;
 import io.davit.operator.Waiting;
@@ -120,6 +122,31 @@ class RolloutGateTest extends PacedTests {
         }
     }
 
+    /** It may be unable to tell which Secret it references. */
+    @Operator(name = "sites")
+    static final class Referencing {
+        String scheduler = "first";
+        boolean fails;
+
+        @Desired
+        Deployment server(Site site) {
+            return site.workload(Deployment.class, "schedulerName: " + scheduler);
+        }
+
+        @Related
+        Ref<Secret> token(Site site) {
+            if (fails) {
+                throw new Waiting("Broken", "the method fails");
+            }
+            return Ref.to("token");
+        }
+
+        @Desired
+        ConfigMap settings(Site site, Optional<Secret> token) {
+            return new ConfigMap();
+        }
+    }
+
     @Test
     void releaseThatRestartsPodsHoldsTheObjectsBeforeTheWorkloadToo() {
         install("a");
@@ -214,6 +241,23 @@ class RolloutGateTest extends PacedTests {
         operator.reconcile("a");
 
         assertThat(heldObjects()).containsExactly(PacedSites.SERVER);
+    }
+
+    @Test
+    void waitEndsWithItsReleaseAlthoughAReferenceIsUnknown() {
+        Referencing referencing = new Referencing();
+        installWith(referencing);
+        referencing.scheduler = "second";
+        release(referencing, "2");
+        operator.settle("a");
+        assertThat(state().phase()).isEqualTo(Phase.PENDING);
+
+        referencing.scheduler = "first";
+        referencing.fails = true;
+        release(referencing, "1");
+        operator.reconcile("a");
+
+        assertThat(state().phase()).isEqualTo(Phase.SETTLED);
     }
 
     @Test
