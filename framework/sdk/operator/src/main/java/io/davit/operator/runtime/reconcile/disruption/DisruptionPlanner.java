@@ -306,12 +306,14 @@ final class DisruptionPlanner {
     private Optional<String> findOtherMember(Offer step, boolean begun, Deadlocks deadlocks) {
         Member member = step.member();
         boolean needsOthers = step.lowersAvailability() || step.type() == Offer.Type.ADMIT;
+        // A removal that has begun waits for an unready member, whose repair must therefore not wait for it.
+        boolean repairs = step.mayBeRollback();
         for (Member other : unsettled) {
             Phase phase = Objects.requireNonNullElse(roster.phaseOf(other.id()), Phase.ACTIVE);
             if (other.id().equals(member.id()) || deadlocks.waitsFor(other.id(), member.id())) {
                 continue;
             }
-            if (phase.isReleased() || (phase.hasBegun() && !begun)) {
+            if (phase.isReleased() || (phase.hasBegun() && !begun && !repairs)) {
                 return Optional.of(other.id().name() + " is being removed");
             }
             if (needsOthers && other.id().group().equals(member.id().group())) {
@@ -327,7 +329,7 @@ final class DisruptionPlanner {
         return needsOthers
                         && roster.last() instanceof Roster.LastDisruption last
                         && last.slotSince() != null
-                        && !last.member().equals(member.id())
+                        && !last.member().group().equals(member.id().group())
                         && !deadlocks.waitsFor(last.member(), member.id())
                         && !hasRecovered()
                 ? Optional.of(last.member().name() + " is not ready")

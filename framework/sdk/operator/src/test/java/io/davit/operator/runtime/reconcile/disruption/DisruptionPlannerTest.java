@@ -184,6 +184,18 @@ class DisruptionPlannerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        degraded outdated last, removing   | RESTART a-0; a-1 waits: a-0 is not ready
+        degraded outdated, removing last   | RESTART a-0; a-1 waits: a-0 is not ready
+        degraded outdated, removed         | a-0 waits: a-1 is being removed
+        degraded outdated, down removing   | REMOVE a-1; a-0 waits: a-1 is not ready
+        degraded undesired, down removing  | REMOVE a-1; a-0 waits: a-1 is being removed
+        """)
+    void repairsAMemberForWhichARemovalWaits(String members, String expected) {
+        assertThat(describePlan(members)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         outdated, terminating unlisted             | a-0 waits: a-1 is not ready
         undesired, terminating unlisted undesired  | a-0 waits: a-1 is not ready
         down outdated, terminating unlisted        | RESTART a-0
