@@ -164,3 +164,11 @@
   file: reconcile/rollout/RolloutGate
   correct: "(withdrawn || unreadReferences.isEmpty())"
   faulty: "unreadReferences.isEmpty()"
+- name: repair-waits-for-removal
+  file: reconcile/disruption/DisruptionPlanner
+  correct: " && !repairs"
+  faulty: ""
+- name: revert-ignores-applied-part
+  file: reconcile/rollout/Hold
+  correct: "delivered = delivered.withoutSpec();"
+  faulty: ""

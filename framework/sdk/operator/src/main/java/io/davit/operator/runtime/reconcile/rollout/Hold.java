@@ -304,6 +304,10 @@ final class Hold {
         Inputs delivered = exhaustive && !edit && !changes.hasNewInputs()
                 ? applied.inputs().withSpecOf(inputs)
                 : applied.inputs();
+        if (inputs.isEditOf(delivered)
+                && (differs(applied.objects(), next.objects()) || differs(applied.replicas(), replicas))) {
+            delivered = delivered.withoutSpec();
+        }
         boolean inProgress = applied.inputs().release() != null
                 && Stream.concat(heldMethods.stream(), missing.stream()).anyMatch(applied::isUnfinished);
         Progress progress = progressOf(delivered.isEditOf(applied.inputs()), complete);
@@ -311,6 +315,11 @@ final class Hold {
                 new Applied(delivered.completedWith(inputs.related()), next.objects(), replicas, progress),
                 changes.conclude(causes, edit ? Edit.NEW : inProgress ? Edit.IN_PROGRESS : Edit.NONE, exhaustive),
                 true);
+    }
+
+    /** A new entry does not count, because an object that is created early changes nothing. */
+    private static boolean differs(Map<String, ?> before, Map<String, ?> after) {
+        return !after.entrySet().containsAll(before.entrySet());
     }
 
     /** An edit that goes ahead may take several reconciliations, and a further update may hold the rest of it. */

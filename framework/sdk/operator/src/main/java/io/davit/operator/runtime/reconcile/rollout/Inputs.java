@@ -93,6 +93,11 @@ record Inputs(
         return new Inputs(release, other.generation, other.spec, metadata, related);
     }
 
+    /** Records that the objects have a part of a later spec, so that a return to this one is an edit too. */
+    Inputs withoutSpec() {
+        return new Inputs(release, generation, null, metadata, related);
+    }
+
     /** Adds the references that these inputs lack. */
     Inputs completedWith(Map<String, String> others) {
         Map<String, String> all = new HashMap<>(others);

@@ -175,6 +175,24 @@ class HoldTest extends PacedTests {
         assertThat(namespace.condition("a", "Ready")).startsWith("True");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"note: second", "replicas: 2"})
+    void revertIsAnEditIfAPartOfTheRevertedSpecHasBeenApplied(String harmless) {
+        install("a");
+        awaitSecondRelease();
+        namespace.edit("a", "image: 'app:2'");
+        operator.settle("a");
+        namespace.edit("a", harmless);
+        operator.settle("a");
+        namespace.setAvailable("a", true);
+
+        namespace.edit("a", "image: 'app:1', note: first, replicas: 1");
+        operator.settle("a");
+
+        assertThat(held().edit()).isEqualTo(Edit.NEW);
+        assertThat(namespace.condition("a", "Ready")).startsWith("False");
+    }
+
     @Test
     void heldEditDoesNotLetAnotherReleaseOfTheSameNameRestartOtherPods() {
         sites.workers = List.of("worker");
