@@ -172,3 +172,7 @@
   file: reconcile/rollout/Hold
   correct: "delivered = delivered.withoutSpec();"
   faulty: ""
+- name: forecast-stops-at-external-call
+  file: reconcile/step/ArgumentResolver
+  correct: "if (!lastResult.isEmpty())"
+  faulty: "if (false)"

@@ -181,6 +181,10 @@ public final class ArgumentResolver {
     }
 
     private Argument resolveResult(Step step, Input.Result input, StepScope scope, Gates gates) throws Exception {
+        List<?> lastResult = gates == Gates.WAIVED ? lastResultOfAwaitedCall(input, scope) : List.of();
+        if (!lastResult.isEmpty()) {
+            return resolveItems(step, input, scope, lastResult, Permit.DELETE);
+        }
         return switch (scope.resultOf(input.stepName())) {
             case null -> resolveItems(step, input, scope, previousResult(input, scope), Permit.DELETE);
             case StepResult.Remaining left -> resolveItems(step, input, scope, left.items(), left.permit());
@@ -195,6 +199,17 @@ public final class ArgumentResolver {
                         ? resolveUnknown(step, input, scope, gates, unknown)
                         : lastKnown(previousResult(input, scope));
         };
+    }
+
+    /** It is no guess, because a method that requires an external call or a task is never applied without its result. */
+    private List<?> lastResultOfAwaitedCall(Input.Result input, StepScope scope) {
+        Step source = plan.step(input.stepName());
+        if ((source.role() != Role.EXTERNAL && source.role() != Role.TASK)
+                || !isRequired(plan, input)
+                || scope.resultOf(source.name()) instanceof StepResult.Present) {
+            return List.of();
+        }
+        return source.isVoid() ? List.of(Done.INSTANCE) : previousResult(input, scope);
     }
 
     private Argument resolveObjects(

@@ -3,6 +3,8 @@ package io.davit.operator.runtime.reconcile.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.Desired;
+import io.davit.operator.Done;
+import io.davit.operator.External;
 import io.davit.operator.Observed;
 import io.davit.operator.Operator;
 import io.davit.operator.Ready;
@@ -119,6 +121,30 @@ class RolloutGateTest extends PacedTests {
         @Desired
         Deployment server(Site site, Optional<String> observed) {
             return site.workload(Deployment.class, "schedulerName: " + observed.orElse("guess"));
+        }
+    }
+
+    /** Its server waits for a call that runs after each restart of the operator. */
+    @Operator(name = "sites")
+    static final class Registering {
+        String setting = "first";
+        volatile boolean reachable = true;
+
+        @External(keep = true)
+        void register(Site site) {
+            if (!reachable) {
+                throw new Waiting("Unreachable", "the registry is unreachable");
+            }
+        }
+
+        @Desired
+        ConfigMap settings(Site site) {
+            return new ConfigMapBuilder().addToData("setting", setting).build();
+        }
+
+        @Desired
+        Deployment server(Site site, Done register) {
+            return site.workload(Deployment.class, "schedulerName: " + setting);
         }
     }
 
@@ -342,6 +368,18 @@ class RolloutGateTest extends PacedTests {
 
         assertThat(operator.settle("a")).isEmpty();
         assertThat(heldObjects()).containsExactly("ConfigMap/a", PacedSites.SERVER);
+    }
+
+    @Test
+    void forecastLooksPastAnExternalCallThatHasNotReturned() {
+        Registering registering = new Registering();
+        installWith(registering);
+        registering.setting = "second";
+        registering.reachable = false;
+        release(registering, "1");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(heldObjects()).contains("ConfigMap/a");
     }
 
     @Test
