@@ -251,6 +251,20 @@ class PodLifecycleTest {
     }
 
     @Test
+    void restartsAContainerWhoseImageHasChanged() {
+        Pod pod = syncAt(seconds(0), pod("", ""));
+        pod.getSpec().getContainers().getFirst().setImage("app:2");
+
+        pod = syncAt(seconds(1), pod);
+        assertThat(firstContainerStatus(pod).getImage()).isEqualTo("app:2");
+        assertThat(firstContainerStatus(pod).getRestartCount()).isEqualTo(1);
+        assertThat(formatCondition(pod, "Ready")).isEqualTo("True");
+
+        pod.getSpec().getContainers().getFirst().setImage("registry.invalid/app:3");
+        assertThat(formatCondition(syncAt(seconds(2), pod), "Ready")).startsWith("False");
+    }
+
+    @Test
     void reportsImagePullBackOffForUnresolvableRegistry() {
         Pod pod = syncAt(seconds(0), pod("", "containers: [{name: c, image: nowhere.invalid/app:1}]"));
         assertThat(firstContainerStatus(pod).getState().getWaiting().getReason())

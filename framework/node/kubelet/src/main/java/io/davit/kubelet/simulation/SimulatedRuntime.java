@@ -32,6 +32,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
                     + "(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][\\w+.-]*:[0-9a-fA-F]{32,})?");
 
     private static final int MAX_CACHED_SHELL_EXITS = 1_000;
+    private static final int SIGTERM_EXIT_CODE = 143;
 
     /**
      * The exit states of containers whose main process was an interactive shell, until their pods' statuses report
@@ -115,6 +116,9 @@ public final class SimulatedRuntime implements ContainerRuntime {
             if (exited != null) {
                 return exited;
             }
+        }
+        if (reported.getImage() != null && !reported.getImage().equals(container.getImage())) {
+            return Exited.of(SIGTERM_EXIT_CODE, now);
         }
         ContainerBehavior behavior = behaviorOrDefault(pod, container);
         Instant start = Instant.parse(reported.getState().getRunning().getStartedAt());
