@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -204,12 +205,24 @@ public final class Readiness {
         }
         return switch (status.getPhase()) {
             case "Succeeded" -> null;
-            case "Running" ->
-                isConditionTrue(status.getConditions(), "Ready", each -> each.getType(), each -> each.getStatus())
+            case "Running" -> {
+                if (status.getConditions().stream().anyMatch(each -> isStaleReadiness(each, pod))) {
+                    yield "the kubelet has not observed the latest generation";
+                }
+                yield isConditionTrue(status.getConditions(), "Ready", each -> each.getType(), each -> each.getStatus())
                         ? null
                         : "its containers are not ready";
+            }
             default -> "it is " + status.getPhase();
         };
+    }
+
+    /** The image of a pod can change in place. An older kubelet does not report the generation. */
+    private static boolean isStaleReadiness(PodCondition condition, Pod pod) {
+        return "Ready".equals(condition.getType())
+                && condition.getObservedGeneration() instanceof Long observed
+                && pod.getMetadata().getGeneration() instanceof Long generation
+                && observed < generation;
     }
 
     private static @Nullable String jobNotReadyReason(Job job) {

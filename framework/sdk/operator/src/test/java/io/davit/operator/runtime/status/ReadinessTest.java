@@ -52,6 +52,19 @@ class ReadinessTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1, the kubelet has not observed the latest generation", "2, ready", "null, ready"})
+    void reportsPodReadyOnlyForItsLatestGeneration(String observed, String expected) {
+        HasMetadata pod = SERIALIZATION.unmarshal("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: a, generation: 2}
+                status: {phase: Running, conditions: [{type: Ready, status: 'True', observedGeneration: %s}]}
+                """.formatted(observed));
+
+        assertThat(Readiness.notReadyReason(pod).orElse("ready")).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
     @CsvSource({"True, ready", "False, it is not established"})
     void reportsCrdReadyWhenEstablished(String established, String expected) {
         assertThat(notReadyReason(
