@@ -51,13 +51,14 @@ record ObjectSteps(
         };
     }
 
-    /** Runs a {@code @Related} or a {@code @Derived} method. */
+    /** Runs a {@code @Related} or a {@code @Derived} method, or finds the objects of a {@code partial} one. */
     StepOutcome runReadOnly(Arguments arguments, StepScope scope) throws Exception {
         Step step = arguments.step();
         return switch (step.role()) {
             case RELATED ->
                 related.resolve(arguments, invoker.callForValue(arguments, scope), invoker.qualifiedName(step));
             case DERIVED -> invoker.compute(arguments, scope);
+            case PARTIAL -> partial.findTargets(arguments, scope);
             default -> throw new IllegalArgumentException(step + " has no objects");
         };
     }

@@ -60,6 +60,13 @@ public record PartialObjects(OperatorPlan plan, MethodInvoker invoker, ApiClient
         return outcome.after(Report.of(reports));
     }
 
+    /** Returns the live objects that the method would change, and writes nothing. */
+    public StepOutcome findTargets(Arguments arguments, StepScope scope) throws Exception {
+        List<HasMetadata> live =
+                planPatches(arguments, scope).stream().map(Patch::live).toList();
+        return StepOutcome.of(new StepResult.Objects(live, arguments.permit()));
+    }
+
     public void forget(Key resource) {
         applier.forget(resource);
     }

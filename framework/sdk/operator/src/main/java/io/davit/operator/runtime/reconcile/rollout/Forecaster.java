@@ -36,7 +36,7 @@ import java.util.function.Function;
  * write, because a ConfigMap is applied before the method of its workload is called. So it calls the remaining methods
  * with the results of dry runs. It calls none that has side effects.
  *
- * @param valueSteps runs {@code @Related} and {@code @Derived} methods
+ * @param valueSteps runs {@code @Related}, {@code @Derived} and {@code partial} methods without writing
  */
 public record Forecaster(
         OperatorPlan plan,
@@ -46,6 +46,8 @@ public record Forecaster(
         ChangePlanner planner,
         GuardedObjects guarded,
         Pruner pruner) {
+
+    private static final Set<Role> VALUE_ROLES = Set.of(Role.RELATED, Role.DERIVED, Role.PARTIAL);
 
     /** In increasing order of consequence. */
     enum Verdict {
@@ -131,7 +133,9 @@ public record Forecaster(
                         step.canDisrupt() && !outcome.result().permit().allows(Permit.DELETE);
                 return Optional.of(outcome);
             }
-            if (actual == null && (step.role() == Role.RELATED || step.role() == Role.DERIVED)) {
+            if (actual == null && VALUE_ROLES.contains(step.role())) {
+                // The workloads are computed without the fields that a partial method would change.
+                workloadUnknown |= step.role() == Role.PARTIAL && feedsWorkload(step);
                 StepOutcome outcome = resolver.withArguments(step, planned, Gates.WAIVED, valueSteps.apply(planned));
                 live.put(step, outcome.result());
             } else if (actual == null && step.role() == Role.OBSERVED && feedsWorkload(step)) {

@@ -12,6 +12,7 @@ import io.davit.operator.Ref;
 import io.davit.operator.Related;
 import io.davit.operator.Task;
 import io.davit.operator.TaskState;
+import io.davit.operator.Template;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
@@ -144,6 +145,33 @@ class RolloutGateTest extends PacedTests {
 
         @Desired
         Deployment server(Site site, Done register) {
+            return site.workload(Deployment.class, "schedulerName: " + setting);
+        }
+    }
+
+    /** Its server takes a Secret that it has labeled. */
+    @Operator(name = "sites")
+    static final class Labeling {
+        String setting = "first";
+
+        @Desired
+        ConfigMap settings(Site site) {
+            return new ConfigMapBuilder().addToData("setting", setting).build();
+        }
+
+        @Related
+        Ref<Secret> token(Site site, ConfigMap settings) {
+            return Ref.to("token");
+        }
+
+        @Desired(partial = true)
+        Secret labeled(Site site, Secret token) {
+            return Template.of("metadata: {name: token, labels: {used: 'true'}}")
+                    .as(Secret.class);
+        }
+
+        @Desired
+        Deployment server(Site site, Secret labeled) {
             return site.workload(Deployment.class, "schedulerName: " + setting);
         }
     }
@@ -377,6 +405,18 @@ class RolloutGateTest extends PacedTests {
         registering.setting = "second";
         registering.reachable = false;
         release(registering, "1");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(heldObjects()).contains("ConfigMap/a");
+    }
+
+    @Test
+    void forecastLooksPastAPartialMethod() {
+        namespace.create(Secret.class, "token", "stringData: {key: first}");
+        Labeling labeling = new Labeling();
+        installWith(labeling);
+        labeling.setting = "second";
+        release(labeling, "1");
 
         assertThat(operator.settle("a")).isEmpty();
         assertThat(heldObjects()).contains("ConfigMap/a");
