@@ -176,3 +176,11 @@
   file: reconcile/step/ArgumentResolver
   correct: "if (!lastResult.isEmpty())"
   faulty: "if (false)"
+- name: further-release-passes-a-wait
+  file: reconcile/rollout/HeldChanges
+  correct: "return restarted || "
+  faulty: "return "
+- name: forecast-stops-at-partial-method
+  file: reconcile/rollout/Forecaster
+  correct: ", Role.PARTIAL);"
+  faulty: ");"

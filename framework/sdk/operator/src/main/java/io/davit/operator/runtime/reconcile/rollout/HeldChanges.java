@@ -22,6 +22,7 @@ final class HeldChanges {
     private final OperatorPlan plan;
     private final Held before;
     private final Supplier<Inputs> inputs;
+    private final boolean restarted;
     private final Set<String> methods;
     private final Map<String, Fingerprint> objects;
 
@@ -31,7 +32,9 @@ final class HeldChanges {
     private boolean touched;
     private Need need = Need.NONE;
 
-    HeldChanges(OperatorPlan plan, Held before, Supplier<Inputs> inputs) {
+    /** @param restarted whether another process has recorded what is held. This one may have other settings. */
+    HeldChanges(OperatorPlan plan, Held before, Supplier<Inputs> inputs, boolean restarted) {
+        this.restarted = restarted;
         this.plan = plan;
         this.before = before;
         this.inputs = inputs;
@@ -109,7 +112,7 @@ final class HeldChanges {
     }
 
     boolean hasNewInputs() {
-        return inputs.get().hasChangedSince(before.inputs(), name -> true);
+        return restarted || inputs.get().hasChangedSince(before.inputs(), name -> true);
     }
 
     /** Returns whether a change in this reconciliation has reached a held object. */

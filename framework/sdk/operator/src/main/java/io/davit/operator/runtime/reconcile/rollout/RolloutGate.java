@@ -183,6 +183,10 @@ final class RolloutGate {
         return state.waiting() instanceof Wait wait && wait.held().causes().contains(cause);
     }
 
+    boolean inheritsWait() {
+        return !memo.started && heldWithThisRelease().isPresent();
+    }
+
     private Optional<Held> heldWithThisRelease() {
         return Optional.ofNullable(state.waiting())
                 .map(Wait::held)
@@ -214,7 +218,7 @@ final class RolloutGate {
         Need need = state.waiting() instanceof Wait wait ? wait.held().need() : Need.NONE;
         Held first = new Held(Set.of(), inputs(), admittedMethods, Map.of(), Edit.NONE, need);
         Held before = heldWithThisRelease().orElse(first);
-        HeldChanges changes = new HeldChanges(plan, before, this::inputs);
+        HeldChanges changes = new HeldChanges(plan, before, this::inputs, inheritsWait());
         admittedObjects.forEach(changes::onUnchanged);
         Predicate<Step> explained = step -> isExplained(step, scope, before.edit(), before.causes());
         hold = new Hold(rollouts, resource, state.applied(), unchanged, written, changes, explained);

@@ -53,6 +53,9 @@ public record Rollouts(
         @Nullable
         String annotation;
 
+        /** Whether a reconciliation has had the results of the first calls. */
+        boolean started;
+
         /** The methods whose results have been applied. */
         final Set<String> admittedMethods = new HashSet<>();
 

@@ -123,7 +123,8 @@ class HeldChangesTest {
     void editWaitsFromTheMomentItTouchesAHeldObject(String changed, boolean expected) {
         HeldChanges changes = after(changed, Need.NONE);
         changes.admit(SERVER, "held", LATER, false);
-        HeldChanges next = new HeldChanges(PLAN, changes.conclude(CAUSES, Edit.NEW, true), () -> inputs(changed));
+        HeldChanges next =
+                new HeldChanges(PLAN, changes.conclude(CAUSES, Edit.NEW, true), () -> inputs(changed), false);
 
         assertThat(changes.holdsEdit(BEFORE)).isEqualTo(expected);
         assertThat(next.holdsEdit(BEFORE)).isEqualTo(expected);
@@ -160,10 +161,22 @@ class HeldChangesTest {
         assertThat(changes.mayHold(PLAN.step("uncompared"), "other")).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, false"})
+    void changeAfterARestartIsHeldIfTheRestartHasChangedAHeldObjectToo(boolean touches, boolean held) {
+        HeldChanges changes = after("process", Need.NONE);
+
+        assertThat(changes.admit(SERVER, "other", LATER, false)).isFalse();
+        changes.admit(SERVER, "held", touches ? LATER : OF_RELEASE, false);
+
+        assertThat(changes.conclude(CAUSES, Edit.NONE, true).objects().containsKey("other"))
+                .isEqualTo(held);
+    }
+
     private static HeldChanges after(String changedInput, Need need) {
         Set<String> compared = Set.of("server", "members", "service");
         Held held = new Held(CAUSES, BEFORE, compared, Map.of("held", OF_RELEASE), Edit.NONE, need);
-        return new HeldChanges(PLAN, held, () -> inputs(changedInput));
+        return new HeldChanges(PLAN, held, () -> inputs(changedInput), changedInput.equals("process"));
     }
 
     private static Inputs inputs(String changed) {

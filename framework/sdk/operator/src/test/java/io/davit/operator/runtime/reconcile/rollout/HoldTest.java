@@ -193,6 +193,22 @@ class HoldTest extends PacedTests {
         assertThat(namespace.condition("a", "Ready")).startsWith("False");
     }
 
+    @ParameterizedTest
+    @CsvSource({"second, second", "third, first"})
+    void furtherReleaseOfTheSameNameIsHeldAsAWholeIfItChangesAHeldObject(String scheduler, String settings) {
+        install("a");
+        sites.scheduler = "second";
+        release("1");
+        operator.settle("a");
+
+        sites.scheduler = scheduler;
+        sites.settings = "second";
+        release("1");
+        operator.settle("a");
+
+        assertThat(namespace.get(ConfigMap.class, "a-settings").getData()).containsEntry("settings", settings);
+    }
+
     @Test
     void heldEditDoesNotLetAnotherReleaseOfTheSameNameRestartOtherPods() {
         sites.workers = List.of("worker");
