@@ -39,6 +39,15 @@ class InputsTest {
     }
 
     @Test
+    void returnToASpecIsAnEditOnlyIfTheObjectsNoLongerHaveIt() {
+        Inputs applied = new Inputs("1", 1, "spec", null, Map.of());
+        Inputs reverted = new Inputs("1", 3, "spec", null, Map.of());
+
+        assertThat(reverted.isEditOf(applied)).isFalse();
+        assertThat(reverted.isEditOf(applied.withoutSpec())).isTrue();
+    }
+
+    @Test
     void recordKeepsOnlyTheFirstEntriesThatFit() {
         assertThat(RolloutState.sorted(Map.of("c", 3, "a", 1, "b", 2), 2)).containsOnlyKeys("a", "b");
     }

@@ -101,6 +101,12 @@ class ArgumentResolverTest {
         void optionalValue(Item item, Optional<String> url, Now now);
 
         @External(keep = true)
+        void taskResult(Item item, Item.Status export);
+
+        @External(keep = true)
+        void afterCall(Item item, Done pod);
+
+        @External(keep = true)
         void taskState(Item item, TaskState<Item.Status> export);
 
         @External(keep = true)
@@ -313,6 +319,28 @@ class ArgumentResolverTest {
         assertThat(describeWithServer(method, result, name, gates))
                 .startsWith(outcome)
                 .endsWith("permits " + permit);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # method      | source | has returned | last result | gates    | receives
+        value         | url    | false        | old         | WAIVED   | old, permits DELETE
+        value         | url    | false        | old         | ENFORCED | waits for Broken
+        value         | url    | false        |             | WAIVED   | waits for Broken
+        value         | url    | true         | old         | WAIVED   | new, permits DELETE
+        optionalValue | url    | false        |             | WAIVED   | Optional.empty, permits UPDATE
+        taskResult    | export | false        | old         | WAIVED   | old, permits DELETE
+        afterCall     | pod    | false        |             | WAIVED   | permits DELETE
+        """)
+    void lastResultOfARequiredCallIsNoGuessIfTheGatesAreWaived(
+            String method, String source, boolean returned, @Nullable String last, Gates gates, String expected)
+            throws Exception {
+        previousResults.put(source, last == null ? List.of() : List.of(last));
+        scope.put(
+                PLAN.step(source),
+                returned ? new StepResult.Value("new", Permit.DELETE) : new StepResult.Unavailable(CAUSE));
+
+        assertThat(describe(method, gates)).endsWith(expected);
     }
 
     @Test
