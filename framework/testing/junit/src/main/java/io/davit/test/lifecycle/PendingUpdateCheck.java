@@ -59,6 +59,13 @@ final class PendingUpdateCheck {
         earlierByUid.remove(uid);
     }
 
+    /** A skip ends a turn, in which the resource may have received a part of the release. It then waits for the rest. */
+    void onSteering() {
+        if (!pending) {
+            earlierByUid.clear();
+        }
+    }
+
     /** The check ends when the resource is edited, or its update begins. */
     void onResourceWrite(Journal.Stored write) {
         StoredObject resource = write.object();

@@ -92,6 +92,7 @@ final class SafetyChecker {
                 pendingUpdate.run();
             }
             case Journal.ReleaseInstalled ignored -> pendingUpdate.begin(removalsBegun);
+            case Journal.Steering ignored -> pendingUpdate.onSteering();
             case Journal.OperatorRuns(boolean runs) -> operatorRuns = runs;
             case Journal.OutcomeUnknown ignored -> {
                 groupsByMember.keySet().stream().filter(this::mayBeRemoved).forEach(removalsBegun::add);

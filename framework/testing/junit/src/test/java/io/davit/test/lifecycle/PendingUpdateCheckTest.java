@@ -42,6 +42,14 @@ class PendingUpdateCheckTest {
         assertThatThrownBy(check::run).hasMessageEndingWith("Deployment a-0 was pruned");
     }
 
+    @Test
+    void protectsAWaitingResourceThatIsSkipped() throws IOException {
+        deleteWhileWaiting("a-0", Set.of());
+        check.onSteering();
+
+        assertThatThrownBy(check::run).hasMessageEndingWith("Deployment a-0 was pruned");
+    }
+
     private void deleteWhileWaiting(String name, Set<String> removalsBegun) throws IOException {
         StoredObject member = new StoredObject(MAPPER.readTree("""
                 {"kind": "Deployment", "metadata": {"name": "%1$s", "uid": "%1$s", "labels": {"crews/part": ""}}}""".formatted(name)));
