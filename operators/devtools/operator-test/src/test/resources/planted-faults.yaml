@@ -184,3 +184,7 @@
   file: reconcile/rollout/Forecaster
   correct: ", Role.PARTIAL);"
   faulty: ");"
+- name: reference-hides-unnamed-release
+  file: reconcile/rollout/RolloutGate
+  correct: "unexplained = !caused || (current != null && restartsUnexplained(found, current));"
+  faulty: "unexplained = !caused;"

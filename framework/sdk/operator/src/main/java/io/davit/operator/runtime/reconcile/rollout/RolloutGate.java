@@ -208,10 +208,11 @@ final class RolloutGate {
                 return;
             }
             unchanged = found.unchanged();
+            // A turn for a reference would deliver an unnamed release too, and be blamed for its failure.
+            unexplained = !caused || (current != null && restartsUnexplained(found, current));
         }
-        unexplained = !caused;
         plan.steps().stream()
-                .filter(unexplained ? plan::dependsOnObservation : plan::actsOnObservation)
+                .filter(caused ? plan::actsOnObservation : plan::dependsOnObservation)
                 .map(Step::name)
                 .filter(memo.admittedMethods::contains)
                 .forEach(admittedMethods::add);

@@ -349,6 +349,26 @@ class RolloutGateTest extends PacedTests {
         assertThat(names(held().causes())).containsExactly("Secret/shared");
     }
 
+    @ParameterizedTest
+    @CsvSource({"first, false", "second, true"})
+    void settingThatRestartsOtherPodsThanAChangedReferenceIsACauseToo(String scheduler, boolean cause) {
+        sites.workers = List.of("worker");
+        install("a");
+        namespace.create(Secret.class, "b", "stringData: {key: first}");
+        sites.workers = List.of();
+        namespace.createSite("b", 1);
+        operator.settle("b");
+        sites.workers = List.of("worker");
+        namespace.patch(Secret.class, "shared", "stringData: {key: second}");
+        operator.settle("a");
+
+        sites.scheduler = scheduler;
+        release("1");
+        operator.settle("a");
+
+        assertThat(held().causes().contains(RolloutState.RELEASE)).isEqualTo(cause);
+    }
+
     @Test
     void deletionOfASharedObjectIsAChange() {
         install("a", "b");
