@@ -71,23 +71,31 @@ final class RejectedEditCheck {
             installation.advanceClock(Installation.RESYNC);
             installation.require(
                     Promise.REPAIRS,
-                    () -> findStoppedFailover(start)
+                    () -> findStoppedFailover(start, rejected)
                             .or(() -> findStoppedRepair(rejected))
                             .map(detail -> detail + "\n" + installation.describeUnrest()));
         }
     }
 
     /** An external method that acts on an observation must be called again, at the latest by its resync. */
-    private Optional<String> findStoppedFailover(int start) {
+    private Optional<String> findStoppedFailover(int start, Set<String> rejected) {
         Set<Step> called = journal.facts().stream()
                 .skip(start)
                 .flatMap(fact -> fact instanceof Journal.Call call ? Stream.of(call.method()) : Stream.empty())
                 .collect(Collectors.toSet());
         return plan.steps(Role.EXTERNAL)
                 .filter(step -> plan.dependsOnObservation(step) && !step.runsInBackground() && needsNoProgress(step))
-                .filter(step -> !called.contains(step))
+                .filter(step -> !called.contains(step) && !followsRejectedDecision(step, rejected))
                 .findFirst()
                 .map(step -> step.name() + " is no longer called");
+    }
+
+    /** A step of a failover must not overtake the object that publishes it, such as the Service for the primary. */
+    private boolean followsRejectedDecision(Step step, Set<String> rejected) {
+        return step.inputStepNames()
+                .map(plan::step)
+                .filter(plan::actsOnObservation)
+                .anyMatch(source -> rejected.contains(source.name()) || followsRejectedDecision(source, rejected));
     }
 
     /** A pod that a method returns cannot be created again if it is the rejected object. */
