@@ -183,6 +183,7 @@ final class RolloutGate {
         return state.waiting() instanceof Wait wait && wait.held().causes().contains(cause);
     }
 
+    /** Returns whether another process began the wait, and this one has not yet seen the results of its first calls. */
     boolean inheritsWait() {
         return !memo.started && heldWithThisRelease().isPresent();
     }

@@ -171,7 +171,7 @@ record RolloutTransitions(Pacing pacing) {
     private static Turn observe(Turn turn, Facts facts) {
         // An edit does not lift a halt, because that failure came before it.
         boolean wasReady = turn.wasReady() && (turn.failed() || !facts.edited());
-        // From an edit on, the turn lasts as long as that of a resource which was edited while it waited.
+        // The first edit restarts the turn, so that the next resource still waits for the minimum ready time.
         Instant since = wasReady == turn.wasReady() ? turn.since() : facts.now();
         if (facts.health() == Health.UNKNOWN) {
             return new Turn(since, wasReady, turn.readySince(), turn.failed());
