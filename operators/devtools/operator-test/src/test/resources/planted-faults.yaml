@@ -186,5 +186,9 @@
   faulty: ");"
 - name: reference-hides-unnamed-release
   file: reconcile/rollout/RolloutGate
-  correct: "unexplained = !caused || (current != null && restartsUnexplained(found, current));"
+  correct: "unexplained = !caused || restarts;"
   faulty: "unexplained = !caused;"
+- name: unnamed-release-passes-a-first-call
+  file: reconcile/rollout/RolloutGate
+  correct: " && lacking.isEmpty()"
+  faulty: ""

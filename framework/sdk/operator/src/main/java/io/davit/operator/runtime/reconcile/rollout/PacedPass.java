@@ -109,13 +109,14 @@ final class PacedPass implements RolloutPass {
         RolloutMessages.recordEvent(rollouts.events(), resource.get(), before, next);
         rollouts.coordinator().onReconciled(key, before, next);
         boolean proceeds = proceeds(before, next) || (health != Health.UNKNOWN && gate.inheritsWait());
+        boolean repeats = returned.held() == null ? gate.canJudgeAgain() : proceeds;
         rollouts.memoOf(resource.get()).started |= health != Health.UNKNOWN;
         // A deadline that has passed while the health was unknown takes effect when the calls return.
         Requeue requeue = next.turns().values().stream()
                 .flatMap(turn -> transitions.dueAt(turn).stream())
                 .filter(scope.now()::isBefore)
                 .map(Requeue::at)
-                .reduce(returned.held() != null && proceeds ? Requeue.IMMEDIATELY : Requeue.NEVER, Requeue::and);
+                .reduce(repeats ? Requeue.IMMEDIATELY : Requeue.NEVER, Requeue::and);
         return Report.of(requeue).withProblems(findProblem(returned).stream().toList());
     }
 

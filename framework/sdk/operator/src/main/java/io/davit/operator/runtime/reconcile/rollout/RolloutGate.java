@@ -56,6 +56,9 @@ final class RolloutGate {
     private Inputs inputs;
     private boolean unexplained;
 
+    /** The external calls without whose results a held change cannot be judged. */
+    private List<Step> awaitedCalls = List.of();
+
     private @Nullable Forecast forecast;
     private @Nullable Hold hold;
 
@@ -202,15 +205,19 @@ final class RolloutGate {
             Forecast found = rollouts.forecaster()
                     .forecast(resource, scope, written, state.applied().objects());
             forecast = found;
-            boolean passes = caused || current == null
-                    ? found.verdict() == Verdict.HARMLESS
-                    : !restartsUnexplained(found, current);
+            boolean restarts = current != null && restartsUnexplained(found, current);
+            List<Step> lacking = !caused && !restarts && current != null && mayBeUnnamedRelease(current)
+                    ? findLackingCalls(found)
+                    : List.of();
+            boolean passes =
+                    caused || current == null ? found.verdict() == Verdict.HARMLESS : !restarts && lacking.isEmpty();
             if (passes || found.revision().equals(state.previous().revision())) {
                 return;
             }
+            awaitedCalls = lacking;
             unchanged = found.unchanged();
             // A turn for a reference would deliver an unnamed release too, and be blamed for its failure.
-            unexplained = !caused || (current != null && restartsUnexplained(found, current));
+            unexplained = !caused || restarts;
         }
         plan.steps().stream()
                 .filter(caused ? plan::actsOnObservation : plan::dependsOnObservation)
@@ -237,6 +244,37 @@ final class RolloutGate {
                         .anyMatch(call -> !isExplained(call.step(), found.scope()));
     }
 
+    private boolean mayBeUnnamedRelease(Arguments call) {
+        return call.permit().allows(Permit.DELETE)
+                && !plan.actsOnObservation(call.step())
+                && !memo.admittedMethods.contains(call.step().name());
+    }
+
+    /** A result that is not stored is lost with a restart, and the workloads that take it cannot be computed. */
+    private List<Step> findLackingCalls(Forecast found) {
+        return plan.steps(Role.DESIRED)
+                .filter(step ->
+                        step.canDisrupt() && !found.scope().permitOf(step).allows(Permit.DELETE))
+                .filter(step ->
+                        !rollouts.dependents().listDependents(resource, step).isEmpty())
+                .flatMap(rollouts::inputsOf)
+                .filter(input -> input.role() == Role.EXTERNAL && !hasReturned(input))
+                .toList();
+    }
+
+    private boolean hasReturned(Step call) {
+        return memo.returnedCalls.contains(call.name()) || scope.resultOf(call.name()) instanceof StepResult.Present;
+    }
+
+    /** Returns whether a result that the forecast has lacked has arrived later in this reconciliation. */
+    boolean canJudgeAgain() {
+        return awaitedCalls.stream().anyMatch(this::hasReturned);
+    }
+
+    private boolean isAnyCallRunning() {
+        return plan.steps(Role.EXTERNAL).anyMatch(step -> scope.resultOf(step.name()) instanceof StepResult.InProgress);
+    }
+
     /** Returns the inputs with the references that have been resolved so far. */
     Inputs inputs() {
         for (Step step : List.copyOf(unreadReferences)) {
@@ -261,12 +299,17 @@ final class RolloutGate {
 
     /** Sums up the reconciliation. A cause counts as applied once all methods have returned with it. */
     Returned conclude(boolean ready) {
+        plan.steps(Role.EXTERNAL).filter(this::hasReturned).map(Step::name).forEach(memo.returnedCalls::add);
         List<Step> missing = plan.steps(Role.DESIRED)
                 .filter(step -> !scope.permitOf(step).allows(Permit.DELETE))
                 .toList();
         if (hold != null) {
             Returned returned = hold.conclude(
                     causes(), inputs(), missing, step -> ready || (isFinal(step) && !plan.dependsOnObservation(step)));
+            // The change is judged when the calls return, and may turn out to need no turn.
+            if (canJudgeAgain() || (!awaitedCalls.isEmpty() && isAnyCallRunning())) {
+                return new Returned(returned.applied(), null, false);
+            }
             if (forecast != null) {
                 memo.disruptive = forecast.verdict() == Verdict.DISRUPTIVE ? returned.held() : null;
             }

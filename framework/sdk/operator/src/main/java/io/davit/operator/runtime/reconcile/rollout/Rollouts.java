@@ -59,6 +59,9 @@ public record Rollouts(
         /** The methods whose results have been applied. */
         final Set<String> admittedMethods = new HashSet<>();
 
+        /** The external methods that have returned. */
+        final Set<String> returnedCalls = new HashSet<>();
+
         /** Changes that are known to restart pods, so that they need no further dry run. */
         RolloutState.@Nullable Held disruptive;
     }

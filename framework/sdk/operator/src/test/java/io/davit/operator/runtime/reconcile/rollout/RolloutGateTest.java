@@ -16,6 +16,7 @@ import io.davit.operator.Template;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
+import io.davit.operator.runtime.reconcile.step.Report;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -23,6 +24,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,6 +148,33 @@ class RolloutGateTest extends PacedTests {
         @Desired
         Deployment server(Site site, Done register) {
             return site.workload(Deployment.class, "schedulerName: " + setting);
+        }
+    }
+
+    /** Its server takes a value that only a call after each restart of the operator provides. */
+    @Operator(name = "sites")
+    static final class Asking {
+        String setting = "first";
+        String schedulerSuffix = "";
+        volatile CompletableFuture<String> response = CompletableFuture.completedFuture("first");
+        volatile boolean reachable = true;
+
+        @Desired
+        ConfigMap settings(Site site) {
+            return new ConfigMapBuilder().addToData("setting", setting).build();
+        }
+
+        @External(keep = true)
+        String scheduler(Site site, ConfigMap settings) {
+            if (!reachable) {
+                throw new Waiting("Unreachable", "the registry is unreachable");
+            }
+            return response.join();
+        }
+
+        @Desired
+        Deployment server(Site site, String scheduler) {
+            return site.workload(Deployment.class, "schedulerName: " + scheduler + schedulerSuffix);
         }
     }
 
@@ -428,6 +457,52 @@ class RolloutGateTest extends PacedTests {
 
         assertThat(operator.settle("a")).isEmpty();
         assertThat(heldObjects()).contains("ConfigMap/a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void settingWaitsForTheCallWhoseResultTheForecastLacks(boolean reachable) {
+        Asking asking = new Asking();
+        installWith(asking);
+        asking.setting = "second";
+        asking.schedulerSuffix = "-second";
+        asking.reachable = reachable;
+        release(asking, "1");
+
+        assertThat(operator.settle("a")).isSubsetOf("called Asking.scheduler");
+        assertThat(heldObjects()).contains("ConfigMap/a");
+    }
+
+    @Test
+    void harmlessSettingGoesAheadWithoutAWaitOnceTheCallHasReturned() {
+        Asking asking = new Asking();
+        installWith(asking);
+        asking.setting = "second";
+        release(asking, "1");
+
+        Report first = operator.reconcile("a");
+
+        assertThat(operator.writesOf(first)).containsExactly("called Asking.scheduler");
+        assertThat(first.requeue().delay()).isZero();
+        assertThat(state().phase()).isEqualTo(Phase.SETTLED);
+        assertThat(operator.settle("a")).contains("changed ConfigMap a");
+    }
+
+    @Test
+    void harmlessSettingDoesNotWaitForATurnWhileTheCallIsRunning() {
+        Asking asking = new Asking();
+        installWith(asking);
+        asking.setting = "second";
+        asking.response = new CompletableFuture<>();
+        release(asking, "1");
+
+        assertThat(operator.step("a")).isEmpty();
+        assertThat(state().phase()).isEqualTo(Phase.SETTLED);
+
+        asking.response.complete("first");
+        operator.awaitCalls();
+
+        assertThat(operator.settle("a")).contains("changed ConfigMap a");
     }
 
     @Test
