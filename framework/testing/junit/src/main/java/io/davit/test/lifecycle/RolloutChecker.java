@@ -105,6 +105,7 @@ final class RolloutChecker {
     private Optional<String> badRelease = Optional.empty();
     private int updates;
     private boolean running = true;
+    private boolean leaseHeld = true;
 
     /** Whether nothing has happened that changes what the methods see, apart from edits and updates. */
     private boolean calm = true;
@@ -150,7 +151,10 @@ final class RolloutChecker {
             case Journal.TimePassed(Duration by) -> time = time.plus(by);
             case Journal.OperatorRuns(boolean runs) -> running = runs;
             case Journal.Routed(Step method, Map<String, String> selector) -> selectorsByMethod.put(method, selector);
-            case Journal.LeaseHeld ignored -> selectorsByMethod.clear();
+            case Journal.LeaseHeld(boolean held) -> {
+                leaseHeld = held;
+                selectorsByMethod.clear();
+            }
             case Journal.Idle ignored -> onIdle();
             default -> {}
         }
@@ -280,6 +284,10 @@ final class RolloutChecker {
     }
 
     private void onIdle() {
+        // A reconciliation that outlasts the Lease still calls methods, but can write nothing.
+        if (!leaseHeld) {
+            selectorsByMethod.clear();
+        }
         // A halt ends with the deletion of its resource, also if a backup brings that back without its status.
         boolean halted = histories()
                 .filter(each -> !restoredUids.contains(each.resource.uid()))
