@@ -185,10 +185,14 @@ final class DisruptionPlanner {
         return new Plan(offers, blocked);
     }
 
-    /** Two members that still serve, but are not ready, may each need the update for which the other must be ready. */
+    /** A member that still serves, but is not ready, blocks the step of another member, for which it may wait itself. */
     private boolean waitsMutually(Member member) {
-        Predicate<Member> stuck = each -> each.health() == Health.DEGRADED && each.is(Trait.OUTDATED);
-        return stuck.test(member) && groupOf(member).filter(stuck).limit(2).count() == 2;
+        Predicate<Member> needsUpdate = each -> each.health() == Health.DEGRADED && each.is(Trait.OUTDATED);
+        return member.health() == Health.DEGRADED
+                && groupOf(member)
+                        .filter(other -> !other.id().equals(member.id()))
+                        .anyMatch(other -> (needsUpdate.test(member) && needsUpdate.test(other))
+                                || (roster.entryOf(other).phase().hasBegun() && !other.isDown()));
     }
 
     /** Members that are down go first. A removal whose guard keeps failing must not hold up their repair. */

@@ -196,6 +196,25 @@ class DisruptionPlannerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        degraded undesired, removing       | a-0
+        degraded replace, removing         | a-0
+        degraded undesired, down removing  | ''
+        degraded undesired, degraded       | ''
+        undesired, removing                | ''
+        """)
+    void memberThatBlocksTheRemovalForWhichItWaitsNeedsADecision(String members, String expected) {
+        DisruptionPlanner.Plan plan =
+                planner(Members.of(members)).plan(new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, SETTLED)));
+
+        assertThat(plan.blocked().stream()
+                        .filter(DisruptionPlanner.Blocked::needsDecision)
+                        .map(each -> each.step().member().id().name())
+                        .collect(Collectors.joining(", ")))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         outdated, terminating unlisted             | a-0 waits: a-1 is not ready
         undesired, terminating unlisted undesired  | a-0 waits: a-1 is not ready
         down outdated, terminating unlisted        | RESTART a-0
