@@ -49,6 +49,7 @@ final class RolloutGate {
     private final Inputs recorded;
     private final Rollouts.Memo memo;
     private final ObjectDigests written;
+    private final FirstCalls firstCalls;
     private final Set<String> admittedMethods = new TreeSet<>();
     private final Set<String> admittedObjects = new HashSet<>();
     private final List<Step> unreadReferences;
@@ -72,6 +73,7 @@ final class RolloutGate {
         this.recorded = state.applied().inputs();
         this.memo = rollouts.memoOf(resource);
         this.written = new ObjectDigests(rollouts.api());
+        this.firstCalls = new FirstCalls(rollouts, resource, scope);
         this.unreadReferences = plan.steps(Role.DESIRED)
                 .flatMap(rollouts::inputsOf)
                 .filter(step -> step.role() == Role.RELATED)
@@ -207,7 +209,7 @@ final class RolloutGate {
             forecast = found;
             boolean restarts = current != null && restartsUnexplained(found, current);
             List<Step> lacking = !caused && !restarts && current != null && mayBeUnnamedRelease(current)
-                    ? findLackingCalls(found)
+                    ? firstCalls.findLacking(found)
                     : List.of();
             boolean passes =
                     caused || current == null ? found.verdict() == Verdict.HARMLESS : !restarts && lacking.isEmpty();
@@ -244,35 +246,16 @@ final class RolloutGate {
                         .anyMatch(call -> !isExplained(call.step(), found.scope()));
     }
 
+    /** Such a release shows in the first result that a process has for a method. A failover must not wait for calls. */
     private boolean mayBeUnnamedRelease(Arguments call) {
         return call.permit().allows(Permit.DELETE)
                 && !plan.actsOnObservation(call.step())
                 && !memo.admittedMethods.contains(call.step().name());
     }
 
-    /** A result that is not stored is lost with a restart, and the workloads that take it cannot be computed. */
-    private List<Step> findLackingCalls(Forecast found) {
-        return plan.steps(Role.DESIRED)
-                .filter(step ->
-                        step.canDisrupt() && !found.scope().permitOf(step).allows(Permit.DELETE))
-                .filter(step ->
-                        !rollouts.dependents().listDependents(resource, step).isEmpty())
-                .flatMap(rollouts::inputsOf)
-                .filter(input -> input.role() == Role.EXTERNAL && !hasReturned(input))
-                .toList();
-    }
-
-    private boolean hasReturned(Step call) {
-        return memo.returnedCalls.contains(call.name()) || scope.resultOf(call.name()) instanceof StepResult.Present;
-    }
-
     /** Returns whether a result that the forecast has lacked has arrived later in this reconciliation. */
     boolean canJudgeAgain() {
-        return awaitedCalls.stream().anyMatch(this::hasReturned);
-    }
-
-    private boolean isAnyCallRunning() {
-        return plan.steps(Role.EXTERNAL).anyMatch(step -> scope.resultOf(step.name()) instanceof StepResult.InProgress);
+        return awaitedCalls.stream().anyMatch(firstCalls::hasReturned);
     }
 
     /** Returns the inputs with the references that have been resolved so far. */
@@ -299,7 +282,7 @@ final class RolloutGate {
 
     /** Sums up the reconciliation. A cause counts as applied once all methods have returned with it. */
     Returned conclude(boolean ready) {
-        plan.steps(Role.EXTERNAL).filter(this::hasReturned).map(Step::name).forEach(memo.returnedCalls::add);
+        firstCalls.remember();
         List<Step> missing = plan.steps(Role.DESIRED)
                 .filter(step -> !scope.permitOf(step).allows(Permit.DELETE))
                 .toList();
@@ -307,7 +290,7 @@ final class RolloutGate {
             Returned returned = hold.conclude(
                     causes(), inputs(), missing, step -> ready || (isFinal(step) && !plan.dependsOnObservation(step)));
             // The change is judged when the calls return, and may turn out to need no turn.
-            if (canJudgeAgain() || (!awaitedCalls.isEmpty() && isAnyCallRunning())) {
+            if (canJudgeAgain() || awaitedCalls.stream().anyMatch(firstCalls::isRunning)) {
                 return new Returned(returned.applied(), null, false);
             }
             if (forecast != null) {
