@@ -200,6 +200,7 @@ class DisruptionPlannerTest {
         degraded replace, removing         | a-0
         degraded undesired, down removing  | ''
         degraded undesired, degraded       | ''
+        degraded outdated, down            | ''
         undesired, removing                | ''
         """)
     void memberThatBlocksTheRemovalForWhichItWaitsNeedsADecision(String members, String expected) {
