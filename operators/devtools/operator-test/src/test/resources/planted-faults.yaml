@@ -192,3 +192,7 @@
   file: reconcile/rollout/RolloutGate
   correct: " && lacking.isEmpty()"
   faulty: ""
+- name: explained-change-carries-unnamed-release
+  file: reconcile/rollout/RolloutGate
+  correct: " || precedesUnexplainedRestart()"
+  faulty: ""

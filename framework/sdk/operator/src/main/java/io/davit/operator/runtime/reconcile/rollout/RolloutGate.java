@@ -88,7 +88,10 @@ final class RolloutGate {
         Step step = arguments.step();
         // A forecast lacks the results of external calls, so each method that can restart pods needs its own.
         boolean unjudged = step.canDisrupt() || (forecast == null && !(state.waiting() == null && mayBeFailover(step)));
-        if (hold == null && unjudged && differs(step, result) && (!causes().isEmpty() || !isExplained(step, scope))) {
+        if (hold == null
+                && unjudged
+                && differs(step, result)
+                && (!causes().isEmpty() || !isExplained(step, scope) || precedesUnexplainedRestart())) {
             decide(arguments);
         }
         if (hold != null) {
@@ -204,8 +207,7 @@ final class RolloutGate {
         boolean caused = !causes().isEmpty();
         Map<String, Fingerprint> unchanged = Map.of();
         if (!caused || memo.disruptive == null || !heldWithThisRelease().equals(Optional.of(memo.disruptive))) {
-            Forecast found = rollouts.forecaster()
-                    .forecast(resource, scope, written, state.applied().objects());
+            Forecast found = newForecast();
             forecast = found;
             boolean restarts = current != null && restartsUnexplained(found, current);
             List<Step> lacking = !caused && !restarts && current != null && mayBeUnnamedRelease(current)
@@ -235,15 +237,35 @@ final class RolloutGate {
         hold = new Hold(rollouts, resource, state.applied(), unchanged, written, changes, explained);
     }
 
+    private Forecast newForecast() {
+        return rollouts.forecaster()
+                .forecast(resource, scope, written, state.applied().objects());
+    }
+
+    /**
+     * A change that is explained may carry an unnamed release too. That shows in the other workloads, as long as this process
+     * has not applied them.
+     */
+    private boolean precedesUnexplainedRestart() {
+        return plan.steps(Role.DESIRED)
+                        .filter(step -> step.canDisrupt() && !memo.admittedMethods.contains(step.name()))
+                        .anyMatch(step -> !isExplained(step, scope))
+                && restartsUnexplained(newForecast(), call -> false);
+    }
+
     /** A guess counts only when it is written, and restarts no guarded member. */
     private boolean restartsUnexplained(Forecast found, Arguments current) {
         Step step = current.step();
         boolean guessRestarts = current.permit() == Permit.UPDATE && !plan.isGuarded(step);
         return (step.canDisrupt() && found.scope().resultOf(step.name()) instanceof StepResult.Unknown)
-                || found.restarting().stream()
-                        .filter(call -> call.permit().allows(Permit.DELETE)
-                                || (guessRestarts && call.step().equals(step)))
-                        .anyMatch(call -> !isExplained(call.step(), found.scope()));
+                || restartsUnexplained(
+                        found, call -> guessRestarts && call.step().equals(step));
+    }
+
+    private boolean restartsUnexplained(Forecast found, Predicate<Arguments> guessCounts) {
+        return found.restarting().stream()
+                .filter(call -> call.permit().allows(Permit.DELETE) || guessCounts.test(call))
+                .anyMatch(call -> !isExplained(call.step(), found.scope()));
     }
 
     /** Such a release shows in the first result that a process has for a method. A failover must not wait for calls. */

@@ -399,6 +399,28 @@ class RolloutGateTest extends PacedTests {
     }
 
     @Test
+    void settingThatRestartsLaterPodsHoldsTheWorkloadThatAnOwnReferenceExplains() {
+        sites.workers = List.of("worker");
+        install("a");
+        namespace.patch(Secret.class, "a", "stringData: {key: second}");
+        sites.scheduler = "second";
+        release("1");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(heldObjects()).containsExactly(PacedSites.SERVER, "Deployment.apps/worker");
+    }
+
+    @Test
+    void changeOfAnOwnReferenceGoesAheadAfterARestart() {
+        sites.workers = List.of("worker");
+        install("a");
+        namespace.patch(Secret.class, "a", "stringData: {key: second}");
+        release("1");
+
+        assertThat(operator.settle("a")).containsExactly("changed Deployment a");
+    }
+
+    @Test
     void deletionOfASharedObjectIsAChange() {
         install("a", "b");
         namespace.delete(Secret.class, "shared");
