@@ -191,6 +191,8 @@ final class RolloutChecker {
         endSkip(main);
         main.steered = true;
         main.steady = main.unready = false;
+        // A skip ends its turn at once, so the next resource need not wait for the minimum ready time.
+        receiptsByName.remove(main.name());
         histories().forEach(each -> each.halted = false);
     }
 
