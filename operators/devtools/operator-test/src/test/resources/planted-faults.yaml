@@ -150,8 +150,8 @@
   faulty: ": false)"
 - name: guessed-reference-hides-deadlock
   file: reconcile/step/Waits
-  correct: "? causesOfGuess(source)"
-  faulty: "? Stream.of(source)"
+  correct: "inputsOf(step).filter(this::isMissingGuess)"
+  faulty: "Stream.empty()"
 - name: guessed-members-hide-deadlock
   file: reconcile/disruption/Membership
   correct: "return !desiredOf(step).permit().allows(Permit.DELETE);"
@@ -196,3 +196,7 @@
   file: reconcile/rollout/RolloutGate
   correct: " || precedesUnexplainedRestart()"
   faulty: ""
+- name: deadlock-through-an-outcome
+  file: reconcile/step/Waits
+  correct: "Stream.concat(step.inputs().stream(), outcomes).toList()"
+  faulty: "step.inputs()"

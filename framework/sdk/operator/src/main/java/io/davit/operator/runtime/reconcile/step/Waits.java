@@ -4,6 +4,7 @@ import io.davit.operator.plan.Input;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -34,31 +35,36 @@ public record Waits(OperatorPlan plan, StepScope scope) {
     }
 
     private void collect(Step step, Set<Step> awaited) {
-        for (Input input : step.inputs()) {
+        List<Step> guessed = awaitedGuessesOf(step).flatMap(this::withCauses).toList();
+        // An outcome does not keep its method from being called, but from returning more than a guess.
+        Stream<Input> outcomes = guessed.stream()
+                .filter(this::isGuess)
+                .flatMap(guess -> guess.inputs().stream())
+                .map(input -> input instanceof Input.OutcomeInput(Input.Result result) ? result : input);
+        for (Input input : Stream.concat(step.inputs().stream(), outcomes).toList()) {
             if (input instanceof Input.Result result
                     && result.requiresReady()
                     && hasProcedure(plan.step(result.stepName()))) {
                 awaited.add(plan.step(result.stepName()));
             }
         }
-        for (Step source : unknownInputsOf(step).toList()) {
-            if (awaited.add(source)) {
+        for (Step source : Stream.concat(inputsOf(step), guessed.stream()).toList()) {
+            if (isUnknown(source) && awaited.add(source)) {
                 collect(source, awaited);
             }
         }
     }
 
-    private Stream<Step> unknownInputsOf(Step step) {
-        Stream<Step> inputs = isGuess(step)
-                ? causesOfGuess(step)
-                : step.inputStepNames()
-                        .map(plan::step)
-                        .flatMap(source -> isMissingGuess(source) ? causesOfGuess(source) : Stream.of(source));
-        return inputs.filter(this::isUnknown);
+    private Stream<Step> awaitedGuessesOf(Step step) {
+        return isGuess(step) ? Stream.of(step) : inputsOf(step).filter(this::isMissingGuess);
     }
 
-    private Stream<Step> causesOfGuess(Step guess) {
-        return MethodWalk.ofInputs(plan, guess, this::isGuess).steps().stream();
+    private Stream<Step> withCauses(Step guess) {
+        return Stream.concat(MethodWalk.ofInputs(plan, guess, this::isGuess).steps().stream(), Stream.of(guess));
+    }
+
+    private Stream<Step> inputsOf(Step step) {
+        return step.inputStepNames().map(plan::step);
     }
 
     private boolean isUnknown(Step step) {

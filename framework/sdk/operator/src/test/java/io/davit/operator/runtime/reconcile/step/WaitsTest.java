@@ -58,6 +58,21 @@ class WaitsTest {
         void upload(Item item, Secret token);
     }
 
+    interface Routing {
+
+        @Desired
+        StatefulSet servers(Item item);
+
+        @Derived
+        String address(Item item, @Ready Outcome<StatefulSet> servers);
+
+        @Desired
+        Deployment proxy(Item item, String address);
+
+        @Task
+        void backup(Item item, String address, @Ready Outcome<StatefulSet> servers);
+    }
+
     interface Credentials {
 
         @Task
@@ -141,6 +156,20 @@ class WaitsTest {
         scope.put(plan.step("servers"), new StepResult.Objects(List.of(), Permit.UPDATE));
 
         assertThat(new Waits(plan, scope).of(plan.step("servers"))).containsExactly(plan.step("rotate"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"address, true, [servers]", "proxy, true, [servers]", "proxy, false, []", "backup, true, []"})
+    void onlyAGuessWaitsForTheRestartsOfAReadyOutcome(String method, boolean restarting, String expected) {
+        OperatorPlan plan = OperatorPlan.of(Routing.class);
+        StepScope scope = new StepScope(new Item(), Instant.EPOCH, step -> List.of());
+        scope.put(plan.step("servers"), new StepResult.Objects(List.of(), Permit.DELETE, restarting ? PROGRESS : null));
+        scope.put(plan.step("address"), new StepResult.Value("none", Permit.UPDATE));
+        scope.put(plan.step("proxy"), new StepResult.Objects(List.of(), Permit.UPDATE));
+
+        assertThat(new Waits(plan, scope)
+                        .of(plan.step(method)).stream().map(Step::name).toList())
+                .hasToString(expected);
     }
 
     @ParameterizedTest
