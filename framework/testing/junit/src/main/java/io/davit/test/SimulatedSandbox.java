@@ -233,7 +233,10 @@ final class SimulatedSandbox implements Testbed.Sandbox, RunningOperators {
         former.setLeaseReachable(false);
         simulation.advance(SimulatedProcess.LEASE_TIMES.renewDeadline());
         simulation.runUntilIdle();
-        lease().delete(); // instead of waiting for it to expire
+        // The former leader's last calls may have been interrupted by a takeover, whose Lease does not expire.
+        if (!leaseTaken) {
+            lease().delete(); // instead of waiting for it to expire
+        }
         SimulatedProcess next = standby;
         standby = former;
         if (next == null) {
