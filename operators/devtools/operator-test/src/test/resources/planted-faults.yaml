@@ -200,3 +200,7 @@
   file: reconcile/step/Waits
   correct: "Stream.concat(step.inputs().stream(), outcomes).toList()"
   faulty: "step.inputs()"
+- name: wait-is-hidden-by-a-first-call
+  file: reconcile/Reconciliation
+  correct: ".filter(any -> plan.writesStandardConditions())"
+  faulty: ".filter(any -> false)"

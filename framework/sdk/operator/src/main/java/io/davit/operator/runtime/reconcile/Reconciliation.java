@@ -267,7 +267,10 @@ record Reconciliation(
             }
             attempt("rollout", () -> rollout.finish(presumedReady ? Optional.empty() : Optional.of(report.problems())));
             if (presumedReady && !reported.complete() && !report.hasProblems()) {
-                return new Result(Optional.empty(), observedArguments, report);
+                Optional<HasMetadata> updated = rollout.condition()
+                        .filter(any -> plan.writesStandardConditions())
+                        .flatMap(pending -> statusWriter.addCondition(resource.get(), pending, now));
+                return new Result(updated, observedArguments, report);
             }
             report = explanation.apply(report);
             List<Condition> conditions = new ArrayList<>();

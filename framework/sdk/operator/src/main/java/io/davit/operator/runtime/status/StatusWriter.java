@@ -165,6 +165,20 @@ public final class StatusWriter<P extends HasMetadata> {
         return new StatusWrite<>(updated, rejections);
     }
 
+    /** Adds a condition to the status of a ready resource, unless that has one of its type, and keeps everything else. */
+    public Optional<P> addCondition(P resource, Condition added, Instant now) {
+        List<Condition> stored = storedConditions(resource);
+        if (stored.stream().anyMatch(each -> added.getType().equals(each.getType()))) {
+            return Optional.empty();
+        }
+        Set<String> keptTypes = new HashSet<>(findOwnTypes(resource, stored));
+        keptTypes.removeAll(MANAGED_CONDITION_TYPES);
+        keptTypes.remove(SharedReadiness.conditionType(fieldManager));
+        Stream<Condition> kept = stored.stream().filter(each -> keptTypes.contains(each.getType()));
+        return write(resource, null, Stream.concat(kept, Stream.of(added)).toList(), List.of(), now)
+                .updated();
+    }
+
     private Optional<P> writeAcceptedParts(P resource, StatusContent content, Instant now, Consumer<Problem> failures) {
         if (!(resource instanceof CustomResource<?, ?>)) {
             return Optional.empty(); // the status of a built-in kind is its own controller's

@@ -10,6 +10,7 @@ import io.davit.operator.Operator;
 import io.davit.operator.Ready;
 import io.davit.operator.Ref;
 import io.davit.operator.Related;
+import io.davit.operator.Reported;
 import io.davit.operator.Task;
 import io.davit.operator.TaskState;
 import io.davit.operator.Template;
@@ -17,6 +18,8 @@ import io.davit.operator.Waiting;
 import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Phase;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -175,6 +178,16 @@ class RolloutGateTest extends PacedTests {
         @Desired
         Deployment server(Site site, String scheduler) {
             return site.workload(Deployment.class, "schedulerName: " + scheduler + schedulerSuffix);
+        }
+
+        @Reported
+        Condition scheduled(Site site, String scheduler) {
+            return new ConditionBuilder()
+                    .withType("Scheduled")
+                    .withStatus("True")
+                    .withReason("Assigned")
+                    .withMessage(scheduler)
+                    .build();
         }
     }
 
@@ -525,6 +538,28 @@ class RolloutGateTest extends PacedTests {
         operator.awaitCalls();
 
         assertThat(operator.settle("a")).contains("changed ConfigMap a");
+    }
+
+    @Test
+    void waitIsReportedBesideTheStoredConditionsWhileTheFirstCallIsRunning() {
+        Asking asking = new Asking();
+        installWith(asking);
+        asking.setting = "second";
+        asking.response = new CompletableFuture<>();
+        release(asking, "2");
+
+        operator.step("a");
+
+        assertThat(namespace.condition("a", "UpdatePending")).startsWith("True");
+        assertThat(namespace.condition("a", "Ready")).startsWith("True");
+        assertThat(namespace.condition("a", "Scheduled")).startsWith("True");
+
+        asking.setting = "first";
+        asking.response.complete("first");
+        operator.awaitCalls();
+        operator.settle("a");
+
+        assertThat(namespace.condition("a", "UpdatePending")).doesNotStartWith("True");
     }
 
     @Test
