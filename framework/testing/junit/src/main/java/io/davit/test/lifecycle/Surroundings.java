@@ -392,8 +392,14 @@ final class Surroundings {
                                 state.find("PersistentVolumeClaim " + name).ifPresent(this::deleteObject));
                 // A scheduler that has not seen the deletion would give the old volume to the next pod.
                 installation.awaitIdle();
-                journal.add(new Journal.VolumeLost(pod.id()));
-                deleteObject(pod);
+                // A PVC is not deleted while any pod uses it.
+                for (StoredObject user : state.all(Pod.class)
+                        .filter(each -> each.id().equals(pod.id())
+                                || each.claimNames().stream().anyMatch(pod.claimNames()::contains))
+                        .toList()) {
+                    journal.add(new Journal.VolumeLost(user.id()));
+                    deleteObject(user);
+                }
                 yield pod.id() + " loses its volume";
             }
         };
