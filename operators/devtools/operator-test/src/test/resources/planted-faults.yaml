@@ -166,7 +166,7 @@
   faulty: "unreadReferences.isEmpty()"
 - name: repair-waits-for-removal
   file: reconcile/disruption/DisruptionPlanner
-  correct: " && !repairs"
+  correct: " && !unblocks(step, other)"
   faulty: ""
 - name: revert-ignores-applied-part
   file: reconcile/rollout/Hold

@@ -310,14 +310,12 @@ final class DisruptionPlanner {
     private Optional<String> findOtherMember(Offer step, boolean begun, Deadlocks deadlocks) {
         Member member = step.member();
         boolean needsOthers = step.lowersAvailability() || step.type() == Offer.Type.ADMIT;
-        // A removal that has begun waits for an unready member, whose repair must therefore not wait for it.
-        boolean repairs = step.mayBeRollback();
         for (Member other : unsettled) {
             Phase phase = Objects.requireNonNullElse(roster.phaseOf(other.id()), Phase.ACTIVE);
             if (other.id().equals(member.id()) || deadlocks.waitsFor(other.id(), member.id())) {
                 continue;
             }
-            if (phase.isReleased() || (phase.hasBegun() && !begun && !repairs)) {
+            if (phase.isReleased() || (phase.hasBegun() && !begun && !unblocks(step, other))) {
                 return Optional.of(other.id().name() + " is being removed");
             }
             if (needsOthers && other.id().group().equals(member.id().group())) {
@@ -338,6 +336,16 @@ final class DisruptionPlanner {
                         && !hasRecovered()
                 ? Optional.of(last.member().name() + " is not ready")
                 : Optional.empty();
+    }
+
+    /** A removal that has begun waits for an unready member, whose repair or own removal must therefore not wait for it. */
+    private static boolean unblocks(Offer step, Member leaving) {
+        Member member = step.member();
+        return step.mayBeRollback()
+                || (step.isRemoval()
+                        && member.isDown()
+                        && !leaving.isDown()
+                        && leaving.id().group().equals(member.id().group()));
     }
 
     /** Returns whether the member of the last disruption is known to be back, or gone. */

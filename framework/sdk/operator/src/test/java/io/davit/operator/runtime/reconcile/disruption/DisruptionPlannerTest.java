@@ -189,6 +189,9 @@ class DisruptionPlannerTest {
         degraded outdated, removed         | a-0 waits: a-1 is being removed
         degraded outdated, down removing   | REMOVE a-1; a-0 waits: a-1 is not ready
         degraded undesired, down removing  | REMOVE a-1; a-0 waits: a-1 is being removed
+        missing undesired, removing        | REMOVE a-0; a-1 waits: a-0 is not ready
+        down replace, removing             | REPLACE a-0; a-1 waits: a-0 is not ready
+        down undesired, down removing      | REMOVE a-1; a-0 waits: a-1 is being removed
         """)
     void repairsAMemberForWhichARemovalWaits(String members, String expected) {
         assertThat(describePlan(members)).isEqualTo(expected);
