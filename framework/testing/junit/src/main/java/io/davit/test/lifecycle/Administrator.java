@@ -41,16 +41,16 @@ record Administrator(OperatorPlan plan, Installation installation, NamespaceStat
         return description;
     }
 
-    /** Follows the operator's advice if several members still serve, but are not ready, so that each waits for another. */
+    /** Follows the operator's advice if a member still serves, but is not ready, so that it and another wait for each other. */
     private Optional<String> resolveMutualWait() {
         List<StoredObject> degraded = state.members()
                 .filter(member -> !member.isReady()
                         && member.json().at("/status/readyReplicas").asInt() > 0)
                 .toList();
         return degraded.stream()
-                .filter(member -> degraded.size() > 1
-                        && installation.problems().stream()
-                                .anyMatch(it -> it.message().contains(BYPASS + "=" + member.name())))
+                .filter(member -> installation.problems().stream()
+                        .filter(it -> degraded.size() > 1 || it.message().contains(" is being removed"))
+                        .anyMatch(it -> it.message().contains(BYPASS + "=" + member.name())))
                 .findFirst()
                 .flatMap(member -> surroundings.annotate("an administrator", BYPASS, member.name()));
     }

@@ -187,11 +187,12 @@ final class DisruptionPlanner {
 
     /** A member that still serves, but is not ready, blocks the step of another member, for which it may wait itself. */
     private boolean waitsMutually(Member member) {
-        Predicate<Member> needsUpdate = each -> each.health() == Health.DEGRADED && each.is(Trait.OUTDATED);
+        Predicate<Member> stuck =
+                each -> each.health() == Health.DEGRADED && (each.is(Trait.OUTDATED) || !each.is(Trait.DESIRED));
         return member.health() == Health.DEGRADED
                 && groupOf(member)
                         .filter(other -> !other.id().equals(member.id()))
-                        .anyMatch(other -> (needsUpdate.test(member) && needsUpdate.test(other))
+                        .anyMatch(other -> (stuck.test(member) && stuck.test(other))
                                 || (roster.entryOf(other).phase().hasBegun() && !other.isDown()));
     }
 

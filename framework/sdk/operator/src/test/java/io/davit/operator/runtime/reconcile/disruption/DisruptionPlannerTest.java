@@ -97,6 +97,25 @@ class DisruptionPlannerTest {
                 .containsExactlyElementsOf(members.subList(1, 3));
     }
 
+    /** Nothing repairs a member that is no longer desired. */
+    @Test
+    void scaleDownGoesOnOrNeedsADecisionWhateverTheStateOfItsMembers() {
+        List<String> states = Stream.of("ready", "degraded", "down", "missing")
+                .flatMap(health -> Stream.of(health + " undesired", health + " removing"))
+                .toList();
+        List<String> stalls = states.stream()
+                .flatMap(one -> states.stream().map(other -> "ready, " + one + ", " + other))
+                .filter(members -> {
+                    DisruptionPlanner.Plan plan = planner(Members.of(members))
+                            .plan(new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, SETTLED)));
+                    return plan.offers().isEmpty()
+                            && plan.blocked().stream().noneMatch(DisruptionPlanner.Blocked::needsDecision);
+                })
+                .toList();
+
+        assertThat(stalls).isEmpty();
+    }
+
     @Test
     void guessBeginsNoRemoval() {
         assertForOffers(
