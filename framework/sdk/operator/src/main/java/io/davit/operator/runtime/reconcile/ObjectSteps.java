@@ -16,10 +16,12 @@ import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.function.Function;
@@ -54,12 +56,23 @@ record ObjectSteps(
     /** Runs a {@code @Related} or a {@code @Derived} method, or finds the objects of a {@code partial} one. */
     StepOutcome runReadOnly(Arguments arguments, StepScope scope) throws Exception {
         Step step = arguments.step();
-        return switch (step.role()) {
+        StepOutcome outcome = switch (step.role()) {
             case RELATED ->
                 related.resolve(arguments, invoker.callForValue(arguments, scope), invoker.qualifiedName(step));
             case DERIVED -> invoker.compute(arguments, scope);
             case PARTIAL -> partial.findTargets(arguments, scope);
             default -> throw new IllegalArgumentException(step + " has no objects");
+        };
+        return arguments.cause() instanceof Problem cause ? StepOutcome.of(heldBack(outcome.result(), cause)) : outcome;
+    }
+
+    /** What follows from a change that is held back serves only repairs too. */
+    private static StepResult heldBack(StepResult result, Problem cause) {
+        return switch (result) {
+            case StepResult.Objects found -> new StepResult.HeldBack(cause, found.objects());
+            case StepResult.Value(Object value, Permit ignored)
+            when value != null -> new StepResult.HeldBack(cause, Arguments.asList(value));
+            default -> new StepResult.Unavailable(cause);
         };
     }
 

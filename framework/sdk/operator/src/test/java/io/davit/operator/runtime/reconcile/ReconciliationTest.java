@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.Check;
 import io.davit.operator.Cleanup;
+import io.davit.operator.Derived;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.Observed;
@@ -14,9 +15,11 @@ import io.davit.operator.Ref;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
 import io.davit.operator.Stalled;
+import io.davit.operator.Template;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -121,6 +124,26 @@ class ReconciliationTest {
         }
     }
 
+    /** Its pod takes a value that is computed from its settings. */
+    @Operator(name = "sites")
+    static final class Deriving {
+        @Desired
+        ConfigMap settings(Site site) {
+            return new ConfigMapBuilder().addToData(site.getSpec().note(), "").build();
+        }
+
+        @Derived
+        List<String> keys(Site site, ConfigMap settings) {
+            return List.copyOf(settings.getData().keySet());
+        }
+
+        @Desired
+        Pod worker(Site site, List<String> keys) {
+            return Template.of("spec: " + site.podSpec("schedulerName: " + keys.getFirst()))
+                    .as(Pod.class);
+        }
+    }
+
     @RegisterExtension
     final TestNamespace namespace = new TestNamespace();
 
@@ -130,6 +153,19 @@ class ReconciliationTest {
     @BeforeEach
     void createSite() {
         namespace.createSite("a", 1);
+    }
+
+    @Test
+    void recreatesAPodWithAValueFromTheLiveObjectWhoseChangeIsRejected() {
+        operator.start(new Deriving());
+        namespace.edit("a", "note: first");
+        operator.settle("a");
+        namespace.edit("a", "note: 'no key', image: 'app:2'");
+        assertThat(operator.step("a")).isEmpty();
+        namespace.purge(Pod.class, "a");
+
+        assertThat(operator.step("a")).containsExactly("created Pod a");
+        assertThat(namespace.get(Pod.class, "a").getSpec().getSchedulerName()).isEqualTo("first");
     }
 
     @Test

@@ -242,7 +242,7 @@ public final class ArgumentResolver {
         }
         List<?> existing = plan.step(input.stepName()).isVoid()
                 ? List.of(Done.INSTANCE)
-                : unknown instanceof StepResult.HeldBack held ? held.objects() : previousResult(input, scope);
+                : unknown instanceof StepResult.HeldBack held ? held.items() : previousResult(input, scope);
         if (fallback == Fallback.CREATE_ONLY) {
             return resolveItems(step, input, scope, existing, Permit.UPDATE) instanceof Resolved live
                     ? new Resolved(live.value(), Permit.CREATE, unknown.cause())

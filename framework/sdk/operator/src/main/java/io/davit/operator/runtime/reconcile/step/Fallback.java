@@ -15,7 +15,7 @@ enum Fallback {
     /** The method is not called. */
     WAIT,
 
-    /** The method creates its missing objects, and updates none. */
+    /** The method creates its missing objects and updates none, or computes a value for a method that does so. */
     CREATE_ONLY,
 
     /** The method receives the live objects, because it must keep up with the running system, as for a failover. */
@@ -62,8 +62,12 @@ enum Fallback {
 
     /** A Job could act on the change that is held back. */
     private static boolean repairs(OperatorPlan plan, Step step) {
-        return step.role() == Role.DESIRED
-                && !step.kinds().contains(Job.class)
-                && (step.kinds().equals(List.of(Pod.class)) || plan.managesRunningSystem());
+        return switch (step.role()) {
+            case DESIRED ->
+                !step.kinds().contains(Job.class)
+                        && (step.kinds().equals(List.of(Pod.class)) || plan.managesRunningSystem());
+            case RELATED, DERIVED -> consumersOf(plan, step).anyMatch(each -> repairs(plan, each));
+            default -> false;
+        };
     }
 }

@@ -68,8 +68,12 @@ public sealed interface StepResult {
     /** The method failed, waits, or could not be called. */
     record Unavailable(Problem cause) implements Unknown {}
 
-    /** The method failed, or its change was rejected or must wait. The objects that exist are still usable for repairs. */
-    record HeldBack(Problem cause, List<? extends HasMetadata> objects) implements Unknown {}
+    /**
+     * The method failed, or its change was rejected or must wait.
+     *
+     * @param items the objects that exist, or the values computed from them, which are still usable for repairs
+     */
+    record HeldBack(Problem cause, List<?> items) implements Unknown {}
 
     /**
      * The method is running.

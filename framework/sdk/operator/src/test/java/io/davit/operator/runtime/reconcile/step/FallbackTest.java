@@ -127,7 +127,14 @@ class FallbackTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"servers, CREATE_ONLY", "worker, CREATE_ONLY", "migration, WAIT", "agents, WAIT", "version, WAIT"})
+    @CsvSource({
+        "servers, CREATE_ONLY",
+        "worker, CREATE_ONLY",
+        "migration, WAIT",
+        "agents, WAIT",
+        "version, CREATE_ONLY",
+        "unobserved, WAIT"
+    })
     void changeThatIsHeldBackPermitsRepairsButNoJob(String method, Fallback expected) {
         assertThat(fallback(REPLICATED, method, "config", HELD_BACK)).isEqualTo(expected);
     }
