@@ -204,3 +204,11 @@
   file: reconcile/Reconciliation
   correct: ".filter(any -> plan.writesStandardConditions())"
   faulty: ".filter(any -> false)"
+- name: derived-value-stops-a-repair
+  file: reconcile/step/Fallback
+  correct: "consumersOf(plan, step).anyMatch(each -> repairs(plan, each))"
+  faulty: "false"
+- name: repair-waits-for-a-member-that-never-joins
+  file: reconcile/disruption/DisruptionPlanner
+  correct: "member.health() != Health.DEGRADED"
+  faulty: "true"

@@ -189,11 +189,10 @@ final class DisruptionPlanner {
     private boolean waitsMutually(Member member) {
         Predicate<Member> stuck =
                 each -> each.health() == Health.DEGRADED && (each.is(Trait.OUTDATED) || !each.is(Trait.DESIRED));
-        return member.health() == Health.DEGRADED
-                && groupOf(member)
-                        .filter(other -> !other.id().equals(member.id()))
-                        .anyMatch(other -> (stuck.test(member) && stuck.test(other))
-                                || (roster.entryOf(other).phase().hasBegun() && !other.isDown()));
+        return (stuck.test(member) && groupOf(member).filter(stuck).limit(2).count() == 2)
+                || (member.health() == Health.DEGRADED
+                        && unsettled.stream()
+                                .anyMatch(other -> !other.equals(member) && removalWaitsFor(other, member)));
     }
 
     /** Members that are down go first. A removal whose guard keeps failing must not hold up their repair. */
@@ -323,7 +322,7 @@ final class DisruptionPlanner {
                 if (other.health() != Health.READY) {
                     return Optional.of(other.id().name() + " is not ready");
                 }
-                if (phase == Phase.JOINING && !begun && roster.phaseOf(member.id()) != Phase.JOINING) {
+                if (phase == Phase.JOINING && !begun && awaitsJoin(member, other)) {
                     return Optional.of(other.id().name() + " has not joined yet");
                 }
             }
@@ -339,14 +338,27 @@ final class DisruptionPlanner {
                 : Optional.empty();
     }
 
+    /** A member that must leave does not join first, and its removal waits for those that are not ready. */
+    private boolean awaitsJoin(Member member, Member joining) {
+        return roster.phaseOf(member.id()) != Phase.JOINING
+                && (member.health() != Health.DEGRADED
+                        || neededSteps(roster, joining).contains(Offer.Type.JOIN));
+    }
+
     /** A removal that has begun waits for an unready member, whose repair or own removal must therefore not wait for it. */
-    private static boolean unblocks(Offer step, Member leaving) {
-        Member member = step.member();
+    private boolean unblocks(Offer step, Member leaving) {
         return step.mayBeRollback()
-                || (step.isRemoval()
-                        && member.isDown()
-                        && !leaving.isDown()
-                        && leaving.id().group().equals(member.id().group()));
+                || (step.isRemoval() && step.member().isDown() && removalWaitsFor(leaving, step.member()));
+    }
+
+    private boolean removalWaitsFor(Member leaving, Member unready) {
+        return roster.phaseOf(leaving.id()) instanceof Phase phase
+                && phase.hasBegun()
+                && !leaving.isDown()
+                && (leaving.id().group().equals(unready.id().group())
+                        || (roster.last() instanceof Roster.LastDisruption last
+                                && last.slotSince() != null
+                                && last.member().equals(unready.id())));
     }
 
     /** Returns whether the member of the last disruption is known to be back, or gone. */

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the rules of {@code rolling-upgrades.md} for all states of three members, and for the examples of {@link Members#of}. */
 class DisruptionPlannerTest {
@@ -97,23 +98,37 @@ class DisruptionPlannerTest {
                 .containsExactlyElementsOf(members.subList(1, 3));
     }
 
-    /** Nothing repairs a member that is no longer desired. */
-    @Test
-    void scaleDownGoesOnOrNeedsADecisionWhateverTheStateOfItsMembers() {
-        List<String> states = Stream.of("ready", "degraded", "down", "missing")
-                .flatMap(health -> Stream.of(health + " undesired", health + " removing"))
-                .toList();
-        List<String> stalls = states.stream()
-                .flatMap(one -> states.stream().map(other -> "ready, " + one + ", " + other))
-                .filter(members -> {
-                    DisruptionPlanner.Plan plan = planner(Members.of(members))
-                            .plan(new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, SETTLED)));
-                    return plan.offers().isEmpty()
-                            && plan.blocked().stream().noneMatch(DisruptionPlanner.Blocked::needsDecision);
-                })
+    /** None of these members becomes ready by itself, so a plan without an offer is a deadlock. */
+    @ParameterizedTest
+    @ValueSource(strings = {SETTLED, "v2"})
+    void membersNeverWaitForEachOtherWithoutNeedingADecision(String revision) {
+        List<String> states = Stream.of(
+                        "ready",
+                        "ready outdated",
+                        "ready undesired",
+                        "degraded outdated",
+                        "degraded undesired",
+                        "down outdated",
+                        "down undesired",
+                        "missing undesired")
+                .flatMap(state -> Stream.of("", " joining", " removing", " replace", " replacing")
+                        .map(state::concat))
                 .toList();
 
-        assertThat(stalls).isEmpty();
+        assertThat(states.stream()
+                        .flatMap(one -> states.stream().map(other -> "ready, " + one + ", " + other))
+                        .flatMap(members -> Stream.of("", " last", " other-group", " other-group last")
+                                .map(members::concat))
+                        .filter(members -> isDeadlocked(members, revision)))
+                .isEmpty();
+    }
+
+    private static boolean isDeadlocked(String members, String revision) {
+        DisruptionPlanner.Plan plan =
+                planner(Members.of(members)).plan(new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, revision)));
+        return plan.offers().isEmpty()
+                && !plan.blocked().isEmpty()
+                && plan.blocked().stream().noneMatch(DisruptionPlanner.Blocked::needsDecision);
     }
 
     @Test
@@ -203,14 +218,20 @@ class DisruptionPlannerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        degraded outdated last, removing   | RESTART a-0; a-1 waits: a-0 is not ready
-        degraded outdated, removing last   | RESTART a-0; a-1 waits: a-0 is not ready
-        degraded outdated, removed         | a-0 waits: a-1 is being removed
-        degraded outdated, down removing   | REMOVE a-1; a-0 waits: a-1 is not ready
-        degraded undesired, down removing  | REMOVE a-1; a-0 waits: a-1 is being removed
-        missing undesired, removing        | REMOVE a-0; a-1 waits: a-0 is not ready
-        down replace, removing             | REPLACE a-0; a-1 waits: a-0 is not ready
-        down undesired, down removing      | REMOVE a-1; a-0 waits: a-1 is being removed
+        degraded outdated last, removing                 | RESTART a-0; a-1 waits: a-0 is not ready
+        degraded outdated, removing last                 | RESTART a-0; a-1 waits: a-0 is not ready
+        degraded outdated, removed                       | a-0 waits: a-1 is being removed
+        degraded outdated, down removing                 | REMOVE a-1; a-0 waits: a-1 is not ready
+        degraded undesired, down removing                | REMOVE a-1; a-0 waits: a-1 is being removed
+        missing undesired, removing                      | REMOVE a-0; a-1 waits: a-0 is not ready
+        down replace, removing                           | REPLACE a-0; a-1 waits: a-0 is not ready
+        down undesired other-group, removing             | REMOVE a-1; a-0 waits: a-1 is being removed
+        down undesired other-group last-repair, removing | REMOVE a-1; a-0 waits: a-1 is being removed
+        down undesired other-group, removing last        | REMOVE a-1; a-0 waits: a-1 is being removed
+        degraded outdated, joining undesired             | RESTART a-0; a-1 waits: a-0 is not ready
+        degraded outdated, joining                       | JOIN a-1; a-0 waits: a-1 has not joined yet
+        outdated, joining undesired                      | REMOVE a-1; a-0 waits: a-1 has not joined yet
+        down undesired, down removing                    | REMOVE a-1; a-0 waits: a-1 is being removed
         """)
     void repairsAMemberForWhichARemovalWaits(String members, String expected) {
         assertThat(describePlan(members)).isEqualTo(expected);
