@@ -73,6 +73,7 @@ final class Hold {
     private final Map<String, Integer> newReplicas = new HashMap<>();
     private final Set<Step> heldMethods = new HashSet<>();
     private boolean blocksMethods;
+    private boolean interruptsUpdate;
 
     /** @param unchanged the digests of the objects that a forecast has found as desired, which complete a missing record */
     Hold(
@@ -268,9 +269,11 @@ final class Hold {
             if (objects.objects().isEmpty() && step.resultShape().cardinality() == Cardinality.ONE) {
                 return new StepResult.Unavailable(NOT_CREATED);
             }
-            return changes.holdsEdit(applied.inputs()) || applied.isUnfinished(step)
-                    ? new StepResult.Objects(objects.objects(), objects.permit(), RolloutMessages.editWaits(owner))
-                    : result;
+            if (!changes.holdsEdit(applied.inputs()) && !applied.isUnfinished(step)) {
+                return result;
+            }
+            interruptsUpdate = true;
+            return new StepResult.Objects(objects.objects(), objects.permit(), RolloutMessages.editWaits(owner));
         }
         List<? extends HasMetadata> live =
                 step.role() == Role.DESIRED && needsNewObject(result) && !plan.actsOnObservation(step)
@@ -278,6 +281,11 @@ final class Hold {
                         : List.of();
         blocksMethods |= needsNewObject(result);
         return live.isEmpty() ? result : new StepResult.Objects(live, Permit.UPDATE);
+    }
+
+    /** Returns whether objects count as not ready, because a change that they have not fully received is held. */
+    boolean interruptsUpdate() {
+        return interruptsUpdate;
     }
 
     static boolean needsNewObject(@Nullable StepResult result) {

@@ -141,7 +141,8 @@ final class PacedPass implements RolloutPass {
                                 plan.actsOnObservation(step) && Hold.needsNewObject(scope.resultOf(step.name())))) {
             return Optional.of(RolloutMessages.failoverWaits(resource.get()));
         }
-        if (held.edit() == RolloutState.Edit.NEW) {
+        if (held.edit() == RolloutState.Edit.NEW
+                || gate.hold().filter(Hold::interruptsUpdate).isPresent()) {
             return Optional.of(RolloutMessages.editWaits(resource.get()));
         }
         return gate.inputs().isEditOf(returned.applied().inputs())

@@ -656,6 +656,20 @@ class RolloutGateTest extends PacedTests {
     }
 
     @Test
+    void editThatIsUnderWayReportsItsWaitBesideOtherProblems() {
+        Members members = installMembers();
+        namespace.edit("a", "image: 'app:2'");
+        operator.settle("a");
+        members.scheduler = "second";
+        release(members, "2");
+
+        assertThat(operator.problemsOf(operator.reconcile("a")))
+                .anyMatch(problem -> problem.contains("Pod a-0"))
+                .filteredOn(problem -> problem.startsWith("UpdatePending"))
+                .hasSize(1);
+    }
+
+    @Test
     void editOfMembersIsUnfinishedUntilTheLastHasRestarted() {
         installMembers();
         namespace.edit("a", "image: 'app:2'");
