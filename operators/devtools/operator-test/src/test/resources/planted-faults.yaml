@@ -212,3 +212,7 @@
   file: reconcile/disruption/DisruptionPlanner
   correct: "member.health() != Health.DEGRADED"
   faulty: "true"
+- name: wait-for-a-reference-hides-unnamed-release
+  file: reconcile/rollout/RolloutGate
+  correct: "unexplained |= hold.revealsRelease();"
+  faulty: ""

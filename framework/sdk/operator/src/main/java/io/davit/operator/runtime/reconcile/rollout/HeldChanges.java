@@ -30,6 +30,7 @@ final class HeldChanges {
     private final Map<String, Fingerprint> postponed = new HashMap<>();
 
     private boolean touched;
+    private boolean revealsRelease;
     private Need need = Need.NONE;
 
     /** @param restarted whether another process has recorded what is held. This one may have other settings. */
@@ -63,6 +64,7 @@ final class HeldChanges {
         if (digest != null && !digest.equals(objects.get(name))) {
             Need found = compared ? classify(step) : Need.NONE;
             touched = true;
+            revealsRelease |= compared && isUnexplained(step);
             require(found);
             // A failover stays a difference, so that the need ends if the system fails back.
             if (!found.impairs()) {
@@ -70,6 +72,15 @@ final class HeldChanges {
             }
         }
         return false;
+    }
+
+    private boolean isUnexplained(Step step) {
+        return restarted && step.canDisrupt() && !plan.dependsOnObservation(step) && !hasChangedInputs();
+    }
+
+    /** Returns whether this process has computed another workload from the same inputs than the one that began the wait. */
+    boolean revealsRelease() {
+        return revealsRelease;
     }
 
     private Need classify(Step step) {
@@ -112,7 +123,11 @@ final class HeldChanges {
     }
 
     boolean hasNewInputs() {
-        return restarted || inputs.get().hasChangedSince(before.inputs(), name -> true);
+        return restarted || hasChangedInputs();
+    }
+
+    private boolean hasChangedInputs() {
+        return inputs.get().hasChangedSince(before.inputs(), name -> true);
     }
 
     /** Returns whether a change in this reconciliation has reached a held object. */

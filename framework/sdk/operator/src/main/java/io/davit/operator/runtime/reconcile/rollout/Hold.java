@@ -288,6 +288,10 @@ final class Hold {
         return interruptsUpdate;
     }
 
+    boolean revealsRelease() {
+        return changes.revealsRelease();
+    }
+
     static boolean needsNewObject(@Nullable StepResult result) {
         return result instanceof StepResult.Unknown unknown && unknown.cause().equals(NOT_CREATED);
     }

@@ -309,6 +309,7 @@ final class RolloutGate {
                 .filter(step -> !scope.permitOf(step).allows(Permit.DELETE))
                 .toList();
         if (hold != null) {
+            unexplained |= hold.revealsRelease();
             Returned returned = hold.conclude(
                     causes(), inputs(), missing, step -> ready || (isFinal(step) && !plan.dependsOnObservation(step)));
             // The change is judged when the calls return, and may turn out to need no turn.

@@ -90,6 +90,32 @@ class HeldChangesTest {
                 .containsEntry("held", recorded ? LATER : OF_RELEASE);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # method   | compared | restarted | changed input | is a release
+        server     | true     | true      | nothing       | true
+        server     | false    | true      | nothing       | false
+        server     | true     | false     | nothing       | false
+        server     | true     | true      | Secret        | false
+        members    | true     | true      | nothing       | false
+        uncompared | true     | true      | nothing       | false
+        """)
+    void anotherWorkloadFromTheSameInputsRevealsARelease(
+            String method, boolean compared, boolean restarted, String changed, boolean expected) {
+        Held held = new Held(
+                Set.of(SECRET),
+                BEFORE,
+                compared ? Set.of(method) : Set.of(),
+                Map.of("held", OF_RELEASE),
+                Edit.NONE,
+                Need.NONE);
+        HeldChanges changes = new HeldChanges(PLAN, held, () -> inputs(changed), restarted);
+
+        changes.admit(PLAN.step(method), "held", LATER, false);
+
+        assertThat(changes.revealsRelease()).isEqualTo(expected);
+    }
+
     @Test
     void neitherTheSameChangeNorAGuessTouchesAHeldObject() {
         HeldChanges changes = after("spec", Need.NONE);

@@ -411,6 +411,20 @@ class RolloutGateTest extends PacedTests {
         assertThat(held().causes().contains(RolloutState.RELEASE)).isEqualTo(cause);
     }
 
+    @ParameterizedTest
+    @CsvSource({"first, false", "second, true"})
+    void settingThatChangesAWorkloadWhichWaitsForAReferenceIsACauseToo(String scheduler, boolean cause) {
+        install("a", "b");
+        namespace.patch(Secret.class, "shared", "stringData: {key: second}");
+        operator.settle("a");
+
+        sites.scheduler = scheduler;
+        release("1");
+        operator.settle("a");
+
+        assertThat(held().causes().contains(RolloutState.RELEASE)).isEqualTo(cause);
+    }
+
     @Test
     void settingThatRestartsLaterPodsHoldsTheWorkloadThatAnOwnReferenceExplains() {
         sites.workers = List.of("worker");
