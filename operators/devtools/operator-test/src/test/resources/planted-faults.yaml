@@ -216,3 +216,7 @@
   file: reconcile/rollout/RolloutGate
   correct: "unexplained |= hold.revealsRelease();"
   faulty: ""
+- name: unreadable-resource-loses-an-outcome
+  file: reconcile/task/Tasks
+  correct: " && !method(name).hasOutcomeThatNeedsNoSpec()"
+  faulty: ""

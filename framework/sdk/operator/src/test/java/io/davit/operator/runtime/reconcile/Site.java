@@ -15,7 +15,16 @@ import org.jspecify.annotations.Nullable;
 @Version("v1")
 public class Site extends CustomResource<Site.Spec, Site.Status> implements Namespaced {
 
-    public record Spec(String image, int replicas, String note) {}
+    /** The CRD accepts it, but the class does not. */
+    public static final String UNREADABLE_IMAGE = "unreadable";
+
+    public record Spec(String image, int replicas, String note) {
+        public Spec {
+            if (UNREADABLE_IMAGE.equals(image)) {
+                throw new IllegalArgumentException("the image cannot be read");
+            }
+        }
+    }
 
     public record Status(@Nullable String note, @Nullable List<Condition> conditions) {}
 

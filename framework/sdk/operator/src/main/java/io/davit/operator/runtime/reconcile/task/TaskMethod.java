@@ -113,6 +113,11 @@ public final class TaskMethod {
                         && !lastAttempt.runningCall().isInterrupted());
     }
 
+    /** A {@code @Ready} method would have to judge the outcome, and takes the resource. */
+    boolean hasOutcomeThatNeedsNoSpec() {
+        return hasUnstoredOutcome() && calls.plan().findReadinessStep(step).isEmpty();
+    }
+
     boolean needsArguments(Decision decision) {
         return transitions.mayAnnounce(decision.transition(), decision.facts());
     }

@@ -47,11 +47,12 @@ public final class Tasks {
 
     /** Advances the tasks, so that their checkpoints and outcomes are stored even if no method can run. */
     public Report advance(Instant now) {
-        if (Unreadable.findMarker(resource).isPresent()) {
-            return Report.EMPTY;
-        }
+        boolean unreadable = Unreadable.findMarker(resource).isPresent();
         Report report = Report.EMPTY;
         for (String name : methods.keySet()) {
+            if (unreadable && !method(name).hasOutcomeThatNeedsNoSpec()) {
+                continue;
+            }
             try {
                 TaskMethod.Decision decision = method(name).advance(resource, now);
                 decisions.put(name, decision);

@@ -11,6 +11,8 @@ import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.SteppedOperator;
 import io.davit.operator.runtime.reconcile.TestNamespace;
 import io.davit.operator.runtime.reconcile.step.Annotations;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -78,6 +80,24 @@ class TaskMethodTest {
         reconcileUntil(() -> outcome().startsWith("True"));
 
         assertThat(sites.log).containsExactly("attempt 1", "stored half");
+        assertThat(note()).isEqualTo("done first");
+    }
+
+    @Test
+    void outcomeIsStoredWhileTheResourceIsUnreadable() {
+        setImage(Site.UNREADABLE_IMAGE);
+        sites.bodies.add(context -> {});
+        operator.awaitCalls();
+        assertThat(operator.problemsOf(operator.reconcile("a")))
+                .singleElement()
+                .asString()
+                .startsWith("Unreadable");
+
+        operator.start(sites);
+        setImage("app:1");
+        operator.reconcile("a");
+
+        assertThat(outcome()).startsWith("True");
         assertThat(note()).isEqualTo("done first");
     }
 
@@ -257,5 +277,14 @@ class TaskMethodTest {
 
     private @Nullable String note() {
         return namespace.get(Site.class, "a").getStatus().note();
+    }
+
+    private void setImage(String image) {
+        namespace
+                .client()
+                .genericKubernetesResources("example.com/v1", "Site")
+                .inNamespace(namespace.name())
+                .withName("a")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"image\": \"" + image + "\"}}");
     }
 }
