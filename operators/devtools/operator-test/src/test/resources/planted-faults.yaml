@@ -122,8 +122,8 @@
   faulty: ""
 - name: selector-leaves-missing-workload
   file: reconcile/rollout/LiveFields
-  correct: "complete && !podLabels"
-  faulty: "!podLabels"
+  correct: "complete && podLabels"
+  faulty: "(complete || true) && podLabels"
 - name: patched-zero-is-kept
   file: apply/ReplicaHandover
   correct: "|| replicas == 1"
@@ -159,7 +159,7 @@
 - name: edit-during-wait-is-finished-at-once
   file: reconcile/rollout/Hold
   correct: "(editBegins || applied.isUnfinished(step))"
-  faulty: "applied.isUnfinished(step)"
+  faulty: "((editBegins && false) || applied.isUnfinished(step))"
 - name: wait-outlasts-its-release
   file: reconcile/rollout/RolloutGate
   correct: "(withdrawn || unreadReferences.isEmpty())"
@@ -202,12 +202,12 @@
   faulty: "step.inputs()"
 - name: wait-is-hidden-by-a-first-call
   file: reconcile/Reconciliation
-  correct: ".filter(any -> plan.writesStandardConditions())"
-  faulty: ".filter(any -> false)"
+  correct: "any -> plan.writesStandardConditions()"
+  faulty: "any -> !plan.writesStandardConditions()"
 - name: derived-value-stops-a-repair
   file: reconcile/step/Fallback
-  correct: "consumersOf(plan, step).anyMatch(each -> repairs(plan, each))"
-  faulty: "false"
+  correct: "each -> repairs(plan, each)"
+  faulty: "each -> repairs(plan, each) && false"
 - name: repair-waits-for-a-member-that-never-joins
   file: reconcile/disruption/DisruptionPlanner
   correct: "member.health() != Health.DEGRADED"

@@ -1,6 +1,7 @@
 package io.davit.test.controllers.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.test.OperatorTest;
@@ -85,7 +86,9 @@ class PlantedFaultsTest {
     void everyFaultFitsTheRuntime(@TempDir Path directory) throws IOException {
         assertThat(readFaults())
                 .hasSizeGreaterThanOrEqualTo(20)
-                .allSatisfy(fault -> fault.plant(directory).close());
+                .allSatisfy(fault -> assertThatCode(() -> fault.plant(directory).close())
+                        .as(fault.name())
+                        .doesNotThrowAnyException());
     }
 
     @Test

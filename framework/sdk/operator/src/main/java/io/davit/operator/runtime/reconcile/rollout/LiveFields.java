@@ -43,7 +43,8 @@ final class LiveFields {
                         .forEachEntry((key, value) -> podLabels.add(Map.entry(key, value.asText()))));
         Map<String, String> usable = new TreeMap<>();
         live.getSpec().getSelector().forEach((key, current) -> {
-            boolean setBySystem = complete && podLabels.stream().map(Map.Entry::getKey).noneMatch(key::equals);
+            boolean setBySystem =
+                    complete && podLabels.stream().map(Map.Entry::getKey).noneMatch(key::equals);
             if (desired.getSpec().getSelector().get(key) instanceof String value
                     && (value.equals(current) || setBySystem || podLabels.contains(Map.entry(key, value)))) {
                 usable.put(key, value);

@@ -47,6 +47,18 @@ class LiveFieldsTest {
     }
 
     @Test
+    void labelOfATemplateIsNotSetByTheSystemEvenIfTheSelectorMatchesNoPod() {
+        List<HasMetadata> dependents =
+                List.of(object(Deployment.class, "a", "spec: {template: {metadata: {labels: {pool: second}}}}"));
+        Service live = service("pool: third");
+
+        assertThat(LiveFields.usableSelector(API, service("pool: first"), live, dependents, true))
+                .isEmpty();
+        assertThat(LiveFields.usableSelector(API, service("pool: second"), live, dependents, true))
+                .hasToString("{pool=second}");
+    }
+
+    @Test
     void onlyDeploymentsAndStatefulSetsHaveASize() {
         assertThat(LiveFields.replicasOf(object(Deployment.class, "a", "spec: {replicas: 2}")))
                 .isEqualTo(2);
