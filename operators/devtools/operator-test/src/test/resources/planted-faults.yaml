@@ -220,3 +220,7 @@
   file: reconcile/task/Tasks
   correct: " && !method(name).hasOutcomeThatNeedsNoSpec()"
   faulty: ""
+- name: outdated-status-makes-a-resource-ready
+  file: reconcile/Reconciliation
+  correct: "&& !statusWriter.isReady(resource.get())) {"
+  faulty: "&& statusWriter.isReady(resource.get())) {"

@@ -246,6 +246,9 @@ record Reconciliation(
                     add(Report.of(progress));
                 }
             }
+            if (plan.has(Role.GUARD) && !report.hasProblems() && !statusWriter.isReady(resource.get())) {
+                attempt("members", () -> procedures.confirmReadiness(round.membership(), resource.get(), scope));
+            }
         }
 
         private StepOutcome runStep(Step step, StepScope scope, ArgumentResolver.Body body) {

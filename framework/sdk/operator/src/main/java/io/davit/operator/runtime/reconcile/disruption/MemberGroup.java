@@ -14,6 +14,11 @@ interface MemberGroup {
     /** See {@link ProcedureEffects#isCurrent}. */
     boolean isCurrent();
 
+    /** Returns whether a workload's status counts more ready pods than the members that may serve. */
+    default boolean hasOutdatedStatus() {
+        return false;
+    }
+
     /** Returns a selector that matches at least the members. */
     String labelSelector();
 

@@ -101,6 +101,15 @@ public record Procedures(
         }
     }
 
+    /** Keeps a resource from becoming ready through the status of a StatefulSet that its pods contradict. */
+    public Report confirmReadiness(Membership membership, HasMetadata resource, StepScope scope) {
+        return membership.readAll(scope, rosters.read(resource)).values().stream()
+                        .anyMatch(MemberGroup::hasOutdatedStatus)
+                ? Report.of(
+                        new Problem(null, Severity.WAITING, Problem.PROGRESSING, "waits for the state of the members"))
+                : Report.EMPTY;
+    }
+
     private boolean hasCallOnSystem(Key resource) {
         return calls.activeCallsFor(resource)
                 .map(Call::step)

@@ -82,6 +82,15 @@ final class StatefulSetGroup implements MemberGroup {
         }
     }
 
+    @Override
+    public boolean hasOutdatedStatus() {
+        int counted = sets.values().stream()
+                .filter(set -> set.getStatus() != null)
+                .mapToInt(set -> Objects.requireNonNullElse(set.getStatus().getReadyReplicas(), 0))
+                .sum();
+        return counted > members.stream().filter(each -> !each.isDown()).count();
+    }
+
     private int desiredReplicasOf(Key set) {
         return query.desired().items().get(set) instanceof DesiredMembers.Item item
                 ? ((StatefulSet) item.stamped()).getSpec().getReplicas()

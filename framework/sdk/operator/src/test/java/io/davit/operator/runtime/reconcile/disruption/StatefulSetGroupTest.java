@@ -69,6 +69,20 @@ class StatefulSetGroupTest extends MemberTests {
     }
 
     @Test
+    void doesNotBecomeReadyThroughAStatusThatCountsAPodWhichIsDown() {
+        install(2);
+        namespace.setReady("a-0", false);
+        namespace.patchStatus(StatefulSet.class, "a", "readyReplicas: 1");
+        assertThat(problems()).isNotEmpty();
+
+        observe("first");
+        assertThat(problems()).singleElement().asString().endsWith("waits for the state of the members");
+
+        namespace.setReady("a-0", true);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
     void restartsNoPodUntilTheControllerHasSeenTheTemplate() {
         install(2);
         namespace.edit("a", "image: 'app:2'");
