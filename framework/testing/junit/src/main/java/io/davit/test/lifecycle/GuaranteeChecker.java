@@ -169,11 +169,8 @@ final class GuaranteeChecker {
                         !resource.isReady(),
                         Promise.REPORTS_FAILURES,
                         "the resource is ready, although " + failedMethods.keySet() + " failed");
-                // The forecast of a pending update also calls methods that the reconciliation does not reach.
                 require(
-                        resource.waitsForTurn()
-                                || events.stream()
-                                        .anyMatch(event -> event.type().equals("Warning")),
+                        events.stream().anyMatch(event -> event.type().equals("Warning")),
                         Promise.REPORTS_FAILURES,
                         "there is no Event, although " + failedMethods.keySet() + " failed");
             }

@@ -5,6 +5,7 @@ import io.davit.operator.Resources;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.reconcile.rollout.Forecaster;
 import io.davit.test.fault.Fault;
 import io.davit.test.fault.PlannedFault;
 import io.davit.test.fault.Write;
@@ -194,8 +195,14 @@ final class Interruptions implements Testbed.Interceptor {
             outcome = Journal.Outcome.STALLED;
             throw e;
         } finally {
-            journal.add(new Journal.CallEnded(call, outcome));
+            boolean failedInForecast = outcome == Journal.Outcome.FAILED && isInForecast();
+            journal.add(new Journal.CallEnded(call, failedInForecast ? Journal.Outcome.FAILED_IN_FORECAST : outcome));
         }
+    }
+
+    private static boolean isInForecast() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.anyMatch(frame -> frame.getDeclaringClass() == Forecaster.class));
     }
 
     private static Journal.Call describe(Step method, @Nullable Object[] arguments) {

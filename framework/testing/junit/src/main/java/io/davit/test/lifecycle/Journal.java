@@ -120,7 +120,10 @@ final class Journal {
         RETURNED,
         WAITING,
         STALLED,
-        FAILED
+        FAILED,
+
+        /** The forecast of an update also calls methods that the reconciliation does not reach. */
+        FAILED_IN_FORECAST
     }
 
     /** The faults have stopped, and the resource has converged. */
