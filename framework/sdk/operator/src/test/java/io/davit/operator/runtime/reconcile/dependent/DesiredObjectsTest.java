@@ -138,7 +138,8 @@ class DesiredObjectsTest {
 
         operator.advance(Objects.requireNonNull(early.requeue().delay()));
 
-        assertThat(operator.step("a")).containsExactly("deleted Pod a", "created Pod a");
+        // If the watch reports the pod as terminating first, the next reconciliation creates it.
+        assertThat(operator.settle("a")).containsExactly("deleted Pod a", "created Pod a");
     }
 
     @Test
@@ -147,7 +148,7 @@ class DesiredObjectsTest {
         operator.settle("a");
         namespace.patchStatus(Pod.class, "a", "phase: Failed, containerStatuses: [{name: main}]");
 
-        assertThat(operator.step("a")).containsExactly("deleted Pod a", "created Pod a");
+        assertThat(operator.settle("a")).containsExactly("deleted Pod a", "created Pod a");
     }
 
     @Test
