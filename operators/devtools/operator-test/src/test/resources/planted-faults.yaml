@@ -137,7 +137,7 @@
   correct: " && !wasRestoredDuringEdit(resource)"
   faulty: ""
 - name: held-edit-explains-restart
-  file: reconcile/rollout/RolloutGate
+  file: reconcile/rollout/UnexplainedRestarts
   correct: " && heldEdit != Edit.NEW"
   faulty: ""
 - name: edit-ends-turn-at-once
@@ -186,7 +186,7 @@
   faulty: ");"
 - name: reference-hides-unnamed-release
   file: reconcile/rollout/RolloutGate
-  correct: "unexplained = !caused || restarts;"
+  correct: "unexplained = !caused || restartsUnexplained;"
   faulty: "unexplained = !caused;"
 - name: unnamed-release-passes-a-first-call
   file: reconcile/rollout/RolloutGate
@@ -194,7 +194,7 @@
   faulty: ""
 - name: explained-change-carries-unnamed-release
   file: reconcile/rollout/RolloutGate
-  correct: " || precedesUnexplainedRestart()"
+  correct: " || restarts.mayFollow(next)"
   faulty: ""
 - name: deadlock-through-an-outcome
   file: reconcile/step/Waits

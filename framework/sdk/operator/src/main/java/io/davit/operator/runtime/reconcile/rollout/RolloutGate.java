@@ -30,9 +30,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Decides in one reconciliation whether a resource must wait. That is so if a cause for which it has no turn has changed
@@ -50,6 +52,7 @@ final class RolloutGate {
     private final Rollouts.Memo memo;
     private final ObjectDigests written;
     private final FirstCalls firstCalls;
+    private final UnexplainedRestarts restarts;
     private final Set<String> admittedMethods = new TreeSet<>();
     private final Set<String> admittedObjects = new HashSet<>();
     private final List<Step> unreadReferences;
@@ -82,23 +85,24 @@ final class RolloutGate {
         Inputs current = Inputs.of(rollouts.api(), release, resource);
         this.edited = current.isEditOf(recorded);
         this.inputs = scope.hasCurrentSpec() ? current : current.withSpecOf(recorded);
+        this.restarts = new UnexplainedRestarts(rollouts, resource, scope, state, inputs.isEditOf(recorded));
     }
 
     List<DesiredObject<?>> admit(Arguments arguments, List<DesiredObject<?>> result) {
         Step step = arguments.step();
         // A forecast lacks the results of external calls, so each method that can restart pods needs its own.
         boolean unjudged = step.canDisrupt() || (forecast == null && !(state.waiting() == null && mayBeFailover(step)));
-        if (hold == null
-                && unjudged
-                && differs(step, result)
-                && (!causes().isEmpty() || !isExplained(step, scope) || precedesUnexplainedRestart())) {
-            decide(arguments);
+        if (hold == null && unjudged && differs(step, result)) {
+            Supplier<Forecast> next = SingletonSupplier.of(this::newForecast)::obtain;
+            if (!causes().isEmpty() || !restarts.isExplained(step) || restarts.mayFollow(next)) {
+                decide(arguments, next);
+            }
         }
         if (hold != null) {
             return hold.admit(arguments, result);
         }
         // If a guess were recorded, the same result would not be judged once it is certain.
-        if (arguments.permit().allows(Permit.DELETE) || !step.canDisrupt() || isExplained(step, scope)) {
+        if (arguments.permit().allows(Permit.DELETE) || !step.canDisrupt() || restarts.isExplained(step)) {
             result.forEach(written::add);
         }
         if (arguments.permit().allows(Permit.DELETE)) {
@@ -112,7 +116,7 @@ final class RolloutGate {
     /** @param undesired finds whether there is anything to prune */
     Predicate<HasMetadata> retention(BooleanSupplier undesired) {
         if (hold == null && forecast == null && hasChangedCauses() && undesired.getAsBoolean() && !causes().isEmpty()) {
-            decide(null);
+            decide(null, this::newForecast);
         }
         return hold == null ? object -> false : hold::retains;
     }
@@ -128,28 +132,6 @@ final class RolloutGate {
     /** The release does not change the objects of a method whose result this process has applied. */
     private boolean mayBeFailover(Step step) {
         return plan.actsOnObservation(step) && memo.admittedMethods.contains(step.name());
-    }
-
-    /** Returns whether an edit, a changed reference, a turn or a rollback accounts for another result of a method. */
-    private boolean isExplained(Step step, StepScope results) {
-        return isExplained(step, results, Edit.NONE, Set.of());
-    }
-
-    /** An edit or a reference that is held explains nothing further, because all objects that it changes are held. */
-    private boolean isExplained(Step step, StepScope results, Edit heldEdit, Set<String> heldCauses) {
-        return (inputs.isEditOf(recorded) && heldEdit != Edit.NEW)
-                || state.applied().isUnfinished(step)
-                || state.turns().containsKey(RolloutState.RELEASE)
-                || isRollback()
-                || rollouts.inputsOf(step)
-                        .flatMap(input -> referencesOf(input, results).stream())
-                        .flatMap(recorded::changedIn)
-                        .anyMatch(reference -> !heldCauses.contains(reference));
-    }
-
-    private boolean isRollback() {
-        return !release.equals(recorded.release())
-                && release.equals(state.previous().release());
     }
 
     private boolean differs(Step step, List<DesiredObject<?>> result) {
@@ -171,7 +153,7 @@ final class RolloutGate {
     /** Includes the references that no other resource has. */
     private Stream<String> changedCauses() {
         boolean waits = waitsFor(RolloutState.RELEASE) && heldWithThisRelease().isPresent();
-        boolean pending = release.equals(recorded.release()) ? unexplained || waits : !isRollback();
+        boolean pending = release.equals(recorded.release()) ? unexplained || waits : !state.isRollbackTo(release);
         boolean unknown = recorded.release() == null && state.turns().isEmpty();
         return Stream.concat(
                         pending ? Stream.of(RolloutState.RELEASE) : Stream.empty(),
@@ -203,25 +185,27 @@ final class RolloutGate {
     }
 
     /** @param current the call whose result is about to be applied, or null for a prune */
-    private void decide(@Nullable Arguments current) {
+    private void decide(@Nullable Arguments current, Supplier<Forecast> next) {
         boolean caused = !causes().isEmpty();
         Map<String, Fingerprint> unchanged = Map.of();
         if (!caused || memo.disruptive == null || !heldWithThisRelease().equals(Optional.of(memo.disruptive))) {
-            Forecast found = newForecast();
+            Forecast found = next.get();
             forecast = found;
-            boolean restarts = current != null && restartsUnexplained(found, current);
-            List<Step> lacking = !caused && !restarts && current != null && mayBeUnnamedRelease(current)
-                    ? firstCalls.findLacking(found)
-                    : List.of();
-            boolean passes =
-                    caused || current == null ? found.verdict() == Verdict.HARMLESS : !restarts && lacking.isEmpty();
+            boolean restartsUnexplained = current != null && restarts.occurIn(found, current);
+            List<Step> lacking =
+                    !caused && !restartsUnexplained && current != null && restarts.mayBeUnnamedRelease(current)
+                            ? firstCalls.findLacking(found)
+                            : List.of();
+            boolean passes = caused || current == null
+                    ? found.verdict() == Verdict.HARMLESS
+                    : !restartsUnexplained && lacking.isEmpty();
             if (passes || found.revision().equals(state.previous().revision())) {
                 return;
             }
             awaitedCalls = lacking;
             unchanged = found.unchanged();
             // A turn for a reference would deliver an unnamed release too, and be blamed for its failure.
-            unexplained = !caused || restarts;
+            unexplained = !caused || restartsUnexplained;
         }
         plan.steps().stream()
                 .filter(caused ? plan::actsOnObservation : plan::dependsOnObservation)
@@ -233,46 +217,13 @@ final class RolloutGate {
         Held before = heldWithThisRelease().orElse(first);
         HeldChanges changes = new HeldChanges(plan, before, this::inputs, inheritsWait());
         admittedObjects.forEach(changes::onUnchanged);
-        Predicate<Step> explained = step -> isExplained(step, scope, before.edit(), before.causes());
+        Predicate<Step> explained = step -> restarts.isExplainedDespite(before, step);
         hold = new Hold(rollouts, resource, state.applied(), unchanged, written, changes, explained);
     }
 
     private Forecast newForecast() {
         return rollouts.forecaster()
                 .forecast(resource, scope, written, state.applied().objects());
-    }
-
-    /**
-     * A change that is explained may carry an unnamed release too. That shows in the other workloads, as long as this process
-     * has not applied them.
-     */
-    private boolean precedesUnexplainedRestart() {
-        return plan.steps(Role.DESIRED)
-                        .filter(step -> step.canDisrupt() && !memo.admittedMethods.contains(step.name()))
-                        .anyMatch(step -> !isExplained(step, scope))
-                && restartsUnexplained(newForecast(), call -> false);
-    }
-
-    /** A guess counts only when it is written, and restarts no guarded member. */
-    private boolean restartsUnexplained(Forecast found, Arguments current) {
-        Step step = current.step();
-        boolean guessRestarts = current.permit() == Permit.UPDATE && !plan.isGuarded(step);
-        return (step.canDisrupt() && found.scope().resultOf(step.name()) instanceof StepResult.Unknown)
-                || restartsUnexplained(
-                        found, call -> guessRestarts && call.step().equals(step));
-    }
-
-    private boolean restartsUnexplained(Forecast found, Predicate<Arguments> guessCounts) {
-        return found.restarting().stream()
-                .filter(call -> call.permit().allows(Permit.DELETE) || guessCounts.test(call))
-                .anyMatch(call -> !isExplained(call.step(), found.scope()));
-    }
-
-    /** Such a release shows in the first result that a process has for a method. A failover must not wait for calls. */
-    private boolean mayBeUnnamedRelease(Arguments call) {
-        return call.permit().allows(Permit.DELETE)
-                && !plan.actsOnObservation(call.step())
-                && !memo.admittedMethods.contains(call.step().name());
     }
 
     /** Returns whether a result that the forecast has lacked has arrived later in this reconciliation. */
@@ -283,23 +234,12 @@ final class RolloutGate {
     /** Returns the inputs with the references that have been resolved so far. */
     Inputs inputs() {
         for (Step step : List.copyOf(unreadReferences)) {
-            referencesOf(step, scope).ifPresent(digests -> {
+            rollouts.referencesOf(resource, step, scope).ifPresent(digests -> {
                 unreadReferences.remove(step);
                 inputs = inputs.completedWith(digests);
             });
         }
         return inputs;
-    }
-
-    private Optional<Map<String, String>> referencesOf(Step step, StepScope results) {
-        List<? extends HasMetadata> objects = switch (results.resultOf(step.name())) {
-            case StepResult.Objects found when step.role() == Role.RELATED -> found.objects();
-            case StepResult.Absent absent -> absent.others();
-            case null, default -> null;
-        };
-        return Optional.ofNullable(objects)
-                .map(found -> Inputs.digestsOf(
-                        rollouts.api(), rollouts.related().referencesOf(Key.of(resource), step), found));
     }
 
     /** Sums up the reconciliation. A cause counts as applied once all methods have returned with it. */
@@ -340,8 +280,9 @@ final class RolloutGate {
     private Progress progressOf(Inputs delivered, boolean exhaustive, boolean ready) {
         Progress before = state.applied().progress();
         boolean isEdit = delivered.generation() != recorded.generation();
-        boolean begins =
-                isEdit || recorded.changedIn(delivered.related()).findAny().isPresent() || (exhaustive && isRollback());
+        boolean begins = isEdit
+                || recorded.changedIn(delivered.related()).findAny().isPresent()
+                || (exhaustive && state.isRollbackTo(release));
         // An edit may take several steps, between which the system is observed.
         boolean observes = !ready && (isEdit || before instanceof Unfinished);
         Set<String> finished =

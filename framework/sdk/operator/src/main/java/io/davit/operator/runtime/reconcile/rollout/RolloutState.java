@@ -159,6 +159,10 @@ record RolloutState(
         return new RolloutState(applied, new Version(null, null), null, turns, null);
     }
 
+    boolean isRollbackTo(String release) {
+        return !release.equals(applied.inputs().release()) && release.equals(previous.release());
+    }
+
     Phase phase() {
         return turns.values().stream()
                 .map(Turn::phase)

@@ -18,11 +18,13 @@ import io.davit.operator.runtime.reconcile.rollout.RolloutState.Unfinished;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Unknown;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.MethodWalk;
+import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -142,6 +144,17 @@ public record Rollouts(
     /** Returns the methods on which a method depends, other than through an observation. */
     Stream<Step> inputsOf(Step step) {
         return MethodWalk.ofInputs(plan, step, each -> each.role() != Role.OBSERVED).steps().stream();
+    }
+
+    /** Returns the digests of what a {@code @Related} method refers to, or empty if it has not been resolved. */
+    Optional<Map<String, String>> referencesOf(HasMetadata resource, Step step, StepScope results) {
+        List<? extends HasMetadata> objects = switch (results.resultOf(step.name())) {
+            case StepResult.Objects found when step.role() == Role.RELATED -> found.objects();
+            case StepResult.Absent absent -> absent.others();
+            case null, default -> null;
+        };
+        return Optional.ofNullable(objects)
+                .map(found -> Inputs.digestsOf(api, related.referencesOf(Key.of(resource), step), found));
     }
 
     RolloutAnnotation annotation() {
