@@ -224,3 +224,7 @@
   file: reconcile/Reconciliation
   correct: "&& !statusWriter.isReady(resource.get())) {"
   faulty: "&& statusWriter.isReady(resource.get())) {"
+- name: readiness-finishes-a-guess
+  file: reconcile/rollout/RolloutGate
+  correct: "boolean done = plan"
+  faulty: "boolean done = ready || plan"

@@ -250,8 +250,7 @@ final class RolloutGate {
                 .toList();
         if (hold != null) {
             unexplained |= hold.revealsRelease();
-            Returned returned = hold.conclude(
-                    causes(), inputs(), missing, step -> ready || (isFinal(step) && !plan.dependsOnObservation(step)));
+            Returned returned = hold.conclude(causes(), inputs(), missing, step -> isComplete(step, ready, true));
             // The change is judged when the calls return, and may turn out to need no turn.
             if (canJudgeAgain() || awaitedCalls.stream().anyMatch(firstCalls::isRunning)) {
                 return new Returned(returned.applied(), null, false);
@@ -284,13 +283,13 @@ final class RolloutGate {
                 || recorded.changedIn(delivered.related()).findAny().isPresent()
                 || (exhaustive && state.isRollbackTo(release));
         // An edit may take several steps, between which the system is observed.
-        boolean observes = !ready && (isEdit || before instanceof Unfinished);
+        boolean observes = isEdit || before instanceof Unfinished;
         Set<String> finished =
                 new TreeSet<>(!begins && before instanceof Unfinished(Set<String> methods) ? methods : Set.of());
         plan.steps(Role.DESIRED)
-                .filter(step -> isFinal(step) && !(observes && plan.dependsOnObservation(step)))
+                .filter(step -> isComplete(step, ready, observes))
                 .forEach(step -> finished.add(step.name()));
-        boolean done = ready || plan.steps(Role.DESIRED).map(Step::name).allMatch(finished::contains);
+        boolean done = plan.steps(Role.DESIRED).map(Step::name).allMatch(finished::contains);
         if (!done && (before instanceof Unfinished || (begins && causes().isEmpty()))) {
             return new Unfinished(finished);
         }
@@ -300,16 +299,25 @@ final class RolloutGate {
     }
 
     /**
+     * Returns whether a method's result has reached all of its objects. A guess has not, even if the resource is ready with it.
+     *
+     * @param observes whether a result that depends on an observation may still change
+     */
+    private boolean isComplete(Step step, boolean ready, boolean observes) {
+        return scope.permitOf(step).allows(Permit.DELETE)
+                && (ready || (isFinal(step) && !(observes && plan.dependsOnObservation(step))));
+    }
+
+    /**
      * The last known value of an input may precede the edit. A StatefulSet stores its template, but only this release can
      * finish updating the members that a method returns.
      */
     private boolean isFinal(Step step) {
-        return scope.permitOf(step).allows(Permit.DELETE)
-                && Stream.concat(rollouts.inputsOf(step), Stream.of(step).filter(own -> !plan.guardsPodsOf(own)))
-                        .noneMatch(each -> switch (scope.resultOf(each.name())) {
-                            case StepResult.Objects result -> result.procedure() != null;
-                            case StepResult.Unknown ignored -> true;
-                            case null, default -> false;
-                        });
+        return Stream.concat(rollouts.inputsOf(step), Stream.of(step).filter(own -> !plan.guardsPodsOf(own)))
+                .noneMatch(each -> switch (scope.resultOf(each.name())) {
+                    case StepResult.Objects result -> result.procedure() != null;
+                    case StepResult.Unknown ignored -> true;
+                    case null, default -> false;
+                });
     }
 }

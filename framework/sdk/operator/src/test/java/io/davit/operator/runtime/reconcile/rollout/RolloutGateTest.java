@@ -7,6 +7,7 @@ import io.davit.operator.Done;
 import io.davit.operator.External;
 import io.davit.operator.Observed;
 import io.davit.operator.Operator;
+import io.davit.operator.Outcome;
 import io.davit.operator.Ready;
 import io.davit.operator.Ref;
 import io.davit.operator.Related;
@@ -87,6 +88,28 @@ class RolloutGateTest extends PacedTests {
         Deployment server(Site site, Optional<ConfigMap> settings) {
             String scheduler = settings.map(it -> it.getData().get("scheduler")).orElse("guess");
             return site.workload(Deployment.class, "schedulerName: " + scheduler);
+        }
+    }
+
+    /** Its server works without the cache, and uses it once that is ready. */
+    @Operator(name = "sites")
+    static final class Caching {
+        boolean warm;
+
+        @Desired(awaited = false)
+        ConfigMap cache(Site site) {
+            return new ConfigMap();
+        }
+
+        @Ready
+        boolean warm(Site site, ConfigMap cache) {
+            return warm;
+        }
+
+        @Desired
+        Deployment server(Site site, @Ready Outcome<ConfigMap> cache) {
+            return site.workload(
+                    Deployment.class, "schedulerName: " + (cache instanceof Outcome.Success ? "cached" : "guess"));
         }
     }
 
@@ -655,6 +678,18 @@ class RolloutGateTest extends PacedTests {
         configuring.migrated = true;
 
         assertThat(operator.step("a")).containsExactly("changed ConfigMap a-settings", "changed Deployment a");
+        assertThat(state().applied().progress()).isInstanceOf(RolloutState.Finished.class);
+    }
+
+    @Test
+    void editExplainsTheResultThatReplacesAGuessAfterTheResourceIsReady() {
+        Caching caching = new Caching();
+        installWith(caching);
+        assertThat(operator.reconcile("a").problems()).isEmpty();
+
+        caching.warm = true;
+
+        assertThat(operator.step("a")).containsExactly("changed Deployment a");
         assertThat(state().applied().progress()).isInstanceOf(RolloutState.Finished.class);
     }
 
