@@ -163,13 +163,14 @@ final class RolloutChecker {
     private void onArrival(Update update) {
         updates++;
         arrival = time;
+        // What a partial method writes to a shared object is an update too, whose turns may not have ended.
+        boolean first = updates == 1 && histories().noneMatch(each -> each.hasWaited);
         for (History each : historiesByName.values()) {
-            each.steady = updates == 1
+            each.steady = first
                     && each.resource.isReady()
                     && !each.steered
                     && (update == Update.RELEASE || sharesSecret(each));
-            each.unready =
-                    updates == 1 && named && scenario.hasReadyCondition() && !each.resource.isReady() && !each.steered;
+            each.unready = first && named && scenario.hasReadyCondition() && !each.resource.isReady() && !each.steered;
             if (each.skipped && (update == Update.RELEASE ? named : sharesSecret(each))) {
                 each.forbidden.add(update);
             }
