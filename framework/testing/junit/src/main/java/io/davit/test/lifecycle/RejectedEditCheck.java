@@ -84,7 +84,7 @@ final class RejectedEditCheck {
                 .flatMap(fact -> fact instanceof Journal.Call call ? Stream.of(call.method()) : Stream.empty())
                 .collect(Collectors.toSet());
         return plan.steps(Role.EXTERNAL)
-                .filter(step -> plan.dependsOnObservation(step) && !step.runsInBackground() && needsNoProgress(step))
+                .filter(step -> plan.actsOnObservation(step) && !step.runsInBackground() && needsNoProgress(step))
                 .filter(step -> !called.contains(step) && !followsRejectedDecision(step, rejected))
                 .findFirst()
                 .map(step -> step.name() + " is no longer called");
