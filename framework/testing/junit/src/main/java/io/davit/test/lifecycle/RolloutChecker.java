@@ -309,13 +309,16 @@ final class RolloutChecker {
     }
 
     private void checkServices(History waiting) {
+        boolean neverHadPods =
+                waiting.received.getOrDefault(Update.RELEASE, Set.of()).isEmpty();
         state.all(Service.class).forEach(service -> {
             JsonNode selector = service.json().at("/spec/selector");
             require(
-                    state.all()
-                            .filter(object -> object.equals(service) || object.isWorkload())
-                            .map(object -> object.annotations().path(Scenario.RELEASE_ANNOTATION))
-                            .anyMatch(selector.path(Scenario.RELEASE_ANNOTATION)::equals),
+                    neverHadPods
+                            || state.all()
+                                    .filter(object -> object.equals(service) || object.isWorkload())
+                                    .map(object -> object.annotations().path(Scenario.RELEASE_ANNOTATION))
+                                    .anyMatch(selector.path(Scenario.RELEASE_ANNOTATION)::equals),
                     Promise.WORKS_WHILE_WAITING,
                     waiting,
                     "selects the pods of another release with " + service.id());
