@@ -86,6 +86,22 @@ class EventsAndTriggersTest {
     }
 
     @Test
+    void sendsQueuedEventsBeforeItStops() {
+        Item item = items.applyAndAwaitReconciled("buckets", "flushed", "x");
+        Operators operators = application.getBean(Operators.class);
+        for (int step = 1; step <= 20; step++) {
+            application.getBean(Events.class).normal(item, "Step" + step, "has ended");
+        }
+
+        operators.stop();
+        Optional<Event> last = findEvent(item, "Step20");
+        operators.start();
+        TestServer.await("started", operators::isStarted);
+
+        assertThat(last).isPresent();
+    }
+
+    @Test
     void callsExternalMethodsAgainOnTrigger() {
         items.applyAndAwaitReconciled("buckets", "triggered", "x");
 

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperatorCluster implements AutoCloseable {
 
+    /** It is short, because an unreachable API server would delay each shutdown by it. */
+    private static final Duration EVENT_FLUSH_TIMEOUT = Duration.ofSeconds(2);
+
     private final String name;
     private final KubernetesClient client;
     private final Settings settings;
@@ -50,6 +53,7 @@ public final class OperatorCluster implements AutoCloseable {
     private final WorkerPool workerPool;
     private final InformerFactory informerFactory;
     private final SelectedNamespaces selectedNamespaces;
+    private final EventRecorder leaderEvents;
     private final JosdkReconcilers josdkReconcilers;
     private final SharedRuntime operatorRuntime;
     private final List<RunningOperator> operators;
@@ -95,11 +99,11 @@ public final class OperatorCluster implements AutoCloseable {
         this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
         this.selectedNamespaces = new SelectedNamespaces(informerFactory, settings.namespaceSelector());
         Settings.Retry retry = settings.retry();
-        EventRecorder events = new EventRecorder(api, clock);
+        this.leaderEvents = new EventRecorder(api, clock);
         this.josdkReconcilers = new JosdkReconcilers(
                 leaderOnlyClient,
                 json,
-                events,
+                leaderEvents,
                 settings,
                 new JosdkMetrics(telemetry, clock, selectedNamespaces, leadership::isLeading),
                 new JosdkNamespaces(api, settings.namespaces(), clock),
@@ -111,7 +115,7 @@ public final class OperatorCluster implements AutoCloseable {
                 shards,
                 informerFactory,
                 workerPool,
-                events,
+                leaderEvents,
                 clock,
                 telemetry,
                 settings.namespaces(),
@@ -287,7 +291,7 @@ public final class OperatorCluster implements AutoCloseable {
                 .explanations();
     }
 
-    /** Lets running reconciles finish, then releases the leadership. */
+    /** Lets running reconciles finish and sends their Events, then releases the leadership. */
     @Override
     public void close() {
         started = false;
@@ -300,10 +304,20 @@ public final class OperatorCluster implements AutoCloseable {
         josdkReconcilers.close();
         leaderGuard.interruptAll();
         operatorRuntime.leaderGuard().interruptAll();
+        flushEvents();
         leadership.close();
         informerFactory.close();
         gauges.close();
         client.close();
+    }
+
+    /** An Event can be sent only while this replica holds the Lease. */
+    private void flushEvents() {
+        long deadline = platform.nanoTime() + EVENT_FLUSH_TIMEOUT.toNanos();
+        Stream.concat(
+                        Stream.of(operatorRuntime.eventRecorder(), leaderEvents),
+                        controllers.stream().map(RunningController::eventRecorder))
+                .forEach(recorder -> recorder.flush(deadline));
     }
 
     private void startLeading() {

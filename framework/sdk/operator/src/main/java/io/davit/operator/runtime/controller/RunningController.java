@@ -7,6 +7,7 @@ import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.IsolatedCallbacks;
 import io.davit.operator.runtime.informer.SelectedNamespaces;
@@ -133,6 +134,10 @@ public final class RunningController implements ControlPlaneCluster, AutoCloseab
 
     SharedRuntime runtime() {
         return sharedRuntime;
+    }
+
+    public EventRecorder eventRecorder() {
+        return sharedRuntime.eventRecorder();
     }
 
     public boolean isIdle() {

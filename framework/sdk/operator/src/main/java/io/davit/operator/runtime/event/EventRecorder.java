@@ -112,6 +112,11 @@ public final class EventRecorder {
                 .ifPresent(dropped -> LOG.debug("Dropped an Event: {}", dropped.getMessage()));
     }
 
+    /** Waits until the recorded Events have been sent, up to a deadline of the platform's monotonic time. */
+    public void flush(long deadlineNanos) {
+        sender.flush(deadlineNanos);
+    }
+
     /** Discards the Event series and rate limits of a deleted object. */
     public void forget(HasMetadata object) {
         correlator.forget(object.getMetadata().getUid());

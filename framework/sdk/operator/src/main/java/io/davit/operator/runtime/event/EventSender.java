@@ -1,8 +1,10 @@
 package io.davit.operator.runtime.event;
 
 import io.davit.operator.runtime.schedule.Platform;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,9 @@ final class EventSender {
 
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private final Platform platform;
-    private boolean sending;
+
+    /** Completes when the queue is empty and its last Event has been sent. */
+    private CompletableFuture<Boolean> drained = CompletableFuture.completedFuture(true);
 
     EventSender(Platform platform) {
         this.platform = platform;
@@ -27,8 +31,8 @@ final class EventSender {
             return false;
         }
         queue.add(event);
-        if (!sending) {
-            sending = true;
+        if (drained.isDone()) {
+            drained = new CompletableFuture<>();
             platform.start("event-recorder", this::sendQueued);
         }
         return true;
@@ -42,7 +46,22 @@ final class EventSender {
 
     private synchronized @Nullable Runnable pollNext() {
         Runnable next = queue.poll();
-        sending = next != null;
+        if (next == null) {
+            drained.complete(true);
+        }
         return next;
+    }
+
+    /** Waits until the queued Events have been sent, up to a deadline of {@link Platform#nanoTime}. */
+    void flush(long deadlineNanos) {
+        try {
+            platform.await(drained(), Duration.ofNanos(deadlineNanos - platform.nanoTime()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized CompletableFuture<Boolean> drained() {
+        return drained;
     }
 }
