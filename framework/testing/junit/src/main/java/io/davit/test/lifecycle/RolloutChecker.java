@@ -64,6 +64,9 @@ final class RolloutChecker {
         final Map<Update, Set<String>> received =
                 Map.of(Update.RELEASE, new HashSet<>(), Update.SECRET, new HashSet<>());
 
+        /** The release under which it was created. A return to it is a rollback, even if it has created no workload. */
+        final String firstRelease;
+
         /** The updates that have arrived while it was skipped. */
         final Set<Update> forbidden = new HashSet<>();
 
@@ -84,8 +87,9 @@ final class RolloutChecker {
 
         boolean hasBadRelease;
 
-        History(StoredObject resource) {
+        History(StoredObject resource, String firstRelease) {
             this.resource = resource;
+            this.firstRelease = firstRelease;
         }
 
         String name() {
@@ -102,6 +106,7 @@ final class RolloutChecker {
     private final Set<String> restoredUids = new HashSet<>();
     private Duration time = Duration.ZERO;
     private Duration arrival = Duration.ZERO;
+    private String currentRelease;
     private Optional<String> badRelease = Optional.empty();
     private int updates;
     private boolean running = true;
@@ -117,6 +122,10 @@ final class RolloutChecker {
         this.scenario = scenario;
         this.named = scenario.rollouts().get() == Scenario.Rollouts.NAMED;
         this.state = new NamespaceState(scenario.plan());
+        this.currentRelease = scenario.releases().stream()
+                .findFirst()
+                .map(Scenario.Release::name)
+                .orElse("");
     }
 
     /** @throws Violation for the first promise that is broken */
@@ -139,6 +148,7 @@ final class RolloutChecker {
             }
             case Journal.StoredNearby(Journal.Stored write) -> onWrite(write);
             case Journal.ReleaseInstalled release -> {
+                currentRelease = release.name();
                 badRelease = Optional.of(release.name()).filter(any -> release.bad());
                 histories().forEach(each -> each.halted = each.hasBadRelease = false);
                 onArrival(Update.RELEASE);
@@ -229,7 +239,7 @@ final class RolloutChecker {
             calm = false;
             return;
         }
-        History one = historiesByName.computeIfAbsent(nameOf(after), any -> new History(after));
+        History one = historiesByName.computeIfAbsent(nameOf(after), any -> new History(after, currentRelease));
         one.steady &= one.resource.generation() == after.generation();
         one.unready &= !after.isReady();
         one.hasWaited |= after.waitsForTurn();
@@ -251,7 +261,8 @@ final class RolloutChecker {
         Set<String> received = owner.received.getOrDefault(update, Set.of());
         if (!(workload.annotations().get(update.annotation) instanceof JsonNode value)
                 || !received.add(value.asText())
-                || received.size() == 1) {
+                || received.size() == 1
+                || (update == Update.RELEASE && value.asText().equals(owner.firstRelease))) {
             return;
         }
         String got = "got " + update + " " + value + " in " + workload.id();
