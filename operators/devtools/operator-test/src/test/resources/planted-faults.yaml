@@ -228,3 +228,7 @@
   file: reconcile/rollout/RolloutGate
   correct: "boolean done = plan"
   faulty: "boolean done = ready || plan"
+- name: observation-hides-a-first-call
+  file: reconcile/rollout/FirstCalls
+  correct: "any -> true"
+  faulty: "any -> any.role() != Role.OBSERVED"

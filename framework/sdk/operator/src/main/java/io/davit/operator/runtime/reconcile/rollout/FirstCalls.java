@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile.rollout;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.rollout.Forecaster.Forecast;
+import io.davit.operator.runtime.reconcile.step.MethodWalk;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
@@ -12,7 +13,8 @@ import java.util.Set;
 
 /**
  * Follows the first calls of a process to the external methods of one resource. A result that is not stored is lost with a
- * restart, so a forecast cannot compute the workloads that take it until its method has returned again.
+ * restart, so a forecast cannot compute the workloads that depend on it, also through an observation, until its method
+ * has returned again.
  */
 record FirstCalls(Rollouts rollouts, HasMetadata resource, StepScope scope) {
 
@@ -24,7 +26,7 @@ record FirstCalls(Rollouts rollouts, HasMetadata resource, StepScope scope) {
                 .filter(step -> !forecast.scope().permitOf(step).allows(Permit.DELETE))
                 .filter(step ->
                         !rollouts.dependents().listDependents(resource, step).isEmpty())
-                .flatMap(rollouts::inputsOf)
+                .flatMap(step -> MethodWalk.ofInputs(rollouts.plan(), step, any -> true).steps().stream())
                 .filter(input -> input.role() == Role.EXTERNAL && !hasReturned(input))
                 .toList();
     }

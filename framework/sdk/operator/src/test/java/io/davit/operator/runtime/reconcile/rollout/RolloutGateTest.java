@@ -214,6 +214,30 @@ class RolloutGateTest extends PacedTests {
         }
     }
 
+    /** Its server takes an observation, which needs such a value. */
+    @Operator(name = "sites")
+    static final class Probing {
+        String setting = "first";
+
+        @Desired
+        ConfigMap settings(Site site) {
+            return new ConfigMapBuilder().addToData("setting", setting).build();
+        }
+
+        @External(keep = true)
+        String address(Site site, ConfigMap settings) {
+            return "registry";
+        }
+
+        @Observed
+        void probe(Site site, String address) {}
+
+        @Desired
+        Deployment server(Site site, Done probe) {
+            return site.workload(Deployment.class, "schedulerName: " + setting);
+        }
+    }
+
     /** Its server takes a Secret that it has labeled. */
     @Operator(name = "sites")
     static final class Labeling {
@@ -543,6 +567,17 @@ class RolloutGateTest extends PacedTests {
 
         assertThat(operator.settle("a")).isSubsetOf("called Asking.scheduler");
         assertThat(heldObjects()).contains("ConfigMap/a");
+    }
+
+    @Test
+    void settingWaitsForTheCallThatAnObservationNeeds() {
+        Probing probing = new Probing();
+        installWith(probing);
+        probing.setting = "second";
+        release(probing, "1");
+
+        assertThat(operator.settle("a")).containsExactly("called Probing.address");
+        assertThat(heldObjects()).containsExactly("ConfigMap/a", PacedSites.SERVER);
     }
 
     @Test
