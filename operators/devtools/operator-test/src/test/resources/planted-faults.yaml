@@ -232,3 +232,7 @@
   file: reconcile/rollout/FirstCalls
   correct: "any -> true"
   faulty: "any -> any.role() != Role.OBSERVED"
+- name: recorded-size-counts-as-applied
+  file: reconcile/rollout/Hold
+  correct: " && !scales"
+  faulty: ""

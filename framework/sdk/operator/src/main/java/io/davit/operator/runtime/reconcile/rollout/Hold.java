@@ -313,7 +313,9 @@ final class Hold {
             replicas.putAll(newReplicas);
         }
         boolean edit = changes.holdsEdit(applied.inputs()) || (blocksMethods && inputs.isEditOf(applied.inputs()));
-        Inputs delivered = exhaustive && !edit && !changes.hasNewInputs()
+        // The next reconciliation applies a size that this one records.
+        boolean scales = differs(next.replicas(), replicas);
+        Inputs delivered = exhaustive && !edit && !scales && !changes.hasNewInputs()
                 ? applied.inputs().withSpecOf(inputs)
                 : applied.inputs();
         if (inputs.isEditOf(delivered)

@@ -290,6 +290,24 @@ class HoldTest extends PacedTests {
     }
 
     @Test
+    void staysUnreadyUntilTheSizeOfAMethodThatReturnsLateIsApplied() {
+        install("a");
+        awaitSecondRelease();
+        sites.serverFails = true;
+        namespace.edit("a", "replicas: 3");
+        operator.settle("a");
+        sites.serverFails = false;
+
+        operator.reconcile("a");
+        assertThat(server().getSpec().getReplicas()).isOne();
+        assertThat(namespace.condition("a", "Ready")).startsWith("False");
+
+        operator.settle("a");
+        assertThat(server().getSpec().getReplicas()).isEqualTo(3);
+        becomeReady("a");
+    }
+
+    @Test
     void holdsAChangeOfSizeThatArrivesWithTheRelease() {
         install("a");
         namespace.edit("a", "replicas: 3");
