@@ -236,3 +236,7 @@
   file: reconcile/rollout/Hold
   correct: " && !scales"
   faulty: ""
+- name: late-reference-holds-nothing-before-it
+  file: reconcile/rollout/RolloutGate
+  correct: "anticipateCauses(next);"
+  faulty: ""

@@ -22,6 +22,7 @@ import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +95,7 @@ final class RolloutGate {
         boolean unjudged = step.canDisrupt() || (forecast == null && !(state.waiting() == null && mayBeFailover(step)));
         if (hold == null && unjudged && differs(step, result)) {
             Supplier<Forecast> next = SingletonSupplier.of(this::newForecast)::obtain;
+            anticipateCauses(next);
             if (!causes().isEmpty() || !restarts.isExplained(step) || restarts.mayFollow(next)) {
                 decide(arguments, next);
             }
@@ -167,6 +169,17 @@ final class RolloutGate {
                         || waitsFor(cause)
                         || rollouts.coordinator().isShared(cause, Key.of(resource)))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** A reference for which the resource waits may be resolved only after other methods have returned. */
+    private void anticipateCauses(Supplier<Forecast> next) {
+        if (state.waiting() != null && causes().isEmpty()) {
+            Map<String, String> awaited = new HashMap<>();
+            unreadReferences.forEach(step ->
+                    rollouts.referencesOf(resource, step, next.get().scope()).ifPresent(awaited::putAll));
+            awaited.keySet().removeIf(reference -> !waitsFor(reference));
+            inputs = inputs.completedWith(awaited);
+        }
     }
 
     private boolean waitsFor(String cause) {

@@ -12,6 +12,7 @@ import io.davit.operator.Ready;
 import io.davit.operator.Ref;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
+import io.davit.operator.RestartOnChange;
 import io.davit.operator.Task;
 import io.davit.operator.TaskState;
 import io.davit.operator.Template;
@@ -234,6 +235,30 @@ class RolloutGateTest extends PacedTests {
 
         @Desired
         Deployment server(Site site, Done probe) {
+            return site.workload(Deployment.class, "schedulerName: " + setting);
+        }
+    }
+
+    /** It resolves its shared Secret only after it has applied its settings. */
+    @Operator(name = "sites")
+    static final class Referring {
+        String setting = "first";
+
+        @Desired
+        ConfigMap settings(Site site) {
+            return new ConfigMapBuilder()
+                    .addToData("setting", setting)
+                    .addToData("image", site.getSpec().image())
+                    .build();
+        }
+
+        @Related
+        Ref<Secret> shared(Site site, ConfigMap settings) {
+            return Ref.to("shared");
+        }
+
+        @Desired
+        Deployment server(Site site, @RestartOnChange Secret shared) {
             return site.workload(Deployment.class, "schedulerName: " + setting);
         }
     }
@@ -577,6 +602,28 @@ class RolloutGateTest extends PacedTests {
         release(probing, "1");
 
         assertThat(operator.settle("a")).containsExactly("called Probing.address");
+        assertThat(heldObjects()).containsExactly("ConfigMap/a", PacedSites.SERVER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"setting", "edit"})
+    void waitForAReferenceHoldsTheMethodsThatPrecedeIt(String change) {
+        namespace.create(Secret.class, "shared", "stringData: {key: first}");
+        Referring referring = new Referring();
+        installWith(referring);
+        namespace.createSite("b", 1);
+        operator.settle("b");
+        namespace.patch(Secret.class, "shared", "stringData: {key: second}");
+        operator.settle("a");
+
+        if (change.equals("edit")) {
+            namespace.edit("a", "image: 'app:2'");
+        } else {
+            referring.setting = "second";
+            release(referring, "1");
+        }
+
+        assertThat(operator.settle("a")).isEmpty();
         assertThat(heldObjects()).containsExactly("ConfigMap/a", PacedSites.SERVER);
     }
 
