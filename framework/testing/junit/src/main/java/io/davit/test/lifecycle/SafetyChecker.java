@@ -54,7 +54,7 @@ final class SafetyChecker {
     private final Set<String> mustJoin = new HashSet<>();
 
     /** A StatefulSet may create the pod of a removed member once more before it is scaled down, or its volume is gone. */
-    private final Set<String> removed = new HashSet<>();
+    private final Map<String, String> removedUidsByMember = new HashMap<>();
 
     /** The tasks that run or poll, each with the removals that had begun before it. */
     private final Map<String, Set<String>> tasksUnderWay = new HashMap<>();
@@ -86,8 +86,10 @@ final class SafetyChecker {
             }
             case Journal.CaughtUp ignored -> specsInEffect.retainAll(Set.of(lastEdit.spec()));
             case Journal.Idle ignored -> {
-                removed.removeIf(
-                        member -> state.find(member).map(StoredObject::isReady).orElse(true));
+                removedUidsByMember
+                        .keySet()
+                        .removeIf(member ->
+                                state.find(member).map(StoredObject::isReady).orElse(true));
                 knownToBeDown.addAll(down);
                 pendingUpdate.run();
             }
@@ -130,7 +132,7 @@ final class SafetyChecker {
         }
         state.groupOf(object).ifPresent(group -> groupsByMember.put(object.id(), group));
         if (groupsByMember.containsKey(object.id())) {
-            if (byOperator && disruptsReadyMember(write) && !removed.contains(object.id())) {
+            if (byOperator && disruptsReadyMember(write) && !removedUidsByMember.containsKey(object.id())) {
                 checkDisruption(object.id());
                 knownToBeDown.add(object.id());
                 if (!removalsBegun.contains(object.id())) {
@@ -145,7 +147,7 @@ final class SafetyChecker {
                 checkRevision(object);
             }
             if (byOperator && write.beginsDeletion() && removalsBegun.contains(object.id())) {
-                removed.add(object.id());
+                removedUidsByMember.putIfAbsent(object.id(), object.uid());
             }
             trackAvailability(write);
         }
@@ -208,7 +210,9 @@ final class SafetyChecker {
     /** A member that has only just gone down for another reason does not count, because the operator cannot know. */
     private void checkDisruption(String member) {
         for (String other : knownToBeDown) {
-            boolean gone = state.find(other).isEmpty() && (removalsBegun.contains(other) || !isWanted(other));
+            boolean gone = state.find(other)
+                    .map(this::isLeftover)
+                    .orElseGet(() -> removalsBegun.contains(other) || !isWanted(other));
             if (!other.equals(member)
                     && !gone
                     && Objects.equals(groupsByMember.get(other), groupsByMember.get(member))) {
@@ -220,6 +224,11 @@ final class SafetyChecker {
                 throw new Violation(Promise.SPARES_TASKS, member + " was disrupted during the task " + task);
             }
         });
+    }
+
+    /** Returns whether a pod was created again for a member that has left the system for good. */
+    private boolean isLeftover(StoredObject pod) {
+        return !isWanted(pod.id()) && removedUidsByMember.get(pod.id()) instanceof String uid && !uid.equals(pod.uid());
     }
 
     private void checkRevision(StoredObject member) {

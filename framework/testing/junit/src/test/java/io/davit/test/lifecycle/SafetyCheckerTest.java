@@ -79,6 +79,22 @@ class SafetyCheckerTest {
     }
 
     @Test
+    void doesNotCountAPodThatIsCreatedAgainForARemovedMember() {
+        journal.add(new Journal.Editing(ONE_MEMBER, false));
+        call(
+                new Journal.Call(plan.step("release"), 1, "Pod a-1", new Disruption(true, false)),
+                Journal.Outcome.RETURNED);
+        delete(pod(1));
+        ObjectNode leftover = unready(pod(1)).json().deepCopy();
+        leftover.withObjectProperty("metadata").put("uid", "another");
+        journal.add(new Journal.Stored(null, new StoredObject(leftover)));
+        journal.add(new Journal.Idle());
+        delete(pod(0));
+
+        assertThatNoException().isThrownBy(this::check);
+    }
+
+    @Test
     void letsARemovalThatHasBegunOutlastARevert() {
         scaleDownAndRevert(Journal.Outcome.FAILED);
         delete(claim(1));
