@@ -88,8 +88,9 @@ final class SafetyChecker {
             case Journal.Idle ignored -> {
                 removedUidsByMember
                         .keySet()
-                        .removeIf(member ->
-                                state.find(member).map(StoredObject::isReady).orElse(true));
+                        .removeIf(member -> state.find(member)
+                                .map(pod -> pod.isReady() && isWanted(member))
+                                .orElse(true));
                 knownToBeDown.addAll(down);
                 pendingUpdate.run();
             }

@@ -80,16 +80,18 @@ class SafetyCheckerTest {
 
     @Test
     void doesNotCountAPodThatIsCreatedAgainForARemovedMember() {
-        journal.add(new Journal.Editing(ONE_MEMBER, false));
-        call(
-                new Journal.Call(plan.step("release"), 1, "Pod a-1", new Disruption(true, false)),
-                Journal.Outcome.RETURNED);
-        delete(pod(1));
-        ObjectNode leftover = unready(pod(1)).json().deepCopy();
-        leftover.withObjectProperty("metadata").put("uid", "another");
-        journal.add(new Journal.Stored(null, new StoredObject(leftover)));
-        journal.add(new Journal.Idle());
+        removeAndCreateAgain(unready(pod(1)));
         delete(pod(0));
+
+        assertThatNoException().isThrownBy(this::check);
+    }
+
+    @Test
+    void permitsTheDeletionOfSuchAPodWhileAMemberIsDown() {
+        StoredObject leftover = removeAndCreateAgain(pod(1));
+        journal.add(new Journal.Stored(pod(0), unready(pod(0))));
+        journal.add(new Journal.Idle());
+        delete(leftover);
 
         assertThatNoException().isThrownBy(this::check);
     }
@@ -155,6 +157,20 @@ class SafetyCheckerTest {
         delete(pod(1));
         journal.add(new Journal.Stored(null, brokenPod()));
         journal.add(new Journal.Stored(pod(0), unready(pod(0))));
+    }
+
+    private StoredObject removeAndCreateAgain(StoredObject pod) {
+        journal.add(new Journal.Editing(ONE_MEMBER, false));
+        call(
+                new Journal.Call(plan.step("release"), 1, "Pod a-1", new Disruption(true, false)),
+                Journal.Outcome.RETURNED);
+        delete(pod(1));
+        ObjectNode json = pod.json().deepCopy();
+        json.withObjectProperty("metadata").put("uid", "another");
+        StoredObject leftover = new StoredObject(json);
+        journal.add(new Journal.Stored(null, leftover));
+        journal.add(new Journal.Idle());
+        return leftover;
     }
 
     private void scaleDownAndRevert(Journal.Outcome guard) {
