@@ -86,6 +86,7 @@ final class RejectedEditCheck {
         return plan.steps(Role.EXTERNAL)
                 .filter(step -> plan.actsOnObservation(step) && !step.runsInBackground() && needsNoProgress(step))
                 .filter(step -> !called.contains(step) && !followsRejectedDecision(step, rejected))
+                .filter(step -> !takesOnlyLostObjects(step, rejected))
                 .findFirst()
                 .map(step -> step.name() + " is no longer called");
     }
@@ -96,6 +97,16 @@ final class RejectedEditCheck {
                 .map(plan::step)
                 .filter(plan::actsOnObservation)
                 .anyMatch(source -> rejected.contains(source.name()) || followsRejectedDecision(source, rejected));
+    }
+
+    /** If none of a rejected method's objects is left, its result is unknown, and an empty list would be a guess. */
+    private boolean takesOnlyLostObjects(Step step, Set<String> rejected) {
+        NamespaceState state = installation.state();
+        return step.inputStepNames()
+                .map(plan::step)
+                .anyMatch(source -> takesOnlyLostObjects(source, rejected)
+                        || (rejected.contains(source.name())
+                                && state.all().map(state::methodOf).noneMatch(Optional.of(source)::equals)));
     }
 
     /** A pod that a method returns cannot be created again if it is the rejected object. */
