@@ -240,3 +240,7 @@
   file: reconcile/rollout/RolloutGate
   correct: "anticipateCauses(next);"
   faulty: ""
+- name: shutdown-drops-events
+  file: cluster/OperatorCluster
+  correct: "flushEvents();"
+  faulty: ""
