@@ -194,7 +194,7 @@
   faulty: ""
 - name: explained-change-carries-unnamed-release
   file: reconcile/rollout/RolloutGate
-  correct: " || restarts.mayFollow(next)"
+  correct: " || restarts.occurInOtherWorkloads(next)"
   faulty: ""
 - name: deadlock-through-an-outcome
   file: reconcile/step/Waits

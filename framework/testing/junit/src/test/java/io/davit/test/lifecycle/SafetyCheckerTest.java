@@ -87,7 +87,7 @@ class SafetyCheckerTest {
     }
 
     @Test
-    void permitsTheDeletionOfSuchAPodWhileAMemberIsDown() {
+    void permitsTheDeletionOfARemovedMembersNewPodWhileAMemberIsDown() {
         StoredObject leftover = removeAndCreateAgain(pod(1));
         journal.add(new Journal.Stored(pod(0), unready(pod(0))));
         journal.add(new Journal.Idle());

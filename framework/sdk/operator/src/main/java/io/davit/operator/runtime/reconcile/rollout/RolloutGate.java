@@ -96,7 +96,7 @@ final class RolloutGate {
         if (hold == null && unjudged && differs(step, result)) {
             Supplier<Forecast> next = SingletonSupplier.of(this::newForecast)::obtain;
             anticipateCauses(next);
-            if (!causes().isEmpty() || !restarts.isExplained(step) || restarts.mayFollow(next)) {
+            if (!causes().isEmpty() || !restarts.isExplained(step) || restarts.occurInOtherWorkloads(next)) {
                 decide(arguments, next);
             }
         }

@@ -48,7 +48,7 @@ record UnexplainedRestarts(
      * A change that is explained may carry an unnamed release too. That shows in the other workloads, as long as this process
      * has not applied them.
      */
-    boolean mayFollow(Supplier<Forecast> forecast) {
+    boolean occurInOtherWorkloads(Supplier<Forecast> forecast) {
         return rollouts.plan()
                         .steps(Role.DESIRED)
                         .anyMatch(step -> step.canDisrupt() && !wasAdmitted(step) && !isExplained(step))

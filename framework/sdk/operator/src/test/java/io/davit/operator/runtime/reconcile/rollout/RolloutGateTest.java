@@ -215,7 +215,7 @@ class RolloutGateTest extends PacedTests {
         }
     }
 
-    /** Its server takes an observation, which needs such a value. */
+    /** Its server takes an observation, which needs the result of an external call. */
     @Operator(name = "sites")
     static final class Probing {
         String setting = "first";
@@ -611,6 +611,7 @@ class RolloutGateTest extends PacedTests {
         namespace.create(Secret.class, "shared", "stringData: {key: first}");
         Referring referring = new Referring();
         installWith(referring);
+        // Only a Secret that two resources share needs a turn.
         namespace.createSite("b", 1);
         operator.settle("b");
         namespace.patch(Secret.class, "shared", "stringData: {key: second}");
