@@ -244,3 +244,7 @@
   file: cluster/OperatorCluster
   correct: "flushEvents();"
   faulty: ""
+- name: rejected-spec-hides-a-release
+  file: reconcile/step/ArgumentResolver
+  correct: "Permit.DELETE : Permit.COMPARE"
+  faulty: "Permit.DELETE : Permit.UPDATE"

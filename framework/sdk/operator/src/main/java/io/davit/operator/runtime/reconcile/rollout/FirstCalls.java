@@ -23,7 +23,7 @@ record FirstCalls(Rollouts rollouts, HasMetadata resource, StepScope scope) {
         return rollouts.plan()
                 .steps(Role.DESIRED)
                 .filter(Step::canDisrupt)
-                .filter(step -> !forecast.scope().permitOf(step).allows(Permit.DELETE))
+                .filter(step -> !forecast.scope().permitOf(step).allows(Permit.COMPARE))
                 .filter(step ->
                         !rollouts.dependents().listDependents(resource, step).isEmpty())
                 .flatMap(step -> MethodWalk.ofInputs(rollouts.plan(), step, any -> true).steps().stream())

@@ -177,7 +177,7 @@ public record Forecaster(
                 }
                 objects.add(forecast.object());
             }
-            if (restarts || (arguments.permit().allows(Permit.DELETE) && removesWorkload(step))) {
+            if (restarts || (arguments.permit().allows(Permit.COMPARE) && removesWorkload(step))) {
                 restarting.add(arguments);
             }
             return StepOutcome.of(new StepResult.Objects(objects, arguments.permit()));

@@ -70,13 +70,13 @@ record UnexplainedRestarts(
 
     private boolean occurIn(Forecast forecast, Predicate<Arguments> guessCounts) {
         return forecast.restarting().stream()
-                .filter(call -> call.permit().allows(Permit.DELETE) || guessCounts.test(call))
+                .filter(call -> call.permit().allows(Permit.COMPARE) || guessCounts.test(call))
                 .anyMatch(call -> !isExplained(call.step(), forecast.scope(), Edit.NONE, Set.of()));
     }
 
     /** Such a release shows in the first result that a process has for a method. A failover must not wait for calls. */
     boolean mayBeUnnamedRelease(Arguments call) {
-        return call.permit().allows(Permit.DELETE)
+        return call.permit().allows(Permit.COMPARE)
                 && !rollouts.plan().actsOnObservation(call.step())
                 && !wasAdmitted(call.step());
     }

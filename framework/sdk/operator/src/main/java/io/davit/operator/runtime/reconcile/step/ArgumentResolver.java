@@ -121,7 +121,7 @@ public final class ArgumentResolver {
     private Argument resolve(Step step, Input input, StepScope scope, Gates gates, Now now) throws Exception {
         return switch (input) {
             case Input.Resource ignored ->
-                Resolved.of(scope.resource(), scope.hasCurrentSpec() ? Permit.DELETE : Permit.UPDATE);
+                Resolved.of(scope.resource(), scope.hasCurrentSpec() ? Permit.DELETE : Permit.COMPARE);
             case Input.Time ignored -> Resolved.known(now);
             case Input.EventRecorderInput ignored -> Resolved.known(events);
             case Input.Progress placeholder -> Resolved.known(placeholder);

@@ -12,11 +12,17 @@ public enum Permit {
     /** Missing objects may be created. A required input is unknown, and the method has received what exists instead. */
     CREATE,
 
-    /** Objects may also be updated. The result is a guess, because an optional input is unknown or the spec was rejected. */
+    /** Objects may also be updated. The result is a guess, because an optional input is unknown. */
     UPDATE,
 
     /**
-     * Every input is known. Whatever can lose data or leave it behind requires this: a deletion, a recreation, a
+     * A difference from what was applied also shows that the operator has changed. Every input is known, but the spec is
+     * the last accepted one, in place of one that was rejected.
+     */
+    COMPARE,
+
+    /**
+     * Every input is known and current. Whatever can lose data or leave it behind requires this: a deletion, a recreation, a
      * scale-down of pods with volumes, the restart of a ready member, a cleanup, and the removal of a finalizer.
      */
     DELETE;

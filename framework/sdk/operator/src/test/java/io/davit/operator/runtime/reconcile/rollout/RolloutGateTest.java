@@ -2,6 +2,8 @@ package io.davit.operator.runtime.reconcile.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.BeforeDisruption;
+import io.davit.operator.Check;
 import io.davit.operator.Desired;
 import io.davit.operator.Done;
 import io.davit.operator.External;
@@ -13,6 +15,7 @@ import io.davit.operator.Ref;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
 import io.davit.operator.RestartOnChange;
+import io.davit.operator.Stalled;
 import io.davit.operator.Task;
 import io.davit.operator.TaskState;
 import io.davit.operator.Template;
@@ -24,8 +27,10 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -288,6 +293,33 @@ class RolloutGateTest extends PacedTests {
         Deployment server(Site site, Secret labeled) {
             return site.workload(Deployment.class, "schedulerName: " + setting);
         }
+    }
+
+    /** It keeps running with the last accepted spec while the note is a typo. */
+    @Operator(name = "sites")
+    static final class Checking {
+        String setting = "first";
+        String schedulerSuffix = "";
+
+        @Check
+        void check(Site site) {
+            if (site.getSpec().note().equals("typo")) {
+                throw new Stalled("Typo", "the note is a typo");
+            }
+        }
+
+        @Desired
+        ConfigMap settings(Site site) {
+            return new ConfigMapBuilder().addToData("setting", setting).build();
+        }
+
+        @Desired
+        StatefulSet members(Site site, ConfigMap settings) {
+            return site.workload(StatefulSet.class, "schedulerName: first" + schedulerSuffix);
+        }
+
+        @BeforeDisruption("members")
+        void guard(Site site, Pod pod) {}
     }
 
     /** It may be unable to tell which Secret it references. */
@@ -626,6 +658,23 @@ class RolloutGateTest extends PacedTests {
 
         assertThat(operator.settle("a")).isEmpty();
         assertThat(heldObjects()).containsExactly("ConfigMap/a", PacedSites.SERVER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"first, -second, PENDING, 0", "second, -second, PENDING, 0", "second, '', SETTLED, 1"})
+    void settingIsJudgedWithTheLastAcceptedSpec(String setting, String schedulerSuffix, Phase phase, int writes) {
+        Checking checking = new Checking();
+        release(checking, "1");
+        namespace.createSite("a", 0);
+        operator.settle("a");
+        namespace.edit("a", "note: typo");
+        operator.settle("a");
+        checking.setting = setting;
+        checking.schedulerSuffix = schedulerSuffix;
+        release(checking, "1");
+
+        assertThat(operator.settle("a")).hasSize(writes);
+        assertThat(state().phase()).isEqualTo(phase);
     }
 
     @Test

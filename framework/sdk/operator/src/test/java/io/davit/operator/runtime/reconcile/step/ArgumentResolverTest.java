@@ -299,7 +299,7 @@ class ArgumentResolverTest {
         StepScope rejected = new StepScope(resource(), false, Instant.EPOCH, step -> List.of());
 
         assertThat(resolver(PLAN).resolve(PLAN.step("server"), rejected))
-                .isEqualTo(new Arguments(PLAN.step("server"), List.of(rejected.resource()), Permit.UPDATE));
+                .isEqualTo(new Arguments(PLAN.step("server"), List.of(rejected.resource()), Permit.COMPARE));
     }
 
     @ParameterizedTest
