@@ -248,3 +248,7 @@
   file: reconcile/step/ArgumentResolver
   correct: "Permit.DELETE : Permit.COMPARE"
   faulty: "Permit.DELETE : Permit.UPDATE"
+- name: repair-waits-for-a-join
+  file: reconcile/disruption/DisruptionPlanner
+  correct: "Phase.JOINING && member.health() != Health.DEGRADED"
+  faulty: "Phase.JOINING"

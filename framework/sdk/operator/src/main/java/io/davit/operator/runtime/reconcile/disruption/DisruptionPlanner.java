@@ -322,7 +322,7 @@ final class DisruptionPlanner {
                 if (other.health() != Health.READY) {
                     return Optional.of(other.id().name() + " is not ready");
                 }
-                if (phase == Phase.JOINING && !begun && awaitsJoin(member, other)) {
+                if (phase == Phase.JOINING && !begun && awaitsJoin(member)) {
                     return Optional.of(other.id().name() + " has not joined yet");
                 }
             }
@@ -338,11 +338,9 @@ final class DisruptionPlanner {
                 : Optional.empty();
     }
 
-    /** A member that must leave does not join first, and its removal waits for those that are not ready. */
-    private boolean awaitsJoin(Member member, Member joining) {
-        return roster.phaseOf(member.id()) != Phase.JOINING
-                && (member.health() != Health.DEGRADED
-                        || neededSteps(roster, joining).contains(Offer.Type.JOIN));
+    /** A join may need all members, so the repair of one that is not ready does not wait for it. */
+    private boolean awaitsJoin(Member member) {
+        return roster.phaseOf(member.id()) != Phase.JOINING && member.health() != Health.DEGRADED;
     }
 
     /** A removal that has begun waits for an unready member, whose repair or own removal must therefore not wait for it. */

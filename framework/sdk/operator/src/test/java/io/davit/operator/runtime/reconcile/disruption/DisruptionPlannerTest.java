@@ -190,6 +190,8 @@ class DisruptionPlannerTest {
         down, down joining            | JOIN a-1
         missing joining               | ''
         joining outdated, joining     | JOIN a-0; JOIN a-1; RESTART a-0
+        degraded outdated, joining    | JOIN a-1; RESTART a-0
+        degraded undesired, joining   | JOIN a-1; REMOVE a-0
         joining undesired             | REMOVE a-0
         joining undesired out_of_turn | JOIN a-0
         """)
@@ -229,7 +231,6 @@ class DisruptionPlannerTest {
         down undesired other-group last-repair, removing | REMOVE a-1; a-0 waits: a-1 is being removed
         down undesired other-group, removing last        | REMOVE a-1; a-0 waits: a-1 is being removed
         degraded outdated, joining undesired             | RESTART a-0; a-1 waits: a-0 is not ready
-        degraded outdated, joining                       | JOIN a-1; a-0 waits: a-1 has not joined yet
         outdated, joining undesired                      | REMOVE a-1; a-0 waits: a-1 has not joined yet
         down undesired, down removing                    | REMOVE a-1; a-0 waits: a-1 is being removed
         """)
