@@ -338,6 +338,10 @@ final class SafetyChecker {
                     Promise.KEEPS_MEMBERS,
                     call.method().name() + " was told to remove " + member + ", although the spec asks for it");
         }
+        // The operator has no pod to delete for a member that is already gone.
+        if (removal && state.find(member).map(StoredObject::isTerminating).orElse(true)) {
+            removedUidsByMember.putIfAbsent(member, uidOf(state.find(member).orElse(null)));
+        }
     }
 
     private void checkJoins() {

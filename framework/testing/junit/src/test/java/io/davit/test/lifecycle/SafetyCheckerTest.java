@@ -97,6 +97,18 @@ class SafetyCheckerTest {
     }
 
     @Test
+    void permitsTheDeletionOfTheNewPodOfAMemberThatWasReplacedWhileMissing() {
+        journal.add(new Journal.ReplacementRequested("Pod a-1"));
+        journal.add(new Journal.Stored(pod(0), unready(pod(0))));
+        journal.add(new Journal.Deleting(pod(1).uid()));
+        delete(pod(1));
+        permitRemoval();
+        delete(createAgain(pod(1)));
+
+        assertThatNoException().isThrownBy(this::check);
+    }
+
+    @Test
     void letsARemovalThatHasBegunOutlastARevert() {
         scaleDownAndRevert(Journal.Outcome.FAILED);
         delete(claim(1));
@@ -161,15 +173,24 @@ class SafetyCheckerTest {
 
     private StoredObject removeAndCreateAgain(StoredObject pod) {
         journal.add(new Journal.Editing(ONE_MEMBER, false));
+        permitRemoval();
+        delete(pod(1));
+        StoredObject leftover = createAgain(pod);
+        journal.add(new Journal.Idle());
+        return leftover;
+    }
+
+    private void permitRemoval() {
         call(
                 new Journal.Call(plan.step("release"), 1, "Pod a-1", new Disruption(true, false)),
                 Journal.Outcome.RETURNED);
-        delete(pod(1));
+    }
+
+    private StoredObject createAgain(StoredObject pod) {
         ObjectNode json = pod.json().deepCopy();
         json.withObjectProperty("metadata").put("uid", "another");
         StoredObject leftover = new StoredObject(json);
         journal.add(new Journal.Stored(null, leftover));
-        journal.add(new Journal.Idle());
         return leftover;
     }
 
