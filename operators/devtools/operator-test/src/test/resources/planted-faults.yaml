@@ -252,3 +252,7 @@
   file: reconcile/disruption/DisruptionPlanner
   correct: "Phase.JOINING && member.health() != Health.DEGRADED"
   faulty: "Phase.JOINING"
+- name: selector-follows-a-job
+  file: reconcile/rollout/LiveFields
+  correct: "serverLabels.contains"
+  faulty: "podLabels.contains"

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,15 @@ class LiveFieldsTest {
                 .isEmpty();
         assertThat(LiveFields.usableSelector(API, service("pool: second"), live, dependents, true))
                 .hasToString("{pool=second}");
+    }
+
+    @Test
+    void selectorDoesNotChangeToTheLabelOfAJob() {
+        List<HasMetadata> dependents =
+                List.of(object(Job.class, "a", "spec: {template: {metadata: {labels: {pool: first}}}}"));
+
+        assertThat(LiveFields.usableSelector(API, service("pool: first"), service("pool: second"), dependents, true))
+                .isEmpty();
     }
 
     @Test
