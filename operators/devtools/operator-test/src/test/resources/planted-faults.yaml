@@ -256,3 +256,7 @@
   file: reconcile/rollout/LiveFields
   correct: "serverLabels.contains"
   faulty: "podLabels.contains"
+- name: lost-roster-adds-members-together
+  file: reconcile/disruption/ObjectGroup
+  correct: " && !isRunning()"
+  faulty: ""

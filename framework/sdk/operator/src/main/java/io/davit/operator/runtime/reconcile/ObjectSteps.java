@@ -12,6 +12,7 @@ import io.davit.operator.runtime.reconcile.dependent.UpdateGate;
 import io.davit.operator.runtime.reconcile.disruption.GuardedObjects;
 import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.disruption.Membership;
+import io.davit.operator.runtime.reconcile.disruption.Roster;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
@@ -24,7 +25,8 @@ import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Runs the steps that determine Kubernetes objects. A reconciliation and an upgrade preview share them. */
@@ -35,14 +37,14 @@ record ObjectSteps(
         DesiredObjects desired,
         PartialObjects partial,
         GuardedObjects guarded,
-        Function<MemberMemory, Membership> memberships,
+        BiFunction<MemberMemory, Consumer<Roster>, Membership> memberships,
         Pruner pruner) {
 
     /** What these steps share in one reconciliation. */
     record Round(DesiredRound desired, Membership membership) {}
 
-    Round begin(MemberMemory memory, UpdateGate gate) {
-        return new Round(new DesiredRound(gate), memberships.apply(memory));
+    Round begin(MemberMemory memory, Consumer<Roster> store, UpdateGate gate) {
+        return new Round(new DesiredRound(gate), memberships.apply(memory, store));
     }
 
     StepOutcome run(Arguments arguments, StepScope scope, HasMetadata owner, Round round) throws Exception {

@@ -339,7 +339,7 @@ final class OperatorFactory {
                 new DesiredObjects(plan, metadata, dependents, planner, executor),
                 new PartialObjects(plan, invoker, api, new PartialApplier(api, plan.name())),
                 guarded,
-                memory -> new Membership(plan, guarded, resolver, rosters, pruner.planner(), memory),
+                (memory, store) -> new Membership(plan, guarded, resolver, rosters, pruner.planner(), memory, store),
                 pruner);
     }
 

@@ -60,7 +60,7 @@ record PreviewReconciliation(
 
     private List<Finding> previewSteps(HasMetadata resource, Report adoptions) {
         StepScope scope = new StepScope(resource, clock.instant(), step -> objects.previousResult(resource, step));
-        ObjectSteps.Round round = objects.begin(new MemberMemory(), RolloutPass.NONE);
+        ObjectSteps.Round round = objects.begin(new MemberMemory(), roster -> {}, RolloutPass.NONE);
         Observations observations = observer.begin(scope);
         List<Finding> findings = new ArrayList<>();
 

@@ -90,7 +90,7 @@ record Reconciliation(
             this.states = states;
             this.now = now;
             this.reportConflicts = reportConflicts;
-            this.round = objects.begin(states.members(), rollout);
+            this.round = newRound();
             this.tasks =
                     new Tasks(states.tasks(), resource.get(), states.external().guard()::requireNewWorkPermitted);
         }
@@ -302,8 +302,12 @@ record Reconciliation(
         private StepScope begin(HasMetadata defaulted, boolean currentSpec) {
             StepScope scope = newScope(defaulted, currentSpec);
             rollout = rollouts.begin(resource, scope);
-            round = objects.begin(states.members(), rollout);
+            round = newRound();
             return scope;
+        }
+
+        private ObjectSteps.Round newRound() {
+            return objects.begin(states.members(), roster -> procedures.store(resource, roster), rollout);
         }
 
         private StepScope newScope(HasMetadata defaulted, boolean currentSpec) {

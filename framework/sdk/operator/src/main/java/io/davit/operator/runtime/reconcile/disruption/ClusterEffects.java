@@ -86,16 +86,7 @@ final class ClusterEffects implements ProcedureEffects {
 
     @Override
     public void store(Roster roster) {
-        Map<Roster.Request, String> ignored = RosterAnnotation.requestsOf(resource.get());
-        ignored.keySet().removeAll(rosters.read(resource.get()).requests().keySet());
-        resource.wrote(rosters.write(resource.get(), roster));
-        ignored.forEach((request, member) -> procedures
-                .events()
-                .warning(
-                        scope.resource(),
-                        "RequestIgnored",
-                        "Removed the annotation %s, which predates this resource's members; if you still want it, run %s %s=%s"
-                                .formatted(request.annotation, annotateCommand(), request.annotation, member)));
+        procedures.store(resource, roster);
     }
 
     @Override

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -46,6 +47,7 @@ public final class Membership {
     private final RosterAnnotation rosters;
     private final DeletionPlanner deletions;
     private final MemberMemory memory;
+    private final Consumer<Roster> store;
     private final Map<Step, DesiredMembers> desiredByMethod = new LinkedHashMap<>();
     private final Set<Step> called = new HashSet<>();
 
@@ -55,23 +57,27 @@ public final class Membership {
             ArgumentResolver resolver,
             RosterAnnotation rosters,
             DeletionPlanner deletions,
-            MemberMemory memory) {
+            MemberMemory memory,
+            Consumer<Roster> store) {
         this.plan = plan;
         this.guarded = guarded;
         this.resolver = resolver;
         this.rosters = rosters;
         this.deletions = deletions;
         this.memory = memory;
+        this.store = store;
     }
 
     /** Runs the step of a guarded method. Its disruptions are left to the end of the reconciliation. */
     public StepOutcome run(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round)
             throws Exception {
-        Roster roster = rosters.read(owner);
+        Roster stored = rosters.read(owner);
         if (arguments.permit().allows(Permit.UPDATE)) {
             called.add(arguments.step());
         }
-        StepOutcome outcome = apply(arguments, guarded.call(arguments, scope, owner, round), roster);
+        DesiredMembers desired = guarded.call(arguments, scope, owner, round);
+        Roster roster = admitFirstMembers(arguments.step(), scope, stored, desired);
+        StepOutcome outcome = apply(arguments, desired, roster);
         if (!(outcome.result() instanceof StepResult.Objects result)) {
             return outcome;
         }
@@ -79,6 +85,24 @@ public final class Membership {
         Problem progress = Procedure.findProgress(DisruptionPlanner.synchronize(roster, members), members)
                 .orElse(null);
         return new StepOutcome(new StepResult.Objects(result.objects(), result.permit(), progress), outcome.report());
+    }
+
+    /**
+     * Stores the first members before any is created, so that members without a roster are never the work of an interrupted
+     * bootstrap. A StatefulSet records them in its size.
+     */
+    private Roster admitFirstMembers(Step step, StepScope scope, Roster stored, DesiredMembers desired) {
+        if (plan.guardsPodsOf(step)
+                || !desired.permit().allows(Permit.UPDATE)
+                || !stored.isBootstrapping(RosterAnnotation.groupOf(step))) {
+            return stored;
+        }
+        Roster roster = DisruptionPlanner.synchronize(
+                stored, guarded.read(step, scope, stored, desired, memory).members());
+        if (!roster.equals(stored)) {
+            store.accept(roster);
+        }
+        return roster;
     }
 
     /**

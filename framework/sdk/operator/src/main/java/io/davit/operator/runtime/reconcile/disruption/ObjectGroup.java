@@ -54,12 +54,24 @@ final class ObjectGroup implements MemberGroup {
                                 .map(Key::of))
                 .flatMap(keys -> keys)
                 .forEach(key -> cached.computeIfAbsent(key, cache::get));
+        boolean bootstrapping = query.roster().isBootstrapping(query.group()) && !isRunning();
         this.members = cached.keySet().stream()
-                .map(key -> member(new Member.Id(query.group(), key)))
+                .map(key -> member(new Member.Id(query.group(), key), bootstrapping))
                 .toList();
     }
 
-    private Member member(Member.Id id) {
+    /** Returns whether there are members, and they are ready without the missing ones. Their roster was lost then. */
+    private boolean isRunning() {
+        List<? extends HasMetadata> existing =
+                cached.keySet().stream().flatMap(key -> find(key).stream()).toList();
+        return !existing.isEmpty() && existing.stream().allMatch(each -> healthOf(each) == Member.Health.READY);
+    }
+
+    private Member.Health healthOf(HasMetadata live) {
+        return MemberHealth.of(live, form.readiness().isReady(query.scope(), query.step(), live));
+    }
+
+    private Member member(Member.Id id, boolean bootstrapping) {
         HasMetadata live = find(id.key()).orElse(null);
         DesiredMembers.Item item = query.desired().items().get(id.key());
         boolean unplanned = !query.desired().isKnown();
@@ -69,11 +81,7 @@ final class ObjectGroup implements MemberGroup {
         Trait.NOT_RECREATABLE.addIf(cache.type() == Pod.class && unplanned, traits);
         Trait.DESIRED.addIf(item != null || (unplanned && query.roster().phaseOf(id) != null), traits);
         // The initial members count even if their creation has failed, because they may need each other.
-        Trait.PROVISIONED.addIf(
-                live == null
-                        ? query.roster().isBootstrapping(query.group()) && item != null
-                        : !live.isMarkedForDeletion(),
-                traits);
+        Trait.PROVISIONED.addIf(live == null ? bootstrapping && item != null : !live.isMarkedForDeletion(), traits);
         Trait.OUTDATED.addIf(live != null && item != null && form.isOutdated(item, live), traits);
         Trait.VOLUMES_LEFT.addIf(
                 query.roster().entries().get(id) instanceof Roster.Entry entry
@@ -87,14 +95,7 @@ final class ObjectGroup implements MemberGroup {
             Member.Health health = terminating ? Member.Health.TERMINATING : Member.Health.MISSING;
             return new Member(id, health, query.desired().permit(), traits, "", Storage.UNKNOWN);
         }
-        boolean ready = form.readiness().isReady(query.scope(), query.step(), live);
-        return new Member(
-                id,
-                MemberHealth.of(live, ready),
-                query.desired().permit(),
-                traits,
-                incarnationOf(live),
-                storageOf(live));
+        return new Member(id, healthOf(live), query.desired().permit(), traits, incarnationOf(live), storageOf(live));
     }
 
     /** Only the resource's own PVCs are known. */

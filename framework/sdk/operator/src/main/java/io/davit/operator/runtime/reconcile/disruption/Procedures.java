@@ -36,6 +36,18 @@ public record Procedures(
         Events events,
         BackgroundWork calls) {
 
+    /** Stores the roster, and reports the requests that it has dropped unread. */
+    public void store(CurrentResource resource, Roster roster) {
+        Map<Roster.Request, String> ignored = RosterAnnotation.requestsOf(resource.get());
+        ignored.keySet().removeAll(rosters.read(resource.get()).requests().keySet());
+        resource.wrote(rosters.write(resource.get(), roster));
+        ignored.forEach((request, member) -> events.warning(
+                resource.get(),
+                "RequestIgnored",
+                "Removed the annotation %s, which predates this resource's members; if you still want it, run %s %s=%s"
+                        .formatted(request.annotation, Commands.annotate(resource.get()), request.annotation, member)));
+    }
+
     /** Completes a {@link ProcedureEffects#storeDeferral} that has failed. Nothing else may precede this. */
     public void storePendingDeferral(CurrentResource resource, MemberMemory memory) {
         memory.pendingDeferral()

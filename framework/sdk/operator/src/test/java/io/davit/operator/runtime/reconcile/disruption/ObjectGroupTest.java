@@ -9,12 +9,14 @@ import io.davit.operator.Operator;
 import io.davit.operator.Template;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.reconcile.Site;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,34 @@ class ObjectGroupTest extends MemberTests {
         void guard(Site site, Deployment member, Disruption disruption) {
             system.call(member, disruption);
         }
+    }
+
+    /** It looks at the roster right after its members have been created. */
+    @Operator(name = "sites")
+    static final class Recording {
+        private final Supplier<String> roster;
+        String rosterAtCreation = "";
+
+        Recording(Supplier<String> roster) {
+            this.roster = roster;
+        }
+
+        @Desired
+        List<Pod> members(Site site) {
+            return names(site.getSpec().replicas())
+                    .map(name -> Template.of("{metadata: {name: %s}, spec: %s}".formatted(name, site.podSpec("")))
+                            .as(Pod.class))
+                    .toList();
+        }
+
+        @Desired
+        ConfigMap peers(Site site, List<Pod> members) {
+            rosterAtCreation = roster.get();
+            return new ConfigMap();
+        }
+
+        @BeforeDisruption("members")
+        void guard(Site site, Pod pod) {}
     }
 
     private final OfPods pods = new OfPods(guard);
@@ -160,6 +190,30 @@ class ObjectGroupTest extends MemberTests {
         namespace.patch(Pod.class, "a-2", "metadata: {finalizers: null}");
         operator.settle("a");
         assertThat(guard.calls).containsExactly("remove a-2", "remove a-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 3"})
+    void addsOneMemberAtATimeAfterTheRosterIsLostUnlessTheOthersMayNeedAQuorum(boolean ready, int created) {
+        installPods(1);
+        namespace.setReady("a-0", ready);
+        namespace.annotate("a", "sites/member-state", null);
+        namespace.edit("a", "replicas: 3");
+
+        operator.settle("a");
+
+        assertThat(namespace.names(Pod.class)).hasSize(created);
+    }
+
+    @Test
+    void recordsTheFirstMembersBeforeItCreatesThem() {
+        Recording recording = new Recording(() -> roster().toString());
+        operator.start(recording);
+        namespace.createSite("a", 2);
+
+        operator.step("a");
+
+        assertThat(recording.rosterAtCreation).contains("a-0", "a-1");
     }
 
     @Test
