@@ -92,9 +92,7 @@ public final class Membership {
      * bootstrap. A StatefulSet records them in its size.
      */
     private Roster admitFirstMembers(Step step, StepScope scope, Roster stored, DesiredMembers desired) {
-        if (plan.guardsPodsOf(step)
-                || !desired.permit().allows(Permit.UPDATE)
-                || !stored.isBootstrapping(RosterAnnotation.groupOf(step))) {
+        if (plan.guardsPodsOf(step) || !desired.isKnown() || !stored.isBootstrapping(RosterAnnotation.groupOf(step))) {
             return stored;
         }
         Roster roster = DisruptionPlanner.synchronize(

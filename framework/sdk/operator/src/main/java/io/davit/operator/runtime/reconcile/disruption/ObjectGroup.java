@@ -45,8 +45,9 @@ final class ObjectGroup implements MemberGroup {
         this.dependents = form.dependents();
         this.client = form.client();
         this.cache = dependents.cacheFor(query.step().kinds().getFirst());
+        boolean unrecorded = query.roster().isBootstrapping(query.group());
         Stream.of(
-                        query.desired().permit().allows(Permit.UPDATE)
+                        unrecorded || query.desired().permit().allows(Permit.UPDATE)
                                 ? query.desired().items().keySet().stream()
                                 : Stream.<Key>empty(),
                         query.roster().keysOf(query.group()).toList().reversed().stream(),
@@ -54,7 +55,7 @@ final class ObjectGroup implements MemberGroup {
                                 .map(Key::of))
                 .flatMap(keys -> keys)
                 .forEach(key -> cached.computeIfAbsent(key, cache::get));
-        boolean bootstrapping = query.roster().isBootstrapping(query.group()) && !isRunning();
+        boolean bootstrapping = unrecorded && !isRunning();
         this.members = cached.keySet().stream()
                 .map(key -> member(new Member.Id(query.group(), key), bootstrapping))
                 .toList();
