@@ -260,3 +260,7 @@
   file: reconcile/disruption/ObjectGroup
   correct: " && !isRunning()"
   faulty: ""
+- name: repair-adds-members-without-a-roster
+  file: reconcile/disruption/Membership
+  correct: "|| !desired.isKnown()"
+  faulty: "|| !desired.permit().allows(Permit.UPDATE)"

@@ -31,6 +31,7 @@ class ObjectGroupTest extends MemberTests {
     static final class OfPods {
         private final Guard guard;
         boolean fails;
+        boolean claimsFail;
         int spareClaims;
 
         OfPods(Guard guard) {
@@ -39,6 +40,9 @@ class ObjectGroupTest extends MemberTests {
 
         @Desired
         List<PersistentVolumeClaim> claims(Site site) {
+            if (claimsFail) {
+                throw new IllegalStateException("the method fails");
+            }
             return Stream.concat(Stream.of("shared"), names(site.getSpec().replicas() + spareClaims))
                     .map(name -> Template.of("{metadata: {name: %s}, %s}".formatted(name, CLAIM_SPEC))
                             .as(PersistentVolumeClaim.class))
@@ -201,6 +205,20 @@ class ObjectGroupTest extends MemberTests {
         namespace.edit("a", "replicas: 3");
 
         operator.settle("a");
+
+        assertThat(namespace.names(Pod.class)).hasSize(created);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 3"})
+    void repairAddsMembersAfterTheRosterIsLostOnlyIfTheOthersMayNeedAQuorum(boolean ready, int created) {
+        installPods(1);
+        namespace.setReady("a-0", ready);
+        namespace.annotate("a", "sites/member-state", null);
+        namespace.edit("a", "replicas: 3");
+        pods.claimsFail = true;
+
+        operator.step("a");
 
         assertThat(namespace.names(Pod.class)).hasSize(created);
     }
