@@ -19,7 +19,10 @@ record Administrator(OperatorPlan plan, Installation installation, NamespaceStat
     /** @param trace receives a line for each intervention */
     void intervene(Consumer<String> trace) {
         withdrawObsoleteRequests().ifPresent(trace);
-        resolveMutualWait().ifPresent(trace);
+        // Each bypass repairs one member, and the others may still wait for each other.
+        for (long left = state.members().count(); left > 0 && resolveMutualWait(trace); left--) {
+            installation.advanceUntil(installation::isReady);
+        }
         repeatReplacement().ifPresent(trace);
         deleteEvictedPods(trace);
     }
@@ -42,17 +45,19 @@ record Administrator(OperatorPlan plan, Installation installation, NamespaceStat
     }
 
     /** Follows the operator's advice if a member still serves, but is not ready, so that it and another wait for each other. */
-    private Optional<String> resolveMutualWait() {
+    private boolean resolveMutualWait(Consumer<String> trace) {
         List<StoredObject> degraded = state.members()
                 .filter(member -> !member.isReady()
                         && member.json().at("/status/readyReplicas").asInt() > 0)
                 .toList();
-        return degraded.stream()
+        Optional<String> bypass = degraded.stream()
                 .filter(member -> installation.problems().stream()
                         .filter(it -> degraded.size() > 1 || it.message().contains(" is being removed"))
                         .anyMatch(it -> it.message().contains(BYPASS + "=" + member.name())))
                 .findFirst()
                 .flatMap(member -> surroundings.annotate("an administrator", BYPASS, member.name()));
+        bypass.ifPresent(trace);
+        return bypass.isPresent();
     }
 
     /** Follows the operator's advice if it has forgotten a replacement that had deleted a PVC. */
