@@ -264,3 +264,11 @@
   file: reconcile/disruption/Membership
   correct: "|| !desired.isKnown()"
   faulty: "|| !desired.permit().allows(Permit.UPDATE)"
+- name: late-reference-is-not-recorded
+  file: reconcile/rollout/RolloutGate
+  correct: "withSpec.completedWith(inputs.related())"
+  faulty: "withSpec"
+- name: later-version-of-a-reference-is-recorded
+  file: reconcile/rollout/RolloutGate
+  correct: "plan.steps(Role.RELATED)"
+  faulty: "plan.steps().reversed().stream().filter(step -> step.role() == Role.RELATED)"

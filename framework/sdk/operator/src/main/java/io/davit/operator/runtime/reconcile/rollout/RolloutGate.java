@@ -78,11 +78,11 @@ final class RolloutGate {
         this.memo = rollouts.memoOf(resource);
         this.written = new ObjectDigests(rollouts.api());
         this.firstCalls = new FirstCalls(rollouts, resource, scope);
-        this.unreadReferences = plan.steps(Role.DESIRED)
-                .flatMap(rollouts::inputsOf)
-                .filter(step -> step.role() == Role.RELATED)
-                .distinct()
-                .collect(Collectors.toCollection(ArrayList::new));
+        Set<Step> feeding = plan.steps(Role.DESIRED).flatMap(rollouts::inputsOf).collect(Collectors.toSet());
+        // If an object changes between two references to it, the earlier version is recorded, so that the change still
+        // counts.
+        this.unreadReferences =
+                plan.steps(Role.RELATED).filter(feeding::contains).collect(Collectors.toCollection(ArrayList::new));
         Inputs current = Inputs.of(rollouts.api(), release, resource);
         this.edited = current.isEditOf(recorded);
         this.inputs = scope.hasCurrentSpec() ? current : current.withSpecOf(recorded);
@@ -276,9 +276,10 @@ final class RolloutGate {
         boolean exhaustive = missing.isEmpty();
         boolean unaffected = !hasChangedCauses();
         Inputs delivered = exhaustive ? inputs() : recorded;
-        if (!exhaustive && unaffected && inputs.generation() != recorded.generation()) {
-            delivered = recorded.withSpecOf(inputs).completedWith(inputs.related());
-        } else if (!exhaustive && !unaffected && release.equals(recorded.release()) && causes().isEmpty()) {
+        if (!exhaustive && unaffected) {
+            Inputs withSpec = inputs.generation() == recorded.generation() ? recorded : recorded.withSpecOf(inputs);
+            delivered = withSpec.completedWith(inputs.related());
+        } else if (!exhaustive && release.equals(recorded.release()) && causes().isEmpty()) {
             // A change of its own reference must not become a cause when another resource starts to share that.
             delivered = inputs.completedWith(recorded.related());
         }

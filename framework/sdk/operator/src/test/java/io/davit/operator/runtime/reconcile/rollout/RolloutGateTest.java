@@ -322,6 +322,57 @@ class RolloutGateTest extends PacedTests {
         void guard(Site site, Pod pod) {}
     }
 
+    /** It resolves its Secret once its gate opens, and never gets as far as its last method. */
+    @Operator(name = "sites")
+    static final class Starting {
+        boolean open;
+
+        @Related
+        Ref<Secret> token(Site site) {
+            if (!open) {
+                throw new Waiting("Closed", "the gate is closed");
+            }
+            return Ref.to("token");
+        }
+
+        @Desired
+        Deployment server(Site site, @RestartOnChange Secret token) {
+            return site.workload(Deployment.class, "");
+        }
+
+        @Desired
+        ConfigMap settings(Site site, @Ready Deployment server) {
+            return new ConfigMap();
+        }
+    }
+
+    /** It references one Secret twice, and the later reference feeds the earlier method. */
+    @Operator(name = "sites")
+    static final class ReferencingTwice {
+        Runnable between = () -> {};
+
+        @Related
+        Ref<Secret> first(Site site) {
+            return Ref.to("token");
+        }
+
+        @Related
+        Ref<Secret> second(Site site, Secret first) {
+            between.run();
+            return Ref.to("token");
+        }
+
+        @Desired
+        ConfigMap settings(Site site, Secret second) {
+            return new ConfigMap();
+        }
+
+        @Desired
+        Deployment server(Site site, @RestartOnChange Secret first, ConfigMap settings) {
+            return site.workload(Deployment.class, "");
+        }
+    }
+
     /** It may be unable to tell which Secret it references. */
     @Operator(name = "sites")
     static final class Referencing {
@@ -675,6 +726,36 @@ class RolloutGateTest extends PacedTests {
 
         assertThat(operator.settle("a")).hasSize(writes);
         assertThat(state().phase()).isEqualTo(phase);
+    }
+
+    @Test
+    void referenceIsRecordedBeforeAllMethodsHaveReturned() {
+        namespace.create(Secret.class, "token", "stringData: {key: first}");
+        Starting starting = new Starting();
+        release(starting, "1");
+        namespace.createSite("a", 1);
+        operator.settle("a");
+        starting.open = true;
+        operator.settle("a");
+
+        namespace.patch(Secret.class, "token", "stringData: {key: second}");
+
+        assertThat(operator.settle("a")).containsExactly("changed Deployment a");
+    }
+
+    @Test
+    void changeBetweenTwoReferencesToAnObjectExplainsTheNextRestart() {
+        namespace.create(Secret.class, "token", "stringData: {key: first}");
+        ReferencingTwice referencing = new ReferencingTwice();
+        installWith(referencing);
+        referencing.between = () -> {
+            namespace.patch(Secret.class, "token", "stringData: {key: second}");
+            operator.awaitCaches();
+        };
+        operator.step("a");
+        referencing.between = () -> {};
+
+        assertThat(operator.settle("a")).containsExactly("changed Deployment a");
     }
 
     @Test
