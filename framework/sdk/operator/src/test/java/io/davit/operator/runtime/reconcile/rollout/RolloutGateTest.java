@@ -357,7 +357,7 @@ class RolloutGateTest extends PacedTests {
         }
 
         @Related
-        Ref<Secret> second(Site site, Secret first) {
+        Ref<Secret> second(Site site) {
             between.run();
             return Ref.to("token");
         }
