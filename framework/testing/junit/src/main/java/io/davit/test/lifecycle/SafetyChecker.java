@@ -49,6 +49,7 @@ final class SafetyChecker {
     private final Map<String, Step> groupsByMember = new HashMap<>();
     private final Set<String> down = new HashSet<>();
     private final Set<String> knownToBeDown = new HashSet<>();
+    private final Set<String> downSinceIdle = new HashSet<>();
     private final Set<String> toBeReplaced = new HashSet<>();
     private final Set<String> removalsBegun = new HashSet<>();
     private final Set<String> mustJoin = new HashSet<>();
@@ -92,6 +93,7 @@ final class SafetyChecker {
                                 .map(pod -> pod.isReady() && isWanted(member))
                                 .orElse(true));
                 knownToBeDown.addAll(down);
+                downSinceIdle.retainAll(down);
                 pendingUpdate.run();
             }
             case Journal.ReleaseInstalled ignored -> pendingUpdate.begin(removalsBegun);
@@ -257,6 +259,7 @@ final class SafetyChecker {
             restarting.remove(member);
         } else {
             down.add(member);
+            downSinceIdle.add(member);
         }
     }
 
@@ -285,7 +288,7 @@ final class SafetyChecker {
 
     private void onCall(Step method) {
         if (method.role() == Role.TASK && !waitsForProcedure(method)) {
-            tasksUnderWay.putIfAbsent(method.name(), Set.copyOf(removalsBegun));
+            tasksUnderWay.putIfAbsent(method.name(), new HashSet<>(removalsBegun));
             restarting.stream().filter(this::isWanted).findFirst().ifPresent(member -> {
                 throw new Violation(
                         Promise.SPARES_RESTARTS, method.name() + " was called while " + member + " restarted");
@@ -337,6 +340,10 @@ final class SafetyChecker {
             throw new Violation(
                     Promise.KEEPS_MEMBERS,
                     call.method().name() + " was told to remove " + member + ", although the spec asks for it");
+        }
+        // The removal of a member that is down waits for no task, and must end even if the member comes back.
+        if (removal && downSinceIdle.contains(member)) {
+            tasksUnderWay.values().forEach(earlierRemovals -> earlierRemovals.add(member));
         }
         // The operator has no pod to delete for a member that is already gone.
         if (removal && state.find(member).map(StoredObject::isTerminating).orElse(true)) {
