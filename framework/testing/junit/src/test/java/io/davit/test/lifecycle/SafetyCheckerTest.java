@@ -23,6 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A correct runtime never breaks a promise, so only written journals show that the checks can fail. */
 class SafetyCheckerTest {
@@ -106,6 +108,26 @@ class SafetyCheckerTest {
         delete(createAgain(pod(1)));
 
         assertThatNoException().isThrownBy(this::check);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void permitsARemovalDuringATaskOnlyIfTheMemberMayHaveSeemedDown(boolean seenReady) {
+        journal.add(new Journal.ReplacementRequested("Pod a-1"));
+        journal.add(new Journal.Call(plan.step("drill"), 1, "", null));
+        journal.add(new Journal.Stored(pod(1), unready(pod(1))));
+        journal.add(new Journal.Stored(unready(pod(1)), pod(1)));
+        if (seenReady) {
+            journal.add(new Journal.Idle());
+        }
+        permitRemoval();
+        delete(pod(1));
+
+        if (seenReady) {
+            assertThatThrownBy(this::check).hasMessageEndingWith("Pod a-1 was disrupted during the task drill");
+        } else {
+            assertThatNoException().isThrownBy(this::check);
+        }
     }
 
     @Test
