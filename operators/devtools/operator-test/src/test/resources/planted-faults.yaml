@@ -272,3 +272,7 @@
   file: reconcile/rollout/RolloutGate
   correct: "plan.steps(Role.RELATED)"
   faulty: "plan.steps().reversed().stream().filter(step -> step.role() == Role.RELATED)"
+- name: terminating-workload-causes-a-wait
+  file: reconcile/rollout/Forecaster
+  correct: "runsServers(object) && !object.isMarkedForDeletion()"
+  faulty: "runsServers(object)"

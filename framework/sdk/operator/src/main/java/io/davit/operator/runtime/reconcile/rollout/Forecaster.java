@@ -185,7 +185,7 @@ public record Forecaster(
 
         private boolean removesWorkload(Step step) {
             return planner.caches().listDependents(owner, step).stream()
-                    .filter(Forecaster::runsServers)
+                    .filter(object -> runsServers(object) && !object.isMarkedForDeletion())
                     .map(ObjectDigests::nameOf)
                     .anyMatch(name -> applied.containsKey(name) && !digests.contains(name));
         }

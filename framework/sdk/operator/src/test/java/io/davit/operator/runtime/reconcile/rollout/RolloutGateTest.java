@@ -451,6 +451,18 @@ class RolloutGateTest extends PacedTests {
     }
 
     @Test
+    void workloadThatIsAlreadyTerminatingCausesNoWait() {
+        install("a");
+        namespace.patch(Deployment.class, "a", "metadata: {finalizers: [example.com/drain]}");
+        namespace.delete(Deployment.class, "a");
+        sites.hasServer = false;
+
+        operator.settle("a");
+
+        assertThat(state().phase()).isEqualTo(Phase.SETTLED);
+    }
+
+    @Test
     void changeWaitsWhileTheMethodOfAWorkloadFailsAndGoesAheadOnceItIsKnownToBeHarmless() {
         install("a");
         sites.settings = "second";
