@@ -254,8 +254,8 @@
   faulty: "Phase.JOINING"
 - name: selector-follows-a-job
   file: reconcile/rollout/LiveFields
-  correct: "serverLabels.contains"
-  faulty: "podLabels.contains"
+  correct: ".filter(Forecaster::runsServers)"
+  faulty: ""
 - name: lost-roster-adds-members-together
   file: reconcile/disruption/ObjectGroup
   correct: " && !isRunning()"
@@ -271,7 +271,7 @@
 - name: later-version-of-a-reference-is-recorded
   file: reconcile/rollout/RolloutGate
   correct: "plan.steps(Role.RELATED)"
-  faulty: "plan.steps().reversed().stream().filter(step -> step.role() == Role.RELATED)"
+  faulty: "plan.steps(Role.RELATED).toList().reversed().stream()"
 - name: terminating-workload-causes-a-wait
   file: reconcile/rollout/Forecaster
   correct: "runsServers(object) && !object.isMarkedForDeletion()"
