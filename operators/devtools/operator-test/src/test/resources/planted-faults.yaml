@@ -276,3 +276,7 @@
   file: reconcile/rollout/Forecaster
   correct: "runsServers(object) && !object.isMarkedForDeletion()"
   faulty: "runsServers(object)"
+- name: adoption-makes-a-deployment-unready
+  file: reconcile/step/ReadinessRules
+  correct: "adopted.withoutAdoption(object)"
+  faulty: "object"

@@ -25,6 +25,7 @@ public final class Ownership {
     private final ApiClient api;
     private final OwnershipMetadata ownershipMetadata;
     private final Set<String> formerFieldManagers;
+    private final AdoptedDeployments adoptedDeployments = new AdoptedDeployments();
 
     /** @param formerFieldManagers the field managers of the implementation that this operator replaces */
     public Ownership(ApiClient api, OwnershipMetadata ownershipMetadata, Set<String> formerFieldManagers) {
@@ -56,6 +57,10 @@ public final class Ownership {
                 && live.getGeneration().equals(ownerMetadata.getGeneration())
                 && Objects.equals(live.getLabels(), ownerMetadata.getLabels())
                 && Objects.equals(live.getAnnotations(), ownerMetadata.getAnnotations());
+    }
+
+    public AdoptedDeployments adoptedDeployments() {
+        return adoptedDeployments;
     }
 
     /** Returns whether {@link #adopt} would change the object. */
@@ -92,6 +97,7 @@ public final class Ownership {
             T patched = informerCache.write(
                     Key.of(object),
                     () -> api.merge(Kind.of(object), object.getMetadata(), patch, ownershipMetadata.operatorName()));
+            adoptedDeployments.record(object, patched);
             return !patched.getMetadata().getResourceVersion().equals(version);
         } catch (KubernetesClientException e) {
             throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(object)) : e;

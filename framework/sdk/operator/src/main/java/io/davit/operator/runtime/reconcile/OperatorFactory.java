@@ -160,7 +160,7 @@ final class OperatorFactory {
                 informers.resourceCache(new WatchScope<>(kind, plan.selector(), "", namespaces, "")),
                 others,
                 new OptionalKinds(plan, api, informers, others.stream()));
-        this.readiness = new ReadinessRules(plan, invoker, copier);
+        this.readiness = new ReadinessRules(plan, invoker, copier, ownership.adoptedDeployments());
         this.resolver = new ArgumentResolver(plan, readiness, copier, events);
         this.checks = new SpecChecks(plan, invoker);
         this.stateAnnotation = new StateAnnotation(

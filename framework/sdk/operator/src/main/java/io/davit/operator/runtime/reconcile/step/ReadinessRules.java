@@ -4,6 +4,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.AdoptedDeployments;
 import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -17,7 +18,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Decides whether a method's object is ready: by the operator's {@code @Ready} method, or by the kstatus rules. */
-public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOperator<HasMetadata> copier) {
+public record ReadinessRules(
+        OperatorPlan plan, MethodInvoker invoker, UnaryOperator<HasMetadata> copier, AdoptedDeployments adopted) {
 
     /** Reports the returned objects that are unreadable, or awaited and not ready. */
     public Report check(StepScope scope) {
@@ -92,7 +94,7 @@ public record ReadinessRules(OperatorPlan plan, MethodInvoker invoker, UnaryOper
 
     private Optional<Problem> findProblem(
             StepScope scope, Step source, HasMetadata object, String method, String prefix) throws Exception {
-        Optional<Problem> standard = Readiness.findProblem(method, prefix, object);
+        Optional<Problem> standard = Readiness.findProblem(method, prefix, adopted.withoutAdoption(object));
         Step custom = plan.findReadinessStep(source).orElse(null);
         if (custom != null && !object.isMarkedForDeletion()) {
             SecretMask.add(scope.resource(), object);

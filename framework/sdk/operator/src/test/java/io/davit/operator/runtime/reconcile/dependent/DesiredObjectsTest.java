@@ -115,6 +115,22 @@ class DesiredObjectsTest {
         assertThat(operator.problemsOf(report)).singleElement().asString().contains("\"b\" is invalid");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, True", "false, False"})
+    void adoptionDoesNotChangeWhetherADeploymentIsReady(boolean available, String ready) {
+        operator.start(new Ordered());
+        operator.settle("a");
+        namespace.patch(Deployment.class, "a", "metadata: {annotations: null, ownerReferences: null}");
+        namespace.setAvailable("a", available);
+
+        assertThat(operator.settle("a")).contains("adopted Deployment a");
+        assertThat(namespace.condition("a", "Ready")).startsWith(ready).doesNotContain("not observed");
+
+        namespace.edit("a", "image: new");
+        operator.settle("a");
+        assertThat(namespace.condition("a", "Ready")).contains("has not observed the latest generation");
+    }
+
     @Test
     void nameConflictHoldsBackNoOtherObjectAndOnlyTheFirstIsReported() {
         Stream.of("a", "b").forEach(name -> namespace.create(ConfigMap.class, name, ""));

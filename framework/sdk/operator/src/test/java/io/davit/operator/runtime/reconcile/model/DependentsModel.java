@@ -11,6 +11,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.AdoptedDeployments;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.reconcile.dependent.Deletion;
 import io.davit.operator.runtime.reconcile.dependent.DeletionPlanner;
@@ -77,7 +78,11 @@ final class DependentsModel extends Model<DependentsModel.Event> {
     private static final OperatorPlan PLAN = OperatorPlan.of(Sites.class);
     private static final ArgumentResolver RESOLVER = new ArgumentResolver(
             PLAN,
-            new ReadinessRules(PLAN, new MethodInvoker(Sites.class, List.of(), new Object()), object -> object),
+            new ReadinessRules(
+                    PLAN,
+                    new MethodInvoker(Sites.class, List.of(), new Object()),
+                    object -> object,
+                    new AdoptedDeployments()),
             object -> object,
             (object, type, reason, message) -> {});
     private static final DeletionPlanner PLANNER =

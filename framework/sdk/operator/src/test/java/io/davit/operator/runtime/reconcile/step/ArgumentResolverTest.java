@@ -33,6 +33,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.apply.AdoptedDeployments;
 import io.davit.operator.runtime.event.SecretMask;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -477,6 +478,7 @@ class ArgumentResolverTest {
     private static ArgumentResolver resolver(OperatorPlan plan) {
         UnaryOperator<HasMetadata> copier = object -> DeepCopy.copy(API, object);
         MethodInvoker invoker = new MethodInvoker(plan.type(), List.of(), new Object());
-        return new ArgumentResolver(plan, new ReadinessRules(plan, invoker, copier), copier, EVENTS);
+        return new ArgumentResolver(
+                plan, new ReadinessRules(plan, invoker, copier, new AdoptedDeployments()), copier, EVENTS);
     }
 }
