@@ -280,3 +280,7 @@
   file: reconcile/step/ReadinessRules
   correct: "adopted.withoutAdoption(object)"
   faulty: "object"
+- name: skipped-turn-delivers-the-next-release
+  file: reconcile/rollout/RolloutTransitions
+  correct: "return request == Request.SKIP"
+  faulty: "return request == null"

@@ -49,7 +49,8 @@ final class PacedPass implements RolloutPass {
         Optional<RolloutState> recorded = rollouts.read(resource.get());
         this.state = recorded.orElseGet(() -> rollouts.reconstruct(resource.get(), scope.now()));
         this.stored = recorded.isPresent() && rollouts.annotation().textOf(resource.get()) != null;
-        this.gate = new RolloutGate(rollouts, resource.get(), scope, state);
+        this.gate = new RolloutGate(
+                rollouts, resource.get(), scope, RolloutTransitions.inEffect(state, Request.of(resource.get())));
     }
 
     @Override

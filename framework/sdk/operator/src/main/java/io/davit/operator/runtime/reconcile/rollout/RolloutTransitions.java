@@ -57,6 +57,13 @@ record RolloutTransitions(Pacing pacing) {
             Optional<Instant> lastDisruption,
             Instant now) {}
 
+    /** Returns the state by which writes are judged. A skip takes effect before the end of the turns has been stored. */
+    static RolloutState inEffect(RolloutState state, Request request) {
+        return request == Request.SKIP
+                ? new RolloutState(state.applied(), state.previous(), state.proof(), Map.of(), state.waiting())
+                : state;
+    }
+
     RolloutState next(RolloutState before, Facts facts) {
         RolloutState state = watchTurns(before, facts);
         Wait earlier = state.waiting();

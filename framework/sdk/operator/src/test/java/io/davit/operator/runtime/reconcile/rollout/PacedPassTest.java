@@ -118,6 +118,18 @@ class PacedPassTest extends PacedTests {
     }
 
     @Test
+    void skipEndsATurnBeforeTheNextReleaseCanUseIt() {
+        startTurn();
+        namespace.annotate("a", Request.ANNOTATION, "skip");
+        sites.scheduler = "third";
+        release("3");
+
+        assertThat(operator.settle("a")).isEmpty();
+        assertThat(state().turns()).isEmpty();
+        assertThat(namespace.condition("a", "UpdatePending")).startsWith("True Skipped");
+    }
+
+    @Test
     void removesARequestThatHasNothingToStart() {
         install("a");
         namespace.annotate("a", Request.ANNOTATION, "now");

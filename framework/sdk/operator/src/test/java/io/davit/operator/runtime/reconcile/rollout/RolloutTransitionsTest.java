@@ -92,6 +92,17 @@ class RolloutTransitionsTest {
     }
 
     @Test
+    void onlyASkipKeepsATurnFromPermittingWrites() {
+        check(
+                turns(),
+                it -> true,
+                it -> RolloutTransitions.inEffect(it.before(), it.facts().request())
+                                .turns()
+                                .isEmpty()
+                        == (it.facts().request() == Request.SKIP));
+    }
+
+    @Test
     void requestStartsATurnForEachCause() {
         check(
                 waits(),
