@@ -87,6 +87,9 @@ final class RolloutChecker {
 
         boolean hasBadRelease;
 
+        /** Whether a skip has ended the halt that its status still reports. */
+        boolean haltSkipped;
+
         History(StoredObject resource, String firstRelease) {
             this.resource = resource;
             this.firstRelease = firstRelease;
@@ -243,6 +246,7 @@ final class RolloutChecker {
         one.steady &= one.resource.generation() == after.generation();
         one.unready &= !after.isReady();
         one.hasWaited |= after.waitsForTurn();
+        one.haltSkipped = after.haltsRollout() && (one.haltSkipped || isSkipped(after));
         one.resource = after;
         require(one.forbidden.isEmpty() || isSkipped(after), Promise.HALTS, one, "has lost its skip");
         require(
@@ -305,7 +309,7 @@ final class RolloutChecker {
         // A halt ends with the deletion of its resource, also if a backup brings that back without its status.
         boolean halted = histories()
                 .filter(each -> !restoredUids.contains(each.resource.uid()))
-                .anyMatch(each -> each.hasBadRelease && each.resource.haltsRollout());
+                .anyMatch(each -> each.hasBadRelease && each.resource.haltsRollout() && !each.haltSkipped);
         for (History each : historiesByName.values()) {
             each.skipped |= calm && running && isSkipped(each.resource) && each.resource.isReady() && updates == 0;
             each.halted |= halted

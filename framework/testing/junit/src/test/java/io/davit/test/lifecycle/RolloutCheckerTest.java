@@ -11,7 +11,6 @@ import io.davit.test.ships.Ship;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RolloutCheckerTest {
@@ -30,8 +29,53 @@ class RolloutCheckerTest {
 
     private final Journal journal = new Journal();
 
-    @BeforeEach
-    void giveABadReleaseToTwoResourcesThatDoNotSayTheyAreReady() {
+    @Test
+    void rejectsABadReleaseForASecondUnreadyResource() {
+        giveABadReleaseToTwoResourcesThatDoNotSayTheyAreReady();
+
+        assertThatThrownBy(() -> check(WithConditions.class))
+                .hasMessageContaining(Violation.Promise.SPARES_UNREADY.sentence)
+                .hasMessageEndingWith("fleet/b got RELEASE \"bad\" in Deployment b");
+    }
+
+    @Test
+    void doesNotCountResourcesAsUnreadyIfTheirOperatorWritesNoConditions() {
+        giveABadReleaseToTwoResourcesThatDoNotSayTheyAreReady();
+
+        assertThatNoException().isThrownBy(() -> check(WithoutConditions.class));
+    }
+
+    @Test
+    void rejectsAReleaseDuringAHalt() {
+        updateSecondResourceAfterAHalt("");
+
+        assertThatThrownBy(() -> check(WithoutConditions.class)).hasMessageEndingWith("during a halt");
+    }
+
+    @Test
+    void skipEndsAHaltBeforeTheStatusShowsIt() {
+        updateSecondResourceAfterAHalt("davit.io/rollout: skip");
+
+        assertThatNoException().isThrownBy(() -> check(WithoutConditions.class));
+    }
+
+    /** @param annotations those that the failed resource has for a moment */
+    private void updateSecondResourceAfterAHalt(String annotations) {
+        String halted = "{type: UpdatePending, status: '%s', reason: RolloutHalted}";
+        for (String name : List.of("a", "b")) {
+            storeResource(name, "");
+            storeWorkload(name, "good");
+        }
+        journal.add(new Journal.ReleaseInstalled("bad", true));
+        storeWorkload("a", "bad");
+        storeResource("b", halted.formatted("True"));
+        storeResource("a", annotations, halted.formatted("False"));
+        storeResource("a", halted.formatted("False"));
+        journal.add(new Journal.Idle());
+        storeWorkload("b", "bad");
+    }
+
+    private void giveABadReleaseToTwoResourcesThatDoNotSayTheyAreReady() {
         List<String> names = List.of("a", "b");
         for (String name : names) {
             storeResource(name, "");
@@ -44,24 +88,16 @@ class RolloutCheckerTest {
         }
     }
 
-    @Test
-    void rejectsABadReleaseForASecondUnreadyResource() {
-        assertThatThrownBy(() -> check(WithConditions.class))
-                .hasMessageContaining(Violation.Promise.SPARES_UNREADY.sentence)
-                .hasMessageEndingWith("fleet/b got RELEASE \"bad\" in Deployment b");
-    }
-
-    @Test
-    void doesNotCountResourcesAsUnreadyIfTheirOperatorWritesNoConditions() {
-        assertThatNoException().isThrownBy(() -> check(WithoutConditions.class));
-    }
-
     private void storeResource(String name, String conditions) {
+        storeResource(name, "", conditions);
+    }
+
+    private void storeResource(String name, String annotations, String conditions) {
         store("""
                 kind: Ship
-                metadata: {name: %s, namespace: fleet}
+                metadata: {name: %s, namespace: fleet, annotations: {%s}}
                 status: {conditions: [%s]}
-                """.formatted(name, conditions));
+                """.formatted(name, annotations, conditions));
     }
 
     private void storeWorkload(String name, String release) {
