@@ -64,6 +64,9 @@ final class RolloutChecker {
         final Map<Update, Set<String>> received =
                 Map.of(Update.RELEASE, new HashSet<>(), Update.SECRET, new HashSet<>());
 
+        /** The UIDs of the workloads that depend on the given Secret now. */
+        final Set<String> secretUsers = new HashSet<>();
+
         /** The release under which it was created. A return to it is a rollback, even if it has created no workload. */
         final String firstRelease;
 
@@ -193,10 +196,7 @@ final class RolloutChecker {
     private boolean sharesSecret(History one) {
         return histories()
                         .filter(each -> each.resource.namespace().equals(one.resource.namespace()))
-                        .filter(each -> each.resource.isReady()
-                                && !each.received
-                                        .getOrDefault(Update.SECRET, Set.of())
-                                        .isEmpty())
+                        .filter(each -> each.resource.isReady() && !each.secretUsers.isEmpty())
                         .count()
                 > 1;
     }
@@ -223,12 +223,21 @@ final class RolloutChecker {
         StoredObject object = write.object();
         if (object.is(scenario.plan().resource())) {
             onResourceWrite(write);
-        } else if (write.after() != null && object.isWorkload()) {
+        } else if (object.isWorkload()) {
             histories()
                     .filter(owner -> owner.resource.namespace().equals(object.namespace())
                             && object.controllerId().equals(Optional.of(owner.resource.id())))
-                    .forEach(owner ->
-                            Stream.of(Update.values()).forEach(update -> onWorkloadWrite(object, owner, update)));
+                    .forEach(owner -> onWorkloadWrite(write, owner));
+        }
+    }
+
+    private void onWorkloadWrite(Journal.Stored write, History owner) {
+        owner.secretUsers.remove(write.object().uid());
+        if (write.after() instanceof StoredObject workload) {
+            if (workload.annotations().has(Update.SECRET.annotation)) {
+                owner.secretUsers.add(workload.uid());
+            }
+            Stream.of(Update.values()).forEach(update -> checkUpdate(workload, owner, update));
         }
     }
 
@@ -261,7 +270,7 @@ final class RolloutChecker {
                 "has halted a good update");
     }
 
-    private void onWorkloadWrite(StoredObject workload, History owner, Update update) {
+    private void checkUpdate(StoredObject workload, History owner, Update update) {
         Set<String> received = owner.received.getOrDefault(update, Set.of());
         if (!(workload.annotations().get(update.annotation) instanceof JsonNode value)
                 || !received.add(value.asText())

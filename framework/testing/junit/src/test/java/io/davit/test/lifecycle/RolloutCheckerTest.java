@@ -27,6 +27,8 @@ class RolloutCheckerTest {
         Deployment server(Ship ship);
     }
 
+    private static final String SECRET = Scenario.SERIAL_ANNOTATION + ": %s";
+
     private final Journal journal = new Journal();
 
     @Test
@@ -57,6 +59,31 @@ class RolloutCheckerTest {
         updateSecondResourceAfterAHalt("davit.io/rollout: skip");
 
         assertThatNoException().isThrownBy(() -> check(WithoutConditions.class));
+    }
+
+    @Test
+    void rejectsASharedSecretBeforeATurn() {
+        renewTheSecretAfterBothResourcesHaveUsedIt(SECRET.formatted("old"));
+
+        assertThatThrownBy(() -> check(WithConditions.class)).hasMessageEndingWith("before its turn");
+    }
+
+    @Test
+    void secretIsNoLongerSharedOnceAnEditHasDroppedAReference() {
+        renewTheSecretAfterBothResourcesHaveUsedIt("");
+
+        assertThatNoException().isThrownBy(() -> check(WithConditions.class));
+    }
+
+    /** @param annotations those of the other resource's workload at the time of the renewal */
+    private void renewTheSecretAfterBothResourcesHaveUsedIt(String annotations) {
+        for (String name : List.of("a", "b")) {
+            storeResource(name, "{type: Ready, status: 'True'}");
+            storeAnnotatedWorkload(name, SECRET.formatted("old"));
+        }
+        storeAnnotatedWorkload("a", annotations);
+        journal.add(new Journal.SecretRenewed());
+        storeAnnotatedWorkload("b", SECRET.formatted("new"));
     }
 
     /** @param annotations those that the failed resource has for a moment */
@@ -101,15 +128,19 @@ class RolloutCheckerTest {
     }
 
     private void storeWorkload(String name, String release) {
+        storeAnnotatedWorkload(name, Scenario.RELEASE_ANNOTATION + ": " + release);
+    }
+
+    private void storeAnnotatedWorkload(String name, String annotations) {
         store("""
                 kind: Deployment
                 metadata:
                   name: %1$s
                   namespace: fleet
-                  annotations: {%2$s: %3$s}
+                  annotations: {%2$s}
                   ownerReferences: [{kind: Ship, name: %1$s, controller: true}]
                 spec: {template: {spec: {}}}
-                """.formatted(name, Scenario.RELEASE_ANNOTATION, release));
+                """.formatted(name, annotations));
     }
 
     private void store(String yaml) {
