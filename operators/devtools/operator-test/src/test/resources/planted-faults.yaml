@@ -258,8 +258,8 @@
   faulty: ""
 - name: lost-roster-adds-members-together
   file: reconcile/disruption/ObjectGroup
-  correct: " && !isRunning()"
-  faulty: ""
+  correct: "isRunning() ? 1 : Long.MAX_VALUE"
+  faulty: "Long.MAX_VALUE"
 - name: repair-adds-members-without-a-roster
   file: reconcile/disruption/Membership
   correct: "|| !desired.isKnown()"
@@ -284,3 +284,7 @@
   file: reconcile/rollout/RolloutTransitions
   correct: "return request == Request.SKIP"
   faulty: "return request == null"
+- name: missing-member-is-ignored-without-a-roster
+  file: reconcile/disruption/ObjectGroup
+  correct: "isRunning() ? 1 :"
+  faulty: "isRunning() ? 0 :"

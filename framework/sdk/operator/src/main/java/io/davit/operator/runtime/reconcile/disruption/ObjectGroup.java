@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A snapshot of the pods or workloads that a method returns. */
@@ -55,13 +56,25 @@ final class ObjectGroup implements MemberGroup {
                                 .map(Key::of))
                 .flatMap(keys -> keys)
                 .forEach(key -> cached.computeIfAbsent(key, cache::get));
-        boolean bootstrapping = unrecorded && !isRunning();
+        Set<Key> assumed = unrecorded ? findAssumedMembers() : Set.of();
         this.members = cached.keySet().stream()
-                .map(key -> member(new Member.Id(query.group(), key), bootstrapping))
+                .map(key -> member(new Member.Id(query.group(), key), assumed.contains(key)))
                 .toList();
     }
 
-    /** Returns whether there are members, and they are ready without the missing ones. Their roster was lost then. */
+    /**
+     * Returns the missing members that count as admitted in a group without a roster. The first members may need each
+     * other. In a running group, whose roster was lost, a missing member may be a new one or a former one. To admit only one
+     * is safe in both cases.
+     */
+    private Set<Key> findAssumedMembers() {
+        return query.desired().items().keySet().stream()
+                .filter(key -> find(key).isEmpty())
+                .limit(isRunning() ? 1 : Long.MAX_VALUE)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether there are members, and they are ready without the missing ones. */
     private boolean isRunning() {
         List<? extends HasMetadata> existing =
                 cached.keySet().stream().flatMap(key -> find(key).stream()).toList();
@@ -72,7 +85,7 @@ final class ObjectGroup implements MemberGroup {
         return MemberHealth.of(live, form.readiness().isReady(query.scope(), query.step(), live));
     }
 
-    private Member member(Member.Id id, boolean bootstrapping) {
+    private Member member(Member.Id id, boolean assumed) {
         HasMetadata live = find(id.key()).orElse(null);
         DesiredMembers.Item item = query.desired().items().get(id.key());
         boolean unplanned = !query.desired().isKnown();
@@ -81,8 +94,7 @@ final class ObjectGroup implements MemberGroup {
         Trait.REPLACEABLE.addIf(cache.type() == Pod.class, traits);
         Trait.NOT_RECREATABLE.addIf(cache.type() == Pod.class && unplanned, traits);
         Trait.DESIRED.addIf(item != null || (unplanned && query.roster().phaseOf(id) != null), traits);
-        // The initial members count even if their creation has failed, because they may need each other.
-        Trait.PROVISIONED.addIf(live == null ? bootstrapping && item != null : !live.isMarkedForDeletion(), traits);
+        Trait.PROVISIONED.addIf(live == null ? assumed : !live.isMarkedForDeletion(), traits);
         Trait.OUTDATED.addIf(live != null && item != null && form.isOutdated(item, live), traits);
         Trait.VOLUMES_LEFT.addIf(
                 query.roster().entries().get(id) instanceof Roster.Entry entry

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.operator.BeforeDisruption;
 import io.davit.operator.Desired;
 import io.davit.operator.Disruption;
+import io.davit.operator.Join;
 import io.davit.operator.Operator;
 import io.davit.operator.Template;
 import io.davit.operator.Waiting;
@@ -100,10 +101,7 @@ class ObjectGroupTest extends MemberTests {
 
         @Desired
         List<Pod> members(Site site) {
-            return names(site.getSpec().replicas())
-                    .map(name -> Template.of("{metadata: {name: %s}, spec: %s}".formatted(name, site.podSpec("")))
-                            .as(Pod.class))
-                    .toList();
+            return plainPods(site);
         }
 
         @Desired
@@ -114,6 +112,20 @@ class ObjectGroupTest extends MemberTests {
 
         @BeforeDisruption("members")
         void guard(Site site, Pod pod) {}
+    }
+
+    @Operator(name = "sites")
+    static final class Joining {
+        @Desired
+        List<Pod> members(Site site) {
+            return plainPods(site);
+        }
+
+        @BeforeDisruption("members")
+        void guard(Site site, Pod pod) {}
+
+        @Join("members")
+        void join(Site site, Pod pod) {}
     }
 
     private final OfPods pods = new OfPods(guard);
@@ -210,8 +222,8 @@ class ObjectGroupTest extends MemberTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 1", "false, 3"})
-    void repairAddsMembersAfterTheRosterIsLostOnlyIfTheOthersMayNeedAQuorum(boolean ready, int created) {
+    @CsvSource({"true, 2", "false, 3"})
+    void repairCreatesOneMemberAfterTheRosterIsLostUnlessTheOthersMayNeedAQuorum(boolean ready, int created) {
         installPods(1);
         namespace.setReady("a-0", ready);
         namespace.annotate("a", "sites/member-state", null);
@@ -221,6 +233,22 @@ class ObjectGroupTest extends MemberTests {
         operator.step("a");
 
         assertThat(namespace.names(Pod.class)).hasSize(created);
+    }
+
+    @Test
+    void removesNoMemberWhileOneIsMissingAfterTheRosterIsLost() {
+        operator.start(new Joining());
+        namespace.createSite("a", 3);
+        operator.settle("a");
+        namespace.names(Pod.class).forEach(pod -> namespace.setReady(pod, true));
+        operator.settle("a");
+        namespace.annotate("a", "sites/member-state", null);
+        namespace.purge(Pod.class, "a-1");
+        namespace.edit("a", "replicas: 2");
+
+        operator.settle("a");
+
+        assertThat(namespace.names(Pod.class)).containsExactly("a-0", "a-1", "a-2");
     }
 
     @Test
@@ -407,6 +435,13 @@ class ObjectGroupTest extends MemberTests {
                 .startsWith("UnknownMember")
                 .contains(message)
                 .endsWith(annotation + "-");
+    }
+
+    private static List<Pod> plainPods(Site site) {
+        return names(site.getSpec().replicas())
+                .map(name -> Template.of("{metadata: {name: %s}, spec: %s}".formatted(name, site.podSpec("")))
+                        .as(Pod.class))
+                .toList();
     }
 
     private void installPods(int replicas) {
