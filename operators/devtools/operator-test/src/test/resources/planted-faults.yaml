@@ -288,3 +288,7 @@
   file: reconcile/disruption/ObjectGroup
   correct: "isRunning() ? 1 :"
   faulty: "isRunning() ? 0 :"
+- name: guess-lets-a-renamed-object-be-pruned
+  file: reconcile/rollout/Hold
+  correct: " && undesired.isEmpty()"
+  faulty: ""

@@ -130,7 +130,8 @@ final class Hold {
                 admitted.add(keep(step, live));
             }
         });
-        if (certain || !heldMethods.contains(step)) {
+        // A guess shows what the release does to a method only if it keeps all of the method's objects.
+        if (certain || (!heldMethods.contains(step) && undesired.isEmpty())) {
             changes.onCompared(step);
         }
         if (changes.need() == Need.REPAIR_OR_FAILOVER && heldMethods.contains(step)) {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.BeforeDisruption;
 import io.davit.operator.Desired;
+import io.davit.operator.Observed;
 import io.davit.operator.Operator;
 import io.davit.operator.Reported;
 import io.davit.operator.Template;
+import io.davit.operator.Waiting;
 import io.davit.operator.runtime.reconcile.Site;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Edit;
 import io.davit.operator.runtime.reconcile.rollout.RolloutState.Need;
@@ -18,6 +20,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +35,31 @@ class HoldTest extends PacedTests {
         @Desired
         Deployment server(Site site) {
             return site.workload(Deployment.class, "");
+        }
+    }
+
+    /** Each release names its ConfigMap differently. */
+    @Operator(name = "sites")
+    static final class Renaming {
+        String version = "first";
+        boolean observable = true;
+
+        @Desired
+        Deployment server(Site site) {
+            return site.workload(Deployment.class, "schedulerName: " + version);
+        }
+
+        @Observed
+        String state(Site site) {
+            if (!observable) {
+                throw new Waiting("Unreachable", "the server does not respond");
+            }
+            return "up";
+        }
+
+        @Desired
+        ConfigMap settings(Site site, Optional<String> state) {
+            return Template.of("metadata: {name: %s}".formatted(version)).as(ConfigMap.class);
         }
     }
 
@@ -77,6 +105,25 @@ class HoldTest extends PacedTests {
 
         @BeforeDisruption("members")
         void guard(Site site, Pod pod) {}
+    }
+
+    @Test
+    void keepsARenamedObjectIfItsMethodHasFirstReturnedAGuess() {
+        Renaming renaming = new Renaming();
+        release(renaming, "1");
+        namespace.createSite("a", 1);
+        operator.settle("a");
+        becomeReady("a");
+        renaming.version = "second";
+        renaming.observable = false;
+        release(renaming, "2");
+        operator.settle("a");
+
+        renaming.observable = true;
+        operator.settle("a");
+
+        assertThat(namespace.names(ConfigMap.class)).contains("first", "second");
+        assertThat(heldObjects()).contains("ConfigMap/first");
     }
 
     @Test
