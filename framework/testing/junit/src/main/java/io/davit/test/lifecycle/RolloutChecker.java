@@ -251,6 +251,10 @@ final class RolloutChecker {
             calm = false;
             return;
         }
+        // A resource that is restored without any workload is a new one, which never waits.
+        if (write.before() == null && state.all().noneMatch(each -> each.isWorkload() && !each.isTerminating())) {
+            historiesByName.remove(nameOf(after));
+        }
         History one = historiesByName.computeIfAbsent(nameOf(after), any -> new History(after, currentRelease));
         one.steady &= one.resource.generation() == after.generation();
         one.unready &= !after.isReady();

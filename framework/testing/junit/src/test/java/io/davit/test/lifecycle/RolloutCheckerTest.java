@@ -62,6 +62,18 @@ class RolloutCheckerTest {
     }
 
     @Test
+    void resourceThatIsRestoredWithoutAnyWorkloadIsNew() {
+        storeResource("a", "");
+        storeWorkload("a", "good");
+        journal.add(new Journal.ReleaseInstalled("bad", true));
+        journal.add(new Journal.Stored(workload("a", ""), null));
+        storeResource("a", "");
+        storeWorkload("a", "bad");
+
+        assertThatNoException().isThrownBy(() -> check(WithConditions.class));
+    }
+
+    @Test
     void rejectsASharedSecretBeforeATurn() {
         renewTheSecretAfterBothResourcesHaveUsedIt(SECRET.formatted("old"));
 
@@ -120,11 +132,11 @@ class RolloutCheckerTest {
     }
 
     private void storeResource(String name, String annotations, String conditions) {
-        store("""
+        journal.add(new Journal.Stored(null, parse("""
                 kind: Ship
                 metadata: {name: %s, namespace: fleet, annotations: {%s}}
                 status: {conditions: [%s]}
-                """.formatted(name, annotations, conditions));
+                """.formatted(name, annotations, conditions))));
     }
 
     private void storeWorkload(String name, String release) {
@@ -132,7 +144,11 @@ class RolloutCheckerTest {
     }
 
     private void storeAnnotatedWorkload(String name, String annotations) {
-        store("""
+        journal.add(new Journal.Stored(null, workload(name, annotations)));
+    }
+
+    private static StoredObject workload(String name, String annotations) {
+        return parse("""
                 kind: Deployment
                 metadata:
                   name: %1$s
@@ -143,8 +159,8 @@ class RolloutCheckerTest {
                 """.formatted(name, annotations));
     }
 
-    private void store(String yaml) {
-        journal.add(new Journal.Stored(null, new StoredObject(Serialization.unmarshal(yaml, JsonNode.class))));
+    private static StoredObject parse(String yaml) {
+        return new StoredObject(Serialization.unmarshal(yaml, JsonNode.class));
     }
 
     private void check(Class<?> operator) {
