@@ -71,7 +71,7 @@ record Administrator(OperatorPlan plan, Installation installation, NamespaceStat
     }
 
     /** A ReplicaSet leaves its evicted pods behind, and a method that requires the selected pods to be ready waits for them. */
-    private void deleteEvictedPods(Consumer<String> trace) {
+    void deleteEvictedPods(Consumer<String> trace) {
         if (plan.steps().stream().anyMatch(this::awaitsRelatedPods)) {
             for (StoredObject pod :
                     state.all(Pod.class).filter(Administrator::isLeftBehind).toList()) {

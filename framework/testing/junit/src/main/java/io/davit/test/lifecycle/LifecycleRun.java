@@ -172,8 +172,11 @@ final class LifecycleRun implements AutoCloseable {
 
     /** Ends all faults, and does what the operator asks its users to do. */
     void heal() {
+        Administrator administrator =
+                new Administrator(scenario.plan(), installation, installation.state(), surroundings);
         if (isWaitingForTurn() && !owner.isMistaken()) {
             surroundings.recoverExceptForRollout().ifPresent(trace::add);
+            administrator.deleteEvictedPods(trace::add);
             installation.require(Promise.WORKS_WHILE_WAITING, this::findNeglect);
             installation.require(Promise.ENDS_WAITS, this::findEndlessWait);
         }
@@ -182,7 +185,7 @@ final class LifecycleRun implements AutoCloseable {
         surroundings.installRelease(0).ifPresent(trace::add);
         if (!surroundings.isDeleted()) {
             owner.correctMistake().ifPresent(trace::add);
-            new Administrator(scenario.plan(), installation, installation.state(), surroundings).intervene(trace::add);
+            administrator.intervene(trace::add);
         } else {
             installation.awaitIdle();
             // A cleanup receives the resource, so it needs a spec that can be read.
