@@ -292,3 +292,7 @@
   file: reconcile/rollout/Hold
   correct: " && undesired.isEmpty()"
   faulty: ""
+- name: ready-without-an-object-of-the-edit
+  file: reconcile/rollout/Hold
+  correct: "interruptsUpdate |= interrupted;"
+  faulty: "interruptsUpdate |= interrupted && !objects.objects().isEmpty();"

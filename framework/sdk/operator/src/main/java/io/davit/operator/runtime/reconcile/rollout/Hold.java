@@ -267,14 +267,14 @@ final class Hold {
     /** See {@link RolloutPass#qualify}. */
     StepResult qualify(Step step, StepResult result) {
         if (result instanceof StepResult.Objects objects && heldMethods.contains(step)) {
+            boolean interrupted = changes.holdsEdit(applied.inputs()) || applied.isUnfinished(step);
+            interruptsUpdate |= interrupted;
             if (objects.objects().isEmpty() && step.resultShape().cardinality() == Cardinality.ONE) {
                 return new StepResult.Unavailable(NOT_CREATED);
             }
-            if (!changes.holdsEdit(applied.inputs()) && !applied.isUnfinished(step)) {
-                return result;
-            }
-            interruptsUpdate = true;
-            return new StepResult.Objects(objects.objects(), objects.permit(), RolloutMessages.editWaits(owner));
+            return interrupted
+                    ? new StepResult.Objects(objects.objects(), objects.permit(), RolloutMessages.editWaits(owner))
+                    : result;
         }
         List<? extends HasMetadata> live =
                 step.role() == Role.DESIRED && needsNewObject(result) && !plan.actsOnObservation(step)

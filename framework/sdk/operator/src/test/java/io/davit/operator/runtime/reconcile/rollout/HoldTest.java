@@ -63,6 +63,20 @@ class HoldTest extends PacedTests {
         }
     }
 
+    /** The API server rejects its worker. */
+    @Operator(name = "sites")
+    record Incomplete(String scheduler) {
+        @Desired("server")
+        Deployment server(Site site) {
+            return site.workload(Deployment.class, "schedulerName: " + scheduler);
+        }
+
+        @Desired("worker")
+        Deployment worker(Site site) {
+            return site.workload(Deployment.class, "restartPolicy: Never");
+        }
+    }
+
     /** The release after {@link Plain}, whose server needs a new claim. */
     @Operator(name = "sites")
     static final class Grown {
@@ -105,6 +119,20 @@ class HoldTest extends PacedTests {
 
         @BeforeDisruption("members")
         void guard(Site site, Pod pod) {}
+    }
+
+    @Test
+    void isNotReadyWhileAnObjectThatItsSpecNeedsHasNeverBeenCreated() {
+        release(new Incomplete("first"), "1");
+        namespace.createSite("a", 1);
+        operator.settle("a");
+        namespace.setAvailable("a-server", true);
+        operator.settle("a");
+
+        release(new Incomplete("second"), "2");
+        operator.settle("a");
+
+        assertThat(namespace.condition("a", "Ready")).startsWith("False UpdatePending");
     }
 
     @Test
