@@ -3,6 +3,7 @@ package io.davit.test.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.rollout.Pacing;
+import io.davit.test.fault.Fault;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.Service;
 import java.time.Duration;
@@ -217,6 +218,10 @@ final class RolloutChecker {
 
     private void onAction(Action action) {
         calm &= CALM_ACTIONS.contains(action.getClass());
+        // The status does not report a conflict, because the methods are called again after a short delay.
+        if (action.equals(new Action.Inject(Fault.CONFLICT))) {
+            selectorsByMethod.clear();
+        }
     }
 
     private void onWrite(Journal.Stored write) {

@@ -7,10 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.test.fault.Fault;
 import io.davit.test.ships.Ship;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RolloutCheckerTest {
@@ -25,6 +28,15 @@ class RolloutCheckerTest {
     interface WithoutConditions {
         @Desired
         Deployment server(Ship ship);
+    }
+
+    @Operator(name = "ships")
+    interface WithService {
+        @Desired
+        Deployment server(Ship ship);
+
+        @Desired("route")
+        Service route(Ship ship);
     }
 
     private static final String SECRET = Scenario.SERIAL_ANNOTATION + ": %s";
@@ -85,6 +97,44 @@ class RolloutCheckerTest {
         renewTheSecretAfterBothResourcesHaveUsedIt("");
 
         assertThatNoException().isThrownBy(() -> check(WithConditions.class));
+    }
+
+    @Test
+    void rejectsAReadyResourceWhoseServiceHasNotFollowedAFailover() {
+        failOverWhileWaiting();
+        journal.add(new Journal.Idle());
+
+        assertThatThrownBy(() -> check(WithService.class)).hasMessageEndingWith("has not followed a failover");
+    }
+
+    @Test
+    void failoverIsJudgedAfterTheRetryOfAConflict() {
+        Journal.Routed call = failOverWhileWaiting();
+        journal.add(new Journal.Performed(new Action.Inject(Fault.CONFLICT)));
+        journal.add(new Journal.Idle());
+        assertThatNoException().isThrownBy(() -> check(WithService.class));
+
+        journal.add(call);
+        journal.add(new Journal.Idle());
+        assertThatThrownBy(() -> check(WithService.class)).hasMessageEndingWith("has not followed a failover");
+    }
+
+    private Journal.Routed failOverWhileWaiting() {
+        journal.add(new Journal.ReleaseInstalled("good", false));
+        storeResource("a", "{type: Ready, status: 'True'}, {type: UpdatePending, status: 'True'}");
+        journal.add(new Journal.Stored(null, parse("""
+                kind: Service
+                metadata:
+                  name: a
+                  namespace: fleet
+                  labels: {ships/part: route}
+                  ownerReferences: [{kind: Ship, name: a, controller: true}]
+                spec: {selector: {member: '0'}}
+                """)));
+        Journal.Routed call =
+                new Journal.Routed(OperatorPlan.of(WithService.class).step("route"), Map.of("member", "1"));
+        journal.add(call);
+        return call;
     }
 
     /** @param annotations those of the other resource's workload at the time of the renewal */
