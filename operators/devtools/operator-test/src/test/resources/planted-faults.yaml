@@ -296,3 +296,7 @@
   file: reconcile/rollout/Hold
   correct: "interruptsUpdate |= interrupted;"
   faulty: "interruptsUpdate |= interrupted && !objects.objects().isEmpty();"
+- name: restored-status-passes-for-an-applied-edit
+  file: reconcile/rollout/PacedPass
+  correct: "rollouts.invalidateRestoredStatus(resource);"
+  faulty: ""

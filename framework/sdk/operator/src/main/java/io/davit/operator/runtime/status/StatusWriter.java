@@ -295,6 +295,24 @@ public final class StatusWriter<P extends HasMetadata> {
                 : Optional.of(ConditionPatch.merge(api, kind, resource, patch, fieldManager));
     }
 
+    /**
+     * Keeps a {@code Ready} condition that names this generation or a later one from ever counting as current, and returns
+     * the response if there was one.
+     */
+    public Optional<P> invalidateReadyFrom(P resource, long generation) {
+        List<Condition> stored = storedConditions(resource);
+        List<Condition> remaining = stored.stream()
+                .map(each -> ResourceConditions.READY_TYPE.equals(each.getType())
+                                && each.getObservedGeneration() instanceof Long observed
+                                && observed >= generation
+                        ? each.edit().withObservedGeneration(0L).build()
+                        : each)
+                .toList();
+        return remaining.equals(stored)
+                ? Optional.empty()
+                : Optional.of(ConditionPatch.replace(api, kind, resource, remaining, fieldManager));
+    }
+
     private Optional<P> removeConditions(P resource, Set<String> types) {
         List<Condition> remaining = new ArrayList<>(storedConditions(resource));
         return remaining.removeIf(each -> types.contains(String.valueOf(each.getType())))

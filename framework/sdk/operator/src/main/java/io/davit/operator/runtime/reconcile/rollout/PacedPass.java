@@ -56,6 +56,7 @@ final class PacedPass implements RolloutPass {
     @Override
     public Report start() {
         if (!stored) {
+            rollouts.invalidateRestoredStatus(resource);
             rollouts.store(resource, state, false);
             stored = true;
         }

@@ -110,6 +110,18 @@ public record Rollouts(
                 failed ? Map.of(RolloutState.RELEASE, new Turn(now, true, null, true)) : Map.of());
     }
 
+    /**
+     * A restored {@code Ready} condition may name a generation that the new resource has, or reaches later, for another spec.
+     * It would then pass for an edit without pacing. Call this before the original's record is replaced.
+     */
+    void invalidateRestoredStatus(CurrentResource resource) {
+        if (plan.writesStandardConditions()) {
+            HasMetadata stored = resource.get();
+            long firstUnapplied = generationOf(stored) + (wasRestoredDuringEdit(stored) ? 0 : 1);
+            statusWriter.invalidateReadyFrom(stored, firstUnapplied).ifPresent(resource::wrote);
+        }
+    }
+
     /** A restored resource starts at generation 1 again, which its status may name for an earlier spec. */
     private boolean wasRestoredDuringEdit(HasMetadata resource) {
         Inputs current = Inputs.of(api, pacing.release(), resource);
