@@ -300,3 +300,7 @@
   file: reconcile/rollout/PacedPass
   correct: "rollouts.invalidateRestoredStatus(resource);"
   faulty: ""
+- name: edit-is-recorded-only-after-its-writes
+  file: reconcile/rollout/PacedPass
+  correct: "gate.appliesEdit() && state"
+  faulty: "false && state"

@@ -319,8 +319,7 @@ final class Hold {
         Inputs delivered = exhaustive && !edit && !scales && !changes.hasNewInputs()
                 ? applied.inputs().withSpecOf(inputs)
                 : applied.inputs();
-        if (inputs.isEditOf(delivered)
-                && (differs(applied.objects(), next.objects()) || differs(applied.replicas(), replicas))) {
+        if (inputs.isEditOf(delivered) && differs(applied.replicas(), replicas)) {
             delivered = delivered.withoutSpec();
         }
         boolean inProgress = applied.inputs().release() != null
@@ -330,6 +329,11 @@ final class Hold {
                 new Applied(delivered.completedWith(inputs.related()), next.objects(), replicas, progress),
                 changes.conclude(causes, edit ? Edit.NEW : inProgress ? Edit.IN_PROGRESS : Edit.NONE, exhaustive),
                 true);
+    }
+
+    /** Returns whether an admitted object differs from the applied one. */
+    boolean hasChangedObjects() {
+        return differs(applied.objects(), written.recordIn(applied, false).objects());
     }
 
     /** A new entry does not count, because an object that is created early changes nothing. */

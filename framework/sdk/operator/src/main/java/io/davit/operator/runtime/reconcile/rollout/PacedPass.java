@@ -69,6 +69,12 @@ final class PacedPass implements RolloutPass {
         if (gate.hold().isPresent() && gate.inputs().isEditOf(state.applied().inputs())) {
             scope.setSpecProblem(RolloutMessages.editWaits(resource.get()));
         }
+        // This reconciliation may never store its result. A revert must then still count as an edit.
+        if (gate.appliesEdit() && state.applied().inputs().spec() != null) {
+            RolloutState begun = state.withoutSpec();
+            rollouts.store(resource, begun, false);
+            state = begun;
+        }
         return admitted;
     }
 

@@ -60,6 +60,7 @@ final class RolloutGate {
     private final boolean edited;
     private Inputs inputs;
     private boolean unexplained;
+    private boolean appliesEdit;
 
     /** The external calls without whose results a held change cannot be judged. */
     private List<Step> awaitedCalls = List.of();
@@ -101,8 +102,11 @@ final class RolloutGate {
             }
         }
         if (hold != null) {
-            return hold.admit(arguments, result);
+            List<DesiredObject<?>> admitted = hold.admit(arguments, result);
+            appliesEdit = appliesEdit || (inputs.isEditOf(recorded) && hold.hasChangedObjects());
+            return admitted;
         }
+        appliesEdit = appliesEdit || (inputs.isEditOf(recorded) && differs(step, result));
         // If a guess were recorded, the same result would not be judged once it is certain.
         if (arguments.permit().allows(Permit.DELETE) || !step.canDisrupt() || restarts.isExplained(step)) {
             result.forEach(written::add);
@@ -125,6 +129,11 @@ final class RolloutGate {
 
     Optional<Hold> hold() {
         return Optional.ofNullable(hold);
+    }
+
+    /** Returns whether a result that has been admitted changes an object for a spec that is not recorded yet. */
+    boolean appliesEdit() {
+        return appliesEdit;
     }
 
     boolean isEdited() {
@@ -257,6 +266,13 @@ final class RolloutGate {
 
     /** Sums up the reconciliation. A cause counts as applied once all methods have returned with it. */
     Returned conclude(boolean ready) {
+        Returned returned = summarize(ready);
+        return appliesEdit && inputs.isEditOf(returned.applied().inputs())
+                ? new Returned(returned.applied().withoutSpec(), returned.held(), returned.conclusive())
+                : returned;
+    }
+
+    private Returned summarize(boolean ready) {
         firstCalls.remember();
         List<Step> missing = plan.steps(Role.DESIRED)
                 .filter(step -> !scope.permitOf(step).allows(Permit.DELETE))

@@ -58,6 +58,11 @@ record RolloutState(
             return new Applied(others, objects, replicas, next);
         }
 
+        /** See {@link Inputs#withoutSpec}. */
+        Applied withoutSpec() {
+            return with(inputs.withoutSpec(), progress);
+        }
+
         @Nullable
         String revision() {
             return progress instanceof Finished finished ? finished.revision() : null;
@@ -172,6 +177,10 @@ record RolloutState(
 
     RolloutState with(@Nullable Wait wait) {
         return new RolloutState(applied, previous, proof, turns, wait);
+    }
+
+    RolloutState withoutSpec() {
+        return new RolloutState(applied.withoutSpec(), previous, proof, turns, waiting);
     }
 
     /** Returns a sorted copy with the first entries. */

@@ -31,12 +31,14 @@ final class PacedSites {
     String scheduler = "first";
     String settings = "first";
     String primary = "0";
+    String notePrefix = "";
     boolean serverFails;
     boolean hasServer = true;
     List<String> pages = List.of("index");
     List<String> mountedPages = List.of();
     List<String> workers = List.of();
     Runnable beforeSettings = () -> {};
+    Runnable beforeWorkers = () -> {};
 
     @Related
     Ref<Secret> shared(Site site) {
@@ -63,7 +65,7 @@ final class PacedSites {
                 .map(page -> Template.of("{metadata: {name: %s}, data: {note: %s}}"
                                 .formatted(
                                         Resources.name(site, page),
-                                        site.getSpec().note()))
+                                        notePrefix + site.getSpec().note()))
                         .as(ConfigMap.class))
                 .toList();
     }
@@ -91,6 +93,7 @@ final class PacedSites {
 
     @Desired("worker")
     List<Deployment> workers(Site site) {
+        beforeWorkers.run();
         return workers.stream()
                 .map(name -> site.workload(Deployment.class, "schedulerName: " + scheduler)
                         .edit()
