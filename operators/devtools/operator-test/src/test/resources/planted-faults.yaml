@@ -304,3 +304,7 @@
   file: reconcile/rollout/PacedPass
   correct: "gate.appliesEdit() && state"
   faulty: "false && state"
+- name: incomplete-forecast-judges-later-methods
+  file: reconcile/rollout/RolloutGate
+  correct: " && forecast.complete()"
+  faulty: ""

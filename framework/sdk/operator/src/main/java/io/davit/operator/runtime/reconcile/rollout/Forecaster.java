@@ -58,12 +58,14 @@ public record Forecaster(
     }
 
     /**
+     * @param complete whether all workloads could be computed
      * @param restarting the calls whose result has changed so that pods would restart
      * @param scope the results that the methods would have
      * @param unchanged the digests of the objects that are as desired, by name
      */
     record Forecast(
             Verdict verdict,
+            boolean complete,
             List<Arguments> restarting,
             StepScope scope,
             String revision,
@@ -121,8 +123,8 @@ public record Forecaster(
         Forecast run() {
             Observations observations = observer.begin(live);
             MethodWalk.ofAll(plan).run(planned, step -> visit(step, observations));
-            return new Forecast(
-                    verdict(pruner.undesired(owner, planned)), restarting, planned, digests.revision(), unchanged);
+            Verdict verdict = verdict(pruner.undesired(owner, planned));
+            return new Forecast(verdict, !workloadUnknown, restarting, planned, digests.revision(), unchanged);
         }
 
         private Optional<StepOutcome> visit(Step step, Observations observations) {

@@ -93,7 +93,8 @@ final class RolloutGate {
     List<DesiredObject<?>> admit(Arguments arguments, List<DesiredObject<?>> result) {
         Step step = arguments.step();
         // A forecast lacks the results of external calls, so each method that can restart pods needs its own.
-        boolean unjudged = step.canDisrupt() || (forecast == null && !(state.waiting() == null && mayBeFailover(step)));
+        boolean unjudged =
+                step.canDisrupt() || (!hasCompleteForecast() && !(state.waiting() == null && mayBeFailover(step)));
         if (hold == null && unjudged && differs(step, result)) {
             Supplier<Forecast> next = SingletonSupplier.of(this::newForecast)::obtain;
             anticipateCauses(next);
@@ -138,6 +139,11 @@ final class RolloutGate {
 
     boolean isEdited() {
         return edited;
+    }
+
+    /** A method that is called after an incomplete forecast may have the results that were lacking. */
+    private boolean hasCompleteForecast() {
+        return forecast != null && forecast.complete();
     }
 
     /** The release does not change the objects of a method whose result this process has applied. */
