@@ -308,3 +308,7 @@
   file: reconcile/rollout/RolloutGate
   correct: " && forecast.complete()"
   faulty: ""
+- name: starting-member-gives-up-a-proven-revision
+  file: reconcile/disruption/DisruptionPlanner
+  correct: "&& last.provenRevision() == null"
+  faulty: ""

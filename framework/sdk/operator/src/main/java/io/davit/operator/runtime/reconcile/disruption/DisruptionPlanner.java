@@ -243,22 +243,34 @@ final class DisruptionPlanner {
                         || (step.type() == Offer.Type.REPLACE
                                 && !roster.entryOf(member).phase().hasBegun()));
         if (!moves
-                || isBroken(member)
-                || roster.isSettledAt(member.id().group(), circumstances.revisionOf(member))
+                || hasNothingToLose(member)
+                || roster.hasProven(member.id().group(), circumstances.revisionOf(member))
                 || correctsOutage(member)) {
             return Optional.empty();
         }
-        // A member that is being recreated comes back with the desired revision.
-        List<Member> moved = groupOf(member)
-                .filter(each -> each.is(Trait.DESIRED) && !(each.isRunnable() && each.is(Trait.OUTDATED)))
-                .toList();
-        return moved.isEmpty() || moved.stream().anyMatch(each -> each.health() == Health.READY)
+        List<Member> moved = withDesiredRevision(member).toList();
+        return moved.isEmpty() || isDesiredRevisionProven(member)
                 ? Optional.empty()
                 : Optional.of(
                         new Blocked(step, moved.getFirst().id().name() + " is not ready with the new revision", true));
     }
 
-    /** Returns whether a member has not come back from the last disruption, so that it has nothing to lose. */
+    /** A member that is being recreated comes back with the desired revision. */
+    private Stream<Member> withDesiredRevision(Member member) {
+        return groupOf(member)
+                .filter(each -> each.is(Trait.DESIRED) && !(each.isRunnable() && each.is(Trait.OUTDATED)));
+    }
+
+    private boolean isDesiredRevisionProven(Member member) {
+        return withDesiredRevision(member).anyMatch(each -> each.health() == Health.READY);
+    }
+
+    /** A member may only be slow to start if another one was ready with its revision. */
+    private boolean hasNothingToLose(Member member) {
+        return isBroken(member) && roster.last() instanceof Roster.LastDisruption last && last.provenRevision() == null;
+    }
+
+    /** Returns whether a member has not come back from the last disruption. */
     private boolean isBroken(Member member) {
         return member.health() != Health.READY
                 && roster.last() instanceof Roster.LastDisruption last
@@ -282,16 +294,24 @@ final class DisruptionPlanner {
     }
 
     /** Returns the roster with a disruption that begins now. The repair of a member does not end that of another. */
-    Roster withDisruption(Offer offer, Instant now) {
+    Roster withDisruption(Offer offer, Circumstances circumstances, Instant now) {
         Member member = offer.member();
         boolean outage = member.is(Trait.OUTDATED) && !offer.bypass() && isInOutage(member);
+        String proven = circumstances
+                .revisionOf(member)
+                .filter(any -> member.permit().allows(Permit.DELETE) && isDesiredRevisionProven(member))
+                .orElse(null);
         if (offer.lowersAvailability()) {
-            return roster.withLast(new Roster.LastDisruption(member.id(), now, outage));
+            return roster.withLast(new Roster.LastDisruption(member.id(), now, outage, proven));
         }
         return roster.withLast(
                 roster.last() instanceof Roster.LastDisruption last && !hasRecovered()
-                        ? new Roster.LastDisruption(last.member(), last.slotSince(), outage || last.duringOutage())
-                        : new Roster.LastDisruption(member.id(), null, outage));
+                        ? new Roster.LastDisruption(
+                                last.member(),
+                                last.slotSince(),
+                                outage || last.duringOutage(),
+                                last.member().equals(member.id()) ? proven : last.provenRevision())
+                        : new Roster.LastDisruption(member.id(), null, outage, proven));
     }
 
     /** Returns whether a step must wait because it may be unwanted. The repair of a member that is down never is. */

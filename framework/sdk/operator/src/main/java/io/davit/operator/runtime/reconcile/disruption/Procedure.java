@@ -28,6 +28,7 @@ public final class Procedure {
     private record Attempt(boolean ends, Report report) {}
 
     private final List<Member> members;
+    private final Circumstances circumstances;
     private final ProcedureEffects effects;
     private final String annotateCommand;
     private final Instant now;
@@ -36,16 +37,22 @@ public final class Procedure {
 
     /** @param annotateCommand the start of a command that annotates the resource */
     public Procedure(
-            Roster roster, List<Member> members, ProcedureEffects effects, String annotateCommand, Instant now) {
+            Roster roster,
+            List<Member> members,
+            Circumstances circumstances,
+            ProcedureEffects effects,
+            String annotateCommand,
+            Instant now) {
         this.roster = roster;
         this.members = members;
+        this.circumstances = circumstances;
         this.effects = effects;
         this.annotateCommand = annotateCommand;
         this.now = now;
     }
 
     /** Reports a problem until all members are up to date. */
-    public Report run(Circumstances circumstances) {
+    public Report run() {
         Roster synced = DisruptionPlanner.synchronize(roster, members);
         DisruptionPlanner planner = new DisruptionPlanner(synced, members);
         Report progress = findProgress(synced, members)
@@ -258,7 +265,7 @@ public final class Procedure {
     }
 
     private Roster withDisruption(Offer offer) {
-        return new DisruptionPlanner(roster, members).withDisruption(offer, now);
+        return new DisruptionPlanner(roster, members).withDisruption(offer, circumstances, now);
     }
 
     private Verdict consult(Offer offer, boolean othersEligible) {

@@ -102,8 +102,10 @@ public record Procedures(
         ProcedureEffects effects = new ClusterEffects(this, membership, groups, resource, scope, observations);
         String command = Commands.annotate(resource.get());
         try {
-            return new Procedure(roster, members, effects, command, scope.now())
-                    .run(new Circumstances(taskUnderWay || hasCallOnSystem(key), deadlocks, membership.revisions()))
+            Circumstances circumstances =
+                    new Circumstances(taskUnderWay || hasCallOnSystem(key), deadlocks, membership.revisions());
+            return new Procedure(roster, members, circumstances, effects, command, scope.now())
+                    .run()
                     .and(checkRequests(roster, members, command))
                     .and(checkVolumes(roster, members, command))
                     .and(Requeue.at(

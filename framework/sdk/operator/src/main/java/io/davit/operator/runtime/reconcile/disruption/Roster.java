@@ -100,8 +100,13 @@ public record Roster(
     /**
      * @param slotSince when a ready member was disrupted; null for the repair of one that was down
      * @param duringOutage whether a member has been restarted while none of its group was ready
+     * @param provenRevision the revision that it was given, if another member of its group was ready with that
      */
-    public record LastDisruption(Member.Id member, @Nullable Instant slotSince, boolean duringOutage) {}
+    public record LastDisruption(
+            Member.Id member,
+            @Nullable Instant slotSince,
+            boolean duringOutage,
+            @Nullable String provenRevision) {}
 
     /** Returns null unless the member has been admitted. */
     public @Nullable Phase phaseOf(Member.Id member) {
@@ -153,6 +158,15 @@ public record Roster(
 
     boolean isSettledAt(String group, Optional<String> revision) {
         return revision.isPresent() && revision.get().equals(settled.get(group));
+    }
+
+    /** Returns whether a member of a group is known to have been ready with a revision. */
+    boolean hasProven(String group, Optional<String> revision) {
+        return isSettledAt(group, revision)
+                || (last != null
+                        && last.member().group().equals(group)
+                        && revision.filter(it -> it.equals(last.provenRevision()))
+                                .isPresent());
     }
 
     boolean isRequested(Request request, Member member) {

@@ -77,7 +77,8 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
                                     last.has("since")
                                             ? Instant.parse(last.path("since").asText())
                                             : null,
-                                    last.path("duringOutage").asBoolean())
+                                    last.path("duringOutage").asBoolean(),
+                                    last.path("provenRevision").textValue())
                             : null,
                     requestsOf(resource),
                     readStrings(json.path("settled")));
@@ -135,6 +136,9 @@ public record RosterAnnotation(OperatorPlan plan, ApiClient api, InformerCache<H
             }
             if (last.duringOutage()) {
                 node.put("duringOutage", true);
+            }
+            if (last.provenRevision() instanceof String revision) {
+                node.put("provenRevision", revision);
             }
         }
         return json.toString();

@@ -161,9 +161,45 @@ class DisruptionPlannerTest {
         List<Member> members =
                 List.of(member(0, Health.DOWN, true), member(1, Health.DOWN, true), member(2, Health.READY, true));
         Roster roster = roster(members, Need.NONE)
-                .withLast(new Roster.LastDisruption(members.get(1).id(), Instant.EPOCH, false));
+                .withLast(new Roster.LastDisruption(members.get(1).id(), Instant.EPOCH, false, null));
 
         assertThat(new State(members, roster, false, "v3").offers()).startsWith(restart(members.get(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # members when the first restarts | after the second has been recreated with a further revision
+        outdated, outdated                | RESTART a-0
+        outdated, ready                   | a-0 waits: a-1 is not ready with the new revision
+        ready restart, ready              | a-0 waits: a-1 is not ready with the new revision
+        down outdated, ready              | a-0 waits: a-1 is not ready with the new revision
+        down outdated last, ready         | a-0 waits: a-1 is not ready with the new revision
+        down outdated last, outdated      | RESTART a-0
+        down outdated guess, ready guess  | RESTART a-0
+        """)
+    void memberThatIsStillStartingKeepsARevisionThatHasWorked(String before, String expected) {
+        Members earlier = Members.of(before);
+        Roster.LastDisruption last = planner(earlier)
+                .withDisruption(restart(earlier.get(0)), desiring("v2"), Members.DISRUPTED_AT)
+                .last();
+        Members now = Members.of("down outdated, down");
+
+        assertThat(describePlan(new Members(now.list(), now.roster().withLast(last)), "v3"))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        StatefulSet/ | v2 | RESTART a-1
+        StatefulSet/ | v3 | a-1 waits: a-0 is not ready with the new revision
+        Deployment/  | v2 | a-1 waits: a-0 is not ready with the new revision
+        """)
+    void memberReturnsToARevisionThatHasWorkedInItsGroup(String group, String desired, String expected) {
+        Members members = Members.of("down, down outdated");
+        Member.Id starting = new Member.Id(group, members.get(0).id().key());
+        Roster roster = members.roster().withLast(new Roster.LastDisruption(starting, null, false, "v2"));
+
+        assertThat(describePlan(new Members(members.list(), roster), desired)).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -171,7 +207,7 @@ class DisruptionPlannerTest {
     void changeReachesQuorumThatIsDownOnlyIfItWasDownBefore(Health before, int restarts) {
         List<Member> old = List.of(member(0, Health.DOWN, true), member(1, before, true), member(2, before, true));
         Roster roster = new DisruptionPlanner(roster(old, Need.NONE), old)
-                .withDisruption(restart(old.getFirst()), Instant.EPOCH);
+                .withDisruption(restart(old.getFirst()), desiring("v2"), Instant.EPOCH);
 
         List<Member> members =
                 List.of(member(0, Health.DOWN, false), member(1, Health.DOWN, true), member(2, Health.DOWN, true));
@@ -381,20 +417,21 @@ class DisruptionPlannerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        # members, of which the first restarts | last disrupted | holds a slot | during an outage
-        outdated, last                         | 0              | true         | false
-        down outdated, last                    | 0              | false        | false
-        down outdated, down last, ready        | 1              | true         | false
-        down outdated, down last               | 1              | true         | true
+        # members, of which the first restarts | last disrupted | holds a slot | during an outage | proven revision
+        outdated, last                         | 0              | true         | false            | v2
+        down outdated, last                    | 0              | false        | false            | v2
+        down outdated, down last, ready        | 1              | true         | false            |
+        down outdated, down last               | 1              | true         | true             |
         """)
-    void repairDoesNotEndTheDisruptionOfAnotherMember(String description, int last, boolean slot, boolean outage) {
+    void repairDoesNotEndTheDisruptionOfAnotherMember(
+            String description, int last, boolean slot, boolean outage, String proven) {
         Members members = Members.of(description);
 
         assertThat(planner(members)
-                        .withDisruption(restart(members.get(0)), Members.DISRUPTED_AT)
+                        .withDisruption(restart(members.get(0)), desiring("v2"), Members.DISRUPTED_AT)
                         .last())
-                .isEqualTo(
-                        new Roster.LastDisruption(members.get(last).id(), slot ? Members.DISRUPTED_AT : null, outage));
+                .isEqualTo(new Roster.LastDisruption(
+                        members.get(last).id(), slot ? Members.DISRUPTED_AT : null, outage, proven));
     }
 
     private static String describePlan(String members) {
@@ -402,8 +439,11 @@ class DisruptionPlannerTest {
     }
 
     private static String describePlan(String members, String revision) {
-        DisruptionPlanner.Plan plan =
-                planner(Members.of(members)).plan(new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, revision)));
+        return describePlan(Members.of(members), revision);
+    }
+
+    private static String describePlan(Members members, String revision) {
+        DisruptionPlanner.Plan plan = planner(members).plan(desiring(revision));
         return Stream.concat(
                         plan.offers().stream()
                                 .map(offer ->
@@ -411,6 +451,10 @@ class DisruptionPlannerTest {
                         plan.blocked().stream()
                                 .map(each -> each.step().member().id().name() + " waits: " + each.cause()))
                 .collect(Collectors.joining("; "));
+    }
+
+    private static Circumstances desiring(String revision) {
+        return new Circumstances(false, Deadlocks.NONE, Map.of(GROUP, revision));
     }
 
     private static DisruptionPlanner planner(Members members) {

@@ -41,6 +41,7 @@ record Members(List<Member> list, Roster roster) {
      *   <li>{@code unlisted}: it is not in the roster. A {@code new} one is also missing and unprovisioned.
      *   <li>{@code guess}, {@code unknown}: the result of its method
      *   <li>{@code last}, {@code last-repair}: it was disrupted last, while it was ready or down
+     *   <li>{@code proven}: that disruption gave it {@link #SETTLED}, with which a member was ready
      *   <li>{@code ending}: its incarnation must end
      *   <li>{@code new-volume}: its PVC was created again
      *   <li>{@code other-group}: it belongs to another method
@@ -62,10 +63,11 @@ record Members(List<Member> list, Roster roster) {
             roster = words.remove("unlisted") ? roster : roster.with(member, entry);
             take(Request.values(), words)
                     .forEach(request -> requests.put(request, member.id().name()));
+            String proven = words.remove("proven") ? SETTLED : null;
             if (words.remove("last")) {
-                roster = roster.withLast(new Roster.LastDisruption(member.id(), DISRUPTED_AT, false));
+                roster = roster.withLast(new Roster.LastDisruption(member.id(), DISRUPTED_AT, false, proven));
             } else if (words.remove("last-repair")) {
-                roster = roster.withLast(new Roster.LastDisruption(member.id(), null, false));
+                roster = roster.withLast(new Roster.LastDisruption(member.id(), null, false, proven));
             }
             assertThat(words).as("unknown words").isEmpty();
         }

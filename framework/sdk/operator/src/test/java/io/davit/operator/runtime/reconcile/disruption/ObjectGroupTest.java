@@ -263,6 +263,28 @@ class ObjectGroupTest extends MemberTests {
     }
 
     @Test
+    void provenRevisionIsKeptByAStartingPodAndRestoredToALostOne() {
+        installPods(2);
+        namespace.edit("a", "image: 'app:2'");
+        operator.settle("a");
+        namespace.setReady("a-0", true);
+        operator.settle("a");
+        assertThat(guard.calls).containsExactly("restart a-0", "restart a-1");
+
+        namespace.purge(Pod.class, "a-0");
+        namespace.edit("a", "image: 'app:3'");
+        operator.settle("a");
+
+        assertThat(guard.calls).containsExactly("restart a-0", "restart a-1");
+        assertThat(problems()).anyMatch(problem -> problem.contains("a-0 is not ready with the new revision"));
+
+        namespace.edit("a", "image: 'app:2'");
+        operator.settle("a");
+
+        assertThat(guard.calls).containsExactly("restart a-0", "restart a-1", "restart a-0");
+    }
+
+    @Test
     void restartsNoPodThatItsMethodCouldNotCreateAgain() {
         installPods(2);
         namespace.setReady("a-0", false);

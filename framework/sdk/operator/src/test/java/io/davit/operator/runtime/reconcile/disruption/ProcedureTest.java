@@ -67,7 +67,8 @@ class ProcedureTest {
     void requestedRestartTakesEffectExactlyOnce() {
         run("restart, ready");
 
-        assertThat(effects.roster).isEqualTo(Members.of("ending last, ready").roster());
+        assertThat(effects.roster)
+                .isEqualTo(Members.of("ending last proven, ready").roster());
     }
 
     @Test
@@ -260,7 +261,7 @@ class ProcedureTest {
     void disruptionGoesOnWithTheNextMember() {
         run("last, outdated");
 
-        assertThat(effects.roster).isEqualTo(Members.of("ready, last").roster());
+        assertThat(effects.roster).isEqualTo(Members.of("ready, last proven").roster());
     }
 
     @ParameterizedTest
@@ -278,8 +279,8 @@ class ProcedureTest {
     private Report run(String description) {
         Members members = Members.of(description);
         effects.roster = members.roster();
-        return new Procedure(members.roster(), members.list(), effects, "annotate", now)
-                .run(new Circumstances(false, Deadlocks.NONE, Map.of(Members.GROUP, revision)));
+        Circumstances circumstances = new Circumstances(false, Deadlocks.NONE, Map.of(Members.GROUP, revision));
+        return new Procedure(members.roster(), members.list(), circumstances, effects, "annotate", now).run();
     }
 
     private static String messagesOf(Report report) {
