@@ -40,6 +40,12 @@ final class GuaranteeChecker {
     /** Whether a fault may have cut off a reconciliation, or dropped its Events, since the operator was last idle. */
     private boolean interrupted;
 
+    /** Whether the reconciliation is in a method that it waits for, so that any write is another client's. */
+    private boolean inMethod;
+
+    /** Whether such a write has changed the resource. The reconciliation is then discarded, and repeated after a delay. */
+    private boolean conflicted;
+
     private GuaranteeChecker(Scenario scenario) {
         this.scenario = scenario;
         this.state = new NamespaceState(scenario.plan());
@@ -75,12 +81,14 @@ final class GuaranteeChecker {
     }
 
     private void onCall(Step method) {
+        inMethod |= ALWAYS_NEEDED.contains(method.role());
         require(leaseHeld || !method.role().hasSideEffects(), Promise.NEEDS_LEASE, method.name() + " was called");
         require(!converged || method.role() != Role.TASK, Promise.RESTARTS_SAFELY, method.name() + " was called again");
     }
 
     private void onCallEnded(Journal.Call call, Journal.Outcome outcome) {
         Step method = call.method();
+        inMethod &= !ALWAYS_NEEDED.contains(method.role());
         if (converged && method.role() == Role.CLEANUP && outcome == Journal.Outcome.RETURNED) {
             cleanedUp.add(method.name());
         }
@@ -110,6 +118,7 @@ final class GuaranteeChecker {
             }
         }
         if (object.is(scenario.plan().resource())) {
+            conflicted |= inMethod;
             object.conditions()
                     .forEach(condition -> checkMasked(condition.path("message").asText()));
             if (write.after() == null && converged && scenario.harsh()) {
@@ -163,7 +172,7 @@ final class GuaranteeChecker {
                         "there is none for " + deleted.id());
             }
             // The status write after an edit conflicts, and the new spec may not lead to the same call.
-            failedMethods.values().removeIf(generation -> generation != resource.generation());
+            failedMethods.values().removeIf(generation -> conflicted || generation != resource.generation());
             if (scenario.hasReadyCondition() && !failedMethods.isEmpty()) {
                 require(
                         !resource.isReady(),
@@ -178,6 +187,7 @@ final class GuaranteeChecker {
         recentDeletions.clear();
         failedMethods.clear();
         interrupted = false;
+        conflicted = false;
     }
 
     private Optional<StoredObject> resource() {

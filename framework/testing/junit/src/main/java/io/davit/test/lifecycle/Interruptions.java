@@ -5,6 +5,7 @@ import io.davit.operator.Resources;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.reconcile.disruption.EarlyCall;
 import io.davit.operator.runtime.reconcile.rollout.Forecaster;
 import io.davit.test.fault.Fault;
 import io.davit.test.fault.PlannedFault;
@@ -195,14 +196,15 @@ final class Interruptions implements Testbed.Interceptor {
             outcome = Journal.Outcome.STALLED;
             throw e;
         } finally {
-            boolean failedInForecast = outcome == Journal.Outcome.FAILED && isInForecast();
-            journal.add(new Journal.CallEnded(call, failedInForecast ? Journal.Outcome.FAILED_IN_FORECAST : outcome));
+            boolean failedEarly = outcome == Journal.Outcome.FAILED && isEarlyCall();
+            journal.add(new Journal.CallEnded(call, failedEarly ? Journal.Outcome.FAILED_EARLY : outcome));
         }
     }
 
-    private static boolean isInForecast() {
+    private static boolean isEarlyCall() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.anyMatch(frame -> frame.getDeclaringClass() == Forecaster.class));
+                .walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+                        .anyMatch(type -> type == Forecaster.class || type == EarlyCall.class));
     }
 
     private static Journal.Call describe(Step method, @Nullable Object[] arguments) {

@@ -122,8 +122,8 @@ final class Journal {
         STALLED,
         FAILED,
 
-        /** The forecast of an update also calls methods that the reconciliation does not reach. */
-        FAILED_IN_FORECAST
+        /** The forecast of an update and the check for a rollback also call methods whose inputs are not ready. */
+        FAILED_EARLY
     }
 
     /** The faults have stopped, and the resource has converged. */

@@ -24,12 +24,14 @@ class GuaranteeCheckerTest {
 
     private final OperatorPlan plan = OperatorPlan.of(Crews.class);
     private final Journal journal = new Journal();
+    private StoredObject resource;
 
     @BeforeEach
     void createResourceThatWaitsForItsTurn() throws IOException {
-        journal.add(new Journal.Stored(null, new StoredObject(new ObjectMapper().readTree("""
+        resource = new StoredObject(new ObjectMapper().readTree("""
                 {"kind": "Ship", "metadata": {"name": "a", "uid": "a", "generation": 1},
-                 "status": {"conditions": [{"type": "UpdatePending", "status": "True", "message": "release"}]}}"""))));
+                 "status": {"conditions": [{"type": "UpdatePending", "status": "True", "message": "release"}]}}"""));
+        journal.add(new Journal.Stored(null, resource));
     }
 
     @Test
@@ -48,14 +50,35 @@ class GuaranteeCheckerTest {
     }
 
     @Test
-    void requiresNoWarningForAFailureInAForecast() {
-        call(Journal.Outcome.FAILED_IN_FORECAST);
+    void requiresNoWarningForAFailureOfAnEarlyCall() {
+        call(Journal.Outcome.FAILED_EARLY);
 
         assertThatNoException().isThrownBy(this::checkWhenIdle);
     }
 
+    @Test
+    void requiresNoWarningIfAWriteDuringACallMakesTheReconciliationStartAgain() {
+        Journal.Call call = new Journal.Call(plan.step("roster"), 1, "", null);
+        journal.add(call);
+        journal.add(new Journal.Stored(resource, resource));
+        journal.add(new Journal.CallEnded(call, Journal.Outcome.FAILED));
+
+        assertThatNoException().isThrownBy(this::checkWhenIdle);
+    }
+
+    @Test
+    void requiresAWarningAfterAWriteBetweenTwoCalls() {
+        call(Journal.Outcome.RETURNED);
+        journal.add(new Journal.Stored(resource, resource));
+        call(Journal.Outcome.FAILED);
+
+        assertThatThrownBy(this::checkWhenIdle).hasMessageEndingWith("there is no Event, although [roster] failed");
+    }
+
     private void call(Journal.Outcome outcome) {
-        journal.add(new Journal.CallEnded(new Journal.Call(plan.step("roster"), 1, "", null), outcome));
+        Journal.Call call = new Journal.Call(plan.step("roster"), 1, "", null);
+        journal.add(call);
+        journal.add(new Journal.CallEnded(call, outcome));
     }
 
     private void checkWhenIdle() {

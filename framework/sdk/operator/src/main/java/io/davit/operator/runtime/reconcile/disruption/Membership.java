@@ -4,7 +4,6 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.reconcile.dependent.DeletionPlanner;
 import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
@@ -12,7 +11,6 @@ import io.davit.operator.runtime.reconcile.dependent.ObjectId;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Commands;
-import io.davit.operator.runtime.reconcile.step.Gates;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
@@ -34,13 +32,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The guarded methods of a resource in one reconciliation or preview. */
 public final class Membership {
-    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
-
     private final OperatorPlan plan;
     private final GuardedObjects guarded;
     private final ArgumentResolver resolver;
@@ -116,30 +110,10 @@ public final class Membership {
                         .allMatch(each -> each.health() == Member.Health.READY)) {
             return Report.EMPTY;
         }
-        return callWithoutGates(step, scope, owner)
+        return EarlyCall.attempt(resolver, guarded, step, scope, owner)
                 .filter(call -> roster.isSettledAt(group, guarded.revisionOf(call.result())))
                 .map(call -> apply(call.arguments(), call.result(), roster).report())
                 .orElse(Report.EMPTY);
-    }
-
-    private record EarlyCall(Arguments arguments, DesiredMembers result) {}
-
-    private Optional<EarlyCall> callWithoutGates(Step step, StepScope scope, HasMetadata owner) {
-        try {
-            if (!(resolver.resolve(step, scope, Gates.WAIVED) instanceof Arguments resolved)) {
-                return Optional.empty();
-            }
-            Arguments arguments = new Arguments(step, resolved.values(), Permit.UPDATE);
-            return Optional.of(new EarlyCall(arguments, guarded.call(arguments, scope, owner, DesiredRound.ungated())));
-        } catch (NotLeadingException e) {
-            throw e;
-        } catch (Exception e) {
-            LOG.debug(
-                    "{} cannot be called before its inputs are ready: {}",
-                    step.name(),
-                    e.getClass().getName());
-            return Optional.empty();
-        }
     }
 
     private StepOutcome apply(Arguments arguments, DesiredMembers desired, Roster roster) {
