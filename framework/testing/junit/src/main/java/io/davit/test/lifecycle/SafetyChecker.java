@@ -308,7 +308,15 @@ final class SafetyChecker {
     }
 
     private boolean needsReadyMembers(Step step) {
-        return results(step).anyMatch(input -> {
+        // An outcome lets its method return a guess, for which no object is recreated.
+        boolean recreates = step.role() == Role.DESIRED
+                && (step.desiredAnnotation().recreate()
+                        || step.desiredAnnotation().once());
+        Stream<Input.Result> outcomes = step.inputs().stream()
+                .flatMap(input -> recreates && input instanceof Input.OutcomeInput(Input.Result result)
+                        ? Stream.of(result)
+                        : Stream.empty());
+        return Stream.concat(results(step), outcomes).anyMatch(input -> {
             Step source = scenario.plan().step(input.stepName());
             return (input.requiresReady() && scenario.plan().isGuarded(source)) || needsReadyMembers(source);
         });

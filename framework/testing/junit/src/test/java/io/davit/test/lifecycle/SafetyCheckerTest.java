@@ -9,10 +9,13 @@ import io.davit.operator.BeforeDisruption;
 import io.davit.operator.Desired;
 import io.davit.operator.Disruption;
 import io.davit.operator.Operator;
+import io.davit.operator.Outcome;
+import io.davit.operator.Ready;
 import io.davit.operator.Task;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.test.ending.Ending;
 import io.davit.test.ships.Ship;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,6 +46,21 @@ class SafetyCheckerTest {
 
         @Task
         void drill(Ship ship);
+
+        @Desired("roll")
+        ConfigMap roll(Ship ship, @Ready List<Pod> members);
+
+        @Desired("notice")
+        ConfigMap notice(Ship ship, Outcome<ConfigMap> roll);
+
+        @Desired(value = "charter", recreate = true)
+        ConfigMap charter(Ship ship, Outcome<ConfigMap> roll);
+
+        @Task
+        void announce(Ship ship, ConfigMap notice);
+
+        @Task
+        void sign(Ship ship, ConfigMap charter);
     }
 
     private final OperatorPlan plan = OperatorPlan.of(Crews.class);
@@ -146,12 +164,21 @@ class SafetyCheckerTest {
         assertThatThrownBy(this::check).hasMessageEndingWith("data-1 was deleted, although the spec asks for it");
     }
 
-    @Test
-    void countsATaskThatPollsAsUnderWay() {
-        call(new Journal.Call(plan.step("drill"), 1, "", null), Journal.Outcome.WAITING);
+    @ParameterizedTest
+    @ValueSource(strings = {"drill", "announce"})
+    void countsATaskThatPollsAsUnderWay(String task) {
+        call(new Journal.Call(plan.step(task), 1, "", null), Journal.Outcome.WAITING);
         delete(pod(0));
 
-        assertThatThrownBy(this::check).hasMessageEndingWith("Pod a-0 was disrupted during the task drill");
+        assertThatThrownBy(this::check).hasMessageEndingWith("Pod a-0 was disrupted during the task " + task);
+    }
+
+    @Test
+    void permitsARestartWithoutWhichTheInputOfAPollingTaskCannotBeRecreated() {
+        call(new Journal.Call(plan.step("sign"), 1, "", null), Journal.Outcome.WAITING);
+        delete(pod(0));
+
+        assertThatNoException().isThrownBy(this::check);
     }
 
     @Test
