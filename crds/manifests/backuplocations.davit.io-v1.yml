@@ -79,7 +79,7 @@ spec:
                 - path
                 type: object
               encryption:
-                description: The key that encrypts the backups. By default, the operator generates a key and stores it in the Secret davit-backup-key in this namespace. Keep a copy of that Secret outside the cluster.
+                description: The key that encrypts the backups. Defaults to the Secret davit-backup-key in this namespace, which you create from a key that you keep outside the cluster. The operator generates that Secret only for a directory.
                 properties:
                   kms:
                     description: A key management service, accessed through a Kubernetes KMS v2 plugin. Mutually exclusive with secretRef.

@@ -26,6 +26,8 @@ spec: {podSelector: {}, policyTypes: [Ingress, Egress]}
 ---
 {apiVersion: v1, kind: Secret, metadata: {name: s3-login, namespace: davit}, stringData: {accessKeyId: example, secretAccessKey: example-secret}}
 ---
+{apiVersion: v1, kind: Secret, metadata: {name: davit-backup-key, namespace: davit}, stringData: {password: example-passphrase}}
+---
 {apiVersion: v1, kind: ServiceAccount, metadata: {name: shop, namespace: shop}}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

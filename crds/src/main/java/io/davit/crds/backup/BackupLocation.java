@@ -47,9 +47,10 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @Nullable
             Git git,
 
-            @JsonPropertyDescription("The key that encrypts the backups. By default, the operator generates a key and"
-                    + " stores it in the Secret davit-backup-key in this namespace. Keep a copy of that"
-                    + " Secret outside the cluster.")
+            @JsonPropertyDescription(
+                    "The key that encrypts the backups. Defaults to the Secret davit-backup-key in this"
+                            + " namespace, which you create from a key that you keep outside the cluster. The operator"
+                            + " generates that Secret only for a directory.")
             @Nullable
             Encryption encryption,
 

@@ -9,9 +9,12 @@ import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
+import io.davit.model.json.Json;
 import io.davit.operator.client.StandardStatus;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.repository.blobstore.FakeGcsServer;
+import io.davit.repository.blobstore.LocalHttpsServer;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -27,6 +30,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -191,6 +195,51 @@ class BackupOperatorTest {
                 spec: {directory: {path: ../../own}}
                 """);
         assertThat(cluster.awaitReason(out, "InvalidPath").getMessage()).contains("without '..'");
+    }
+
+    @Test
+    void aNewBucketWaitsForAKeyThatOutlivesTheCluster(TestCluster cluster, KubernetesClient client) throws Exception {
+        try (FakeGcsServer gcs = new FakeGcsServer()) {
+            cluster.apply("""
+                    apiVersion: v1
+                    kind: Secret
+                    metadata: {name: login}
+                    stringData: {serviceAccountKey: %s}
+                    """.formatted(Json.quote(Json.text(gcs.serviceAccountKey()))));
+            Function<String, BackupLocation> bucket =
+                    name -> cluster.apply("""
+                    apiVersion: davit.io/v1
+                    kind: BackupLocation
+                    metadata: {name: %1$s}
+                    spec: {gcs: {bucket: backups, prefix: %1$s, secretRef: {name: login}, endpoint: '%2$s', caBundle: %3$s}}
+                    """.formatted(name, gcs.endpoint(), Json.quote(LocalHttpsServer.CA_BUNDLE)));
+
+            BackupLocation first = bucket.apply("first");
+            assertThat(cluster.awaitReason(first, "KeyRequired").getMessage())
+                    .contains("kubectl create secret generic davit-backup-key -n " + cluster.namespace());
+            assertThat(cluster.find(Secret.class, "davit-backup-key")).isEmpty();
+
+            // A directory gets a generated key, which the bucket must not use until the user has saved it.
+            cluster.awaitReady(cluster.apply("""
+                    apiVersion: davit.io/v1
+                    kind: BackupLocation
+                    metadata: {name: local}
+                    spec: {directory: {path: local}}
+                    """));
+            BackupLocation second = bucket.apply("second");
+            assertThat(cluster.awaitReason(second, "KeyRequired").getMessage())
+                    .endsWith("kubectl annotate secret davit-backup-key -n %s davit.io/unsaved-key-"
+                            .formatted(cluster.namespace()));
+
+            client.resource(cluster.get(Secret.class, "davit-backup-key"))
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            "{\"metadata\": {\"annotations\": {\"davit.io/unsaved-key\": null}}}");
+            cluster.awaitIdle();
+            cluster.advance(Duration.ofMinutes(1));
+            cluster.awaitReady(first);
+            cluster.awaitReady(second);
+        }
     }
 
     private static String backupRunYaml(String name, String backup) {

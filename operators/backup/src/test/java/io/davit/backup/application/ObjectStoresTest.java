@@ -50,6 +50,7 @@ class ObjectStoresTest {
                 FakeGcsServer gcs = new FakeGcsServer()) {
             Process operator = startOperator(azurite.workloadIdentityEnvironment(Azurite.SERVICE_ACCOUNT_TOKEN));
             try {
+                createSecret("davit-backup-key", "key", "k".repeat(32));
                 backUp("local", "{directory: {path: local}}");
                 assertThat(loadedClasses(List.of("io.davit.repository."))).isNotEmpty();
                 assertThat(loadedClasses(AWS_PACKAGES)).isEmpty();

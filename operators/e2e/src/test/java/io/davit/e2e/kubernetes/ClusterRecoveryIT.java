@@ -94,7 +94,6 @@ class ClusterRecoveryIT {
 
     private void backUp() throws Exception {
         S3Server.start(lost, offsite.resolve("buckets"));
-        lost.run(atOffsite(Guide.readPage("backup.md").commandContaining("> backup.key")));
         for (String namespace : NAMESPACES) {
             PostgresApplication database = new PostgresApplication(lost, namespace);
             database.install();

@@ -1,6 +1,5 @@
 package io.davit.e2e.kubernetes;
 
-import static io.davit.e2e.Terminal.quote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Guide;
@@ -39,7 +38,6 @@ class DisasterRecoveryIT {
         Guide guide = Guide.readPage("backup.md");
         startWithOperator(lostNode, "10.96.0.0/16");
         S3Server.start(lostNode, offsiteDirectory.resolve("buckets"));
-        lostNode.run(inOffsiteDirectory(guide.commandContaining("> backup.key")));
         LedgerApplication original = LedgerApplication.provision(lostNode, "disk-a");
         original.install();
         String id = original.readInstanceId();
@@ -58,7 +56,6 @@ class DisasterRecoveryIT {
         lostNode.stop();
 
         startWithOperator(replacementNode, "172.20.0.0/16");
-        replacementNode.run(inOffsiteDirectory(guide.commandContaining("--from-file=key=backup.key")));
         S3Server.start(replacementNode, offsiteDirectory.resolve("buckets"));
         Node.eventually(() -> assertThat(replacementNode.run("kubectl get storedruns"))
                 .containsPattern("default/nightly .* last .* true"));
@@ -94,10 +91,5 @@ class DisasterRecoveryIT {
         node.start(System.getProperty("kubernetes.newest"), serviceCidr);
         node.importImage("davit-backup");
         node.run(Guide.readPage("backup.md").commandContaining("helm install") + " --wait");
-    }
-
-    /** The command, run in the directory that outlives both clusters. */
-    private String inOffsiteDirectory(String command) {
-        return "cd " + quote(offsiteDirectory) + "\n" + command;
     }
 }

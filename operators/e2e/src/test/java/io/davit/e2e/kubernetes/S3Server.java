@@ -58,8 +58,11 @@ final class S3Server {
         return store;
     }
 
+    /** Also creates the location. Its key, {@code backup.key}, is kept beside the buckets. */
     static S3Server start(Node node, Path bucketsDirectory) throws IOException, InterruptedException {
         S3Server store = startWithoutLocation(node, bucketsDirectory);
+        Guide key = Guide.readPage("backup.md").section("Encryption keys");
+        node.run("cd " + quote(bucketsDirectory.getParent()) + "\n" + String.join("\n", key.commands()));
         node.run(
                 "kubectl create secret generic s3-login --from-literal accessKeyId=%s --from-literal secretAccessKey=%s"
                         .formatted(ACCESS_KEY, SECRET_KEY));
@@ -89,16 +92,14 @@ final class S3Server {
                 .formatted(ACCESS_KEY, SECRET_KEY);
     }
 
-    /** Runs a {@code davit} command that reads the location directly, with the key saved as the guide describes. */
+    /** Runs a {@code davit} command that reads the location directly. */
     String runDavit(String arguments) throws IOException, InterruptedException {
         return node.run("""
                 cd %s
                 %s
-                %s
                 %s %s --location s3://backups/clusters/west --endpoint %s --key-file backup.key
                 """.formatted(
-                        quote(node.directory()),
-                        Guide.readPage("backup.md").commandContaining("> backup.key"),
+                        quote(bucketsDirectory.getParent()),
                         exportCredentialsCommand(),
                         Checkout.DAVIT_COMMAND,
                         arguments,

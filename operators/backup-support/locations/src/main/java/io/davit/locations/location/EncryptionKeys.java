@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -28,12 +29,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Loads and generates the encryption keys of backups. */
+/**
+ * Loads the encryption keys of backups. It generates one only for a directory of the operator: a bucket is meant to
+ * outlive the cluster, and so must its key.
+ */
 final class EncryptionKeys {
 
     /** The Secret with the key for a namespace's locations that specify none. */
     static final String DEFAULT_SECRET_NAME = "davit-backup-key";
 
+    /** Marks a key of which there may be no copy outside the cluster. */
+    private static final String UNSAVED_ANNOTATION = "davit.io/unsaved-key";
+
+    private static final Duration KEY_POLL_INTERVAL = Duration.ofSeconds(15);
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionKeys.class);
     private static final String UNIX_SCHEME = "unix://";
     private static final String ENCRYPTION_KEY_DATA_KEY = "key";
@@ -54,7 +62,7 @@ final class EncryptionKeys {
         BackupLocation.Encryption encryption = location.getSpec().encryption();
         if (encryption == null) {
             // A new key could not decrypt the contents of a read-only location.
-            return LocationResolver.isReadOnly(location)
+            return LocationResolver.isReadOnly(location) || location.getSpec().directory() == null
                     ? loadKey(getSecret(namespace, new LocalObjectReference(DEFAULT_SECRET_NAME)))
                     : loadOrCreateDefaultKey(namespace, location);
         }
@@ -131,11 +139,33 @@ final class EncryptionKeys {
         }
     }
 
+    /** Keeps a new remote repository from being encrypted with a key that would be lost with the cluster. */
+    void requireSavedDefaultKeyIfNew(String namespace, BlobStore blobStore) {
+        Optional<Secret> secret = api.get(Secret.class, namespace, DEFAULT_SECRET_NAME);
+        boolean saved = secret.filter(
+                        each -> !each.getMetadata().getAnnotations().containsKey(UNSAVED_ANNOTATION))
+                .isPresent();
+        if (saved || Repository.existsIn(blobStore)) {
+            return;
+        }
+        String message = secret.isEmpty()
+                ? ("The location needs an encryption key that outlives the cluster. Create one, and keep backup.key with"
+                                + " your passwords: test -e backup.key || (umask 077; head -c 32 /dev/urandom > backup.key);"
+                                + " kubectl create secret generic %s -n %s --from-file=key=backup.key")
+                        .formatted(DEFAULT_SECRET_NAME, namespace)
+                : ("The key in Secret %2$s/%1$s was generated in this cluster, and would be lost with it. Save it with"
+                                + " your passwords: kubectl get secret %1$s -n %2$s -o jsonpath='{.data.key}'. Then"
+                                + " confirm that: kubectl annotate secret %1$s -n %2$s %3$s-")
+                        .formatted(DEFAULT_SECRET_NAME, namespace, UNSAVED_ANNOTATION);
+        throw new Waiting("KeyRequired", message).retryAfter(KEY_POLL_INTERVAL);
+    }
+
     private Secret generateKeySecret(String namespace, @Nullable HasMetadata eventTarget) {
         Secret secret = new SecretBuilder()
                 .withNewMetadata()
                 .withNamespace(namespace)
                 .withName(DEFAULT_SECRET_NAME)
+                .addToAnnotations(UNSAVED_ANNOTATION, "true")
                 .endMetadata()
                 .withImmutable(true)
                 .addToData(

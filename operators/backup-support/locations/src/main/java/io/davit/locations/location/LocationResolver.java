@@ -147,7 +147,11 @@ public final class LocationResolver {
 
     private Repository open(BackupLocation location, BlobStore blobStore) {
         if (location.getSpec().encryption() == null) {
-            encryptionKeys.requireDefaultKeyIfInUse(location.getMetadata().getNamespace(), blobStore);
+            String namespace = location.getMetadata().getNamespace();
+            encryptionKeys.requireDefaultKeyIfInUse(namespace, blobStore);
+            if (location.getSpec().directory() == null && !isReadOnly(location)) {
+                encryptionKeys.requireSavedDefaultKeyIfNew(namespace, blobStore);
+            }
         }
         try {
             return open(location, blobStore, encryptionKeys.loadKey(location));
