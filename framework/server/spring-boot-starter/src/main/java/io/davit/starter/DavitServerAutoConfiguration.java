@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -46,6 +45,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
@@ -67,33 +67,63 @@ public final class DavitServerAutoConfiguration {
     /** The cluster IP of the {@code kubernetes} Service, which is the first address of the default Service CIDR. */
     private static final String KUBERNETES_SERVICE_IP = "10.0.0.1";
 
-    private static final String DATA_DIRECTORY_PROPERTY = "davit.server.data";
-    private static final String POSTGRESQL_PROPERTY = "davit.server.postgresql.enabled";
     private static final String PASSPHRASE_PROPERTY = "davit.server.postgresql.passphrase";
+
+    /** A bean that exists once Flyway or Liquibase, which may create the store's schema, has run. */
+    record InitializedDatabase() {}
+
+    @Bean
+    StateLocations davitStateLocations(DavitServerProperties properties, ConfigurableEnvironment environment) {
+        return StateLocations.of(properties, environment);
+    }
 
     /** Locked while the application runs. */
     @Bean
-    @ConditionalOnProperty(DATA_DIRECTORY_PROPERTY)
-    DataDirectory davitDataDirectory(DavitServerProperties properties) {
-        Path path = properties.data() == null ? Path.of("") : properties.data();
-        return StartFailure.createOrFail(
-                DATA_DIRECTORY_PROPERTY, () -> DataDirectory.open(path, DATA_DIRECTORY_PROPERTY));
+    @Nullable
+    DataDirectory davitDataDirectory(StateLocations locations) {
+        Path path = locations.data();
+        return path == null
+                ? null
+                : StartFailure.createOrFail(StateLocations.DATA, () -> DataDirectory.open(path, StateLocations.DATA));
+    }
+
+    /** Lazy, so that only the store in PostgreSQL waits for it. */
+    @Bean
+    @Lazy
+    @DependsOnDatabaseInitialization
+    InitializedDatabase davitInitializedDatabase() {
+        return new InitializedDatabase();
     }
 
     @Bean
     @ConditionalOnMissingBean
     Store davitStore(
-            ObjectProvider<DataDirectory> data, DavitServerProperties properties, ObjectProvider<SslBundles> bundles) {
-        if (!properties.etcd().servers().isEmpty()) {
-            requireClass("io.davit.storage.etcd.EtcdStore", "davit.server.etcd.servers", "io.davit:davit-storage-etcd");
-            return StartFailure.createOrFail("davit.server.etcd", () -> EtcdStores.open(properties.etcd(), bundles));
-        }
-        DataDirectory directory = data.getIfAvailable();
-        if (directory == null) {
-            return MemoryStore.create();
-        }
-        requireClass("org.rocksdb.RocksDB", DATA_DIRECTORY_PROPERTY, "org.rocksdb:rocksdbjni");
-        return StartFailure.createOrFail(DATA_DIRECTORY_PROPERTY, () -> EmbeddedStore.open(directory.storeDirectory()));
+            StateLocations locations,
+            ObjectProvider<DataDirectory> data,
+            DavitServerProperties properties,
+            ObjectProvider<SslBundles> bundles,
+            ApplicationContext context) {
+        return switch (locations.engine()) {
+            case MEMORY -> MemoryStore.create();
+            case EMBEDDED -> {
+                requireClass("org.rocksdb.RocksDB", StateLocations.DATA, "org.rocksdb:rocksdbjni");
+                Path directory = data.getObject().storeDirectory();
+                yield StartFailure.createOrFail(StateLocations.DATA, () -> EmbeddedStore.open(directory));
+            }
+            case ETCD -> {
+                requireClass("io.davit.storage.etcd.EtcdStore", StateLocations.ETCD, "io.davit:davit-storage-etcd");
+                yield StartFailure.createOrFail("davit.server.etcd", () -> EtcdStores.open(properties.etcd(), bundles));
+            }
+            case POSTGRESQL -> {
+                requireClass(
+                        "io.davit.storage.postgresql.PostgresqlStore",
+                        StateLocations.POSTGRESQL,
+                        "io.davit:davit-storage-postgresql");
+                context.getBean(InitializedDatabase.class);
+                yield StartFailure.createOrFail(
+                        "spring.datasource", () -> PostgresqlStores.open(properties.postgresql(), context));
+            }
+        };
     }
 
     private static void requireClass(String name, String property, String dependency) {
@@ -131,6 +161,7 @@ public final class DavitServerAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     Keyring davitKeyring(
+            StateLocations locations,
             ObjectProvider<DataDirectory> data,
             DavitServerProperties properties,
             ObjectProvider<Store> store,
@@ -139,7 +170,7 @@ public final class DavitServerAutoConfiguration {
         extraHostNames.add(properties.address());
         HostNames hosts = HostNames.ofApiServer(KUBERNETES_SERVICE_IP).and(HostNames.of(extraHostNames));
         DataDirectory directory = data.getIfAvailable();
-        if (properties.postgresql().enabled()) {
+        if (locations.engine() == StateLocations.Engine.POSTGRESQL) {
             // Unlike the bound property, this rejects a placeholder that cannot be resolved.
             String passphrase = environment.getProperty(PASSPHRASE_PROPERTY, "");
             Path pki = directory == null ? null : directory.pkiDirectory();
@@ -150,7 +181,7 @@ public final class DavitServerAutoConfiguration {
         return directory == null
                 ? Keyring.inMemory(hosts, Clock.systemUTC())
                 : StartFailure.createOrFail(
-                        DATA_DIRECTORY_PROPERTY, () -> Keyring.in(directory.pkiDirectory(), hosts, Clock.systemUTC()));
+                        StateLocations.DATA, () -> Keyring.in(directory.pkiDirectory(), hosts, Clock.systemUTC()));
     }
 
     /** A fallback bean, so that an application's own authorizer takes precedence. */
@@ -165,6 +196,7 @@ public final class DavitServerAutoConfiguration {
     @Lazy(false)
     DavitServer davitServer(
             DavitServerProperties properties,
+            StateLocations locations,
             Store store,
             Keyring keyring,
             ObjectProvider<Clock> clock,
@@ -207,7 +239,7 @@ public final class DavitServerAutoConfiguration {
                 properties,
                 () -> launcher.getIfAvailable(() -> DavitServer::start).launch(all));
         try {
-            writeKubeconfigAndLogUrl(server, properties.kubeconfig());
+            writeKubeconfigAndLogUrl(server, locations.kubeconfig());
             return server;
         } catch (RuntimeException e) {
             server.close();
@@ -228,31 +260,12 @@ public final class DavitServerAutoConfiguration {
             return;
         }
         Path file = kubeconfig.toAbsolutePath().normalize();
-        StartFailure.createOrFail("davit.server.kubeconfig", () -> {
+        StartFailure.createOrFail(StateLocations.KUBECONFIG, () -> {
             server.keepKubeconfig(file, server.url());
             return file;
         });
         server.whenListening(
                 () -> LOG.info("The Kubernetes API is at {}; for kubectl: {}", server.url(), Kubeconfig.export(file)));
-    }
-
-    /** Takes precedence over {@code davitStore}, because a nested configuration is processed first. */
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBooleanProperty(POSTGRESQL_PROPERTY)
-    static class PostgresqlConfiguration {
-
-        /** Waits for Flyway or Liquibase, which may create the schema. */
-        @Bean
-        @ConditionalOnMissingBean
-        @DependsOnDatabaseInitialization
-        Store davitPostgresqlStore(DavitServerProperties properties, ApplicationContext context) {
-            requireClass(
-                    "io.davit.storage.postgresql.PostgresqlStore",
-                    POSTGRESQL_PROPERTY,
-                    "io.davit:davit-storage-postgresql");
-            return StartFailure.createOrFail(
-                    "spring.datasource", () -> PostgresqlStores.open(properties.postgresql(), context));
-        }
     }
 
     /** Applies if Spring Boot's health support is on the class path. */

@@ -35,6 +35,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.liquibase.autoconfigure.LiquibaseAutoConfiguration;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleRegistry;
 import org.springframework.boot.ssl.pem.PemSslStore;
@@ -157,6 +158,34 @@ class ServerPropertiesTest {
 
             assertThat(postgresql.sql("SELECT script FROM flyway_schema_history WHERE success"))
                     .isEqualTo("V1__davit.sql");
+        }
+    }
+
+    @Test
+    @Tag("e2e")
+    void storesObjectsInTheSchemaThatLiquibaseCreates() throws IOException {
+        write("davit.sql", Schema.ddl("davit"));
+        Path changelog = write("changelog.yaml", """
+                databaseChangeLog:
+                  - changeSet:
+                      id: davit
+                      author: shop
+                      changes:
+                        - sqlFile: {path: davit.sql, relativeToChangelogFile: true, splitStatements: false}
+                """);
+        try (LocalPostgresql postgresql = LocalPostgresql.start()) {
+            runner.withConfiguration(
+                            AutoConfigurations.of(DataSourceAutoConfiguration.class, LiquibaseAutoConfiguration.class))
+                    .withPropertyValues(
+                            "spring.datasource.url=" + postgresql.url(),
+                            "spring.liquibase.change-log=" + changelog.toUri(),
+                            "spring.liquibase.analytics-enabled=false",
+                            "davit.server.postgresql.enabled=true",
+                            "davit.server.postgresql.passphrase=a-passphrase-for-tests")
+                    .run(context -> assertThat(createSecret(context.getBean(DavitServer.class)))
+                            .isEqualTo(201));
+
+            assertThat(postgresql.sql("SELECT exectype FROM databasechangelog")).isEqualTo("EXECUTED");
         }
     }
 
