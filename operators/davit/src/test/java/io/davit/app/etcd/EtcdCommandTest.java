@@ -144,9 +144,13 @@ class EtcdCommandTest {
 
     /** Replaces the repository with the one that {@code releases/aad822a5/README.md} describes. */
     private void installRepositoryWithoutSamples() throws IOException {
-        try (InputStream key =
-                Objects.requireNonNull(getClass().getResourceAsStream("/releases/aad822a5/backup.key"))) {
-            installRepository("/releases/aad822a5/etcd.zip", key.readAllBytes());
+        installRepositoryOf("aad822a5");
+    }
+
+    private void installRepositoryOf(String release) throws IOException {
+        String folder = "/releases/" + release;
+        try (InputStream key = Objects.requireNonNull(getClass().getResourceAsStream(folder + "/backup.key"))) {
+            installRepository(folder + "/etcd.zip", key.readAllBytes());
         }
     }
 
@@ -196,6 +200,21 @@ class EtcdCommandTest {
         assertThat(run("restore", "--data-dir", temp.resolve("gap").toString(), "--to-time", "2026-03-01T12:00:28Z"))
                 .isOne();
         assertThat(output.toString()).contains("not recorded when the changes after revision 7");
+    }
+
+    @Test
+    void restoresToTheTimesThatReleaseAe011381Sampled() throws IOException {
+        installRepositoryOf("ae011381");
+
+        assertThat(restoreKeys()).containsExactly("kept=2");
+        assertThat(restoreKeys("--to-time", "2026-03-01T12:00:10Z")).containsExactly("gone=0", "kept=1");
+        assertThat(output.toString())
+                .contains("This is the state at 2026-03-01T12:00:10Z")
+                .doesNotContain("or earlier", "Warning");
+        assertThat(restoreKeys("--to-time", "2026-03-01T12:00:17Z")).containsExactly("kept=1");
+        assertThat(run("restore", "--data-dir", temp.resolve("gap").toString(), "--to-time", "2026-03-01T12:00:26Z"))
+                .isOne();
+        assertThat(output.toString()).contains("which can be restored is 2026-03-01T12:00:1");
     }
 
     @Test

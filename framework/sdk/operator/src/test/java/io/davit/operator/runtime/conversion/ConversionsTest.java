@@ -1,5 +1,8 @@
 package io.davit.operator.runtime.conversion;
 
+import java.util.zip.GZIPInputStream;
+import java.nio.file.Files;
+import java.io.InputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -342,6 +345,24 @@ class ConversionsTest {
             assertThat(UnconvertedValue.findProblem(converted)).isEmpty();
             assertThat(to("v2", converted)).isEqualTo(note);
         }
+    }
+
+    @Test
+    void restoresTheValuesThatReleaseAe011381Packed() throws IOException {
+        JsonNode released;
+        try (InputStream fixture = new GZIPInputStream(
+                Files.newInputStream(Path.of("src/test/resources/releases/ae011381/packed.json.gz")))) {
+            released = MAPPER.readTree(fixture);
+        }
+        assertThat(released).hasSize(4).allMatch(note -> note.toString().contains(PackedAnnotations.PREFIX));
+
+        largeNotes()
+                .filter(note -> !note.getName().equals("random text"))
+                .forEach(note -> assertThat(to("v2", (ObjectNode) released.required(note.getName())))
+                        .isEqualTo(note.getPayload()));
+        ObjectNode failed = (ObjectNode) released.required("a failure");
+        assertThat(UnconvertedValue.findProblem(failed).orElseThrow()).contains("spec.at: cannot be converted");
+        assertThat(to("v1", failed)).isEqualTo(withFullAnnotations(note("v1", "{at: 'noon'}")));
     }
 
     @Test
