@@ -22,7 +22,7 @@ class ReleasedAcceptedSpecTest {
     void failsOverWithTheAcceptedSpecWhileAnEditIsRejected() throws IOException {
         CombinedOperators.Script script = new CombinedOperators.Script();
         script.primaryUp = false;
-        try (Store store = loadFixture();
+        try (Store store = ReleasedCluster.loadStore("aad822a5/accepted-spec");
                 ReleasedCluster cluster = new ReleasedCluster(store)) {
             KubernetesClient client = cluster.client;
             assertThat(client.resources(Quorum.class)
@@ -53,17 +53,5 @@ class ReleasedAcceptedSpecTest {
     private static String primary(KubernetesClient client) {
         return Objects.requireNonNull(
                 client.configMaps().withName("a").require().getData().get("primary"));
-    }
-
-    private static Store loadFixture() throws IOException {
-        Store store = MemoryStore.create();
-        ObjectMapper json = new ObjectMapper();
-        try (InputStream fixture = new GZIPInputStream(Objects.requireNonNull(
-                ReleasedAcceptedSpecTest.class.getResourceAsStream("/releases/aad822a5/accepted-spec.json.gz")))) {
-            for (var object : json.readTree(fixture).properties()) {
-                store.compareAndSet(object.getKey(), 0, json.writeValueAsBytes(object.getValue()));
-            }
-        }
-        return store;
     }
 }

@@ -1,5 +1,11 @@
 package io.davit.test.controllers.members;
 
+import java.util.zip.GZIPInputStream;
+import java.util.Objects;
+import java.io.InputStream;
+import java.io.IOException;
+import io.davit.storage.memory.MemoryStore;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.davit.apiserver.DavitServer;
@@ -53,6 +59,19 @@ final class ReleasedCluster implements AutoCloseable {
                 .build();
         controllers =
                 new ControlPlaneOfTests().start(config(), new TestNodes(1, ""), new OperatorClock(Clock.systemUTC()));
+    }
+
+    /** Returns a store with the objects of a fixture in {@code releases}. */
+    static Store loadStore(String fixture) throws IOException {
+        Store store = MemoryStore.create();
+        ObjectMapper json = new ObjectMapper();
+        try (InputStream objects = new GZIPInputStream(Objects.requireNonNull(
+                ReleasedCluster.class.getResourceAsStream("/releases/" + fixture + ".json.gz")))) {
+            for (var object : json.readTree(objects).properties()) {
+                store.compareAndSet(object.getKey(), 0, json.writeValueAsBytes(object.getValue()));
+            }
+        }
+        return store;
     }
 
     ConfigurableApplicationContext startOperators(QuorumOperators.Database database) {
