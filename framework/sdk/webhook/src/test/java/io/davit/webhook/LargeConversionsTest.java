@@ -1,5 +1,6 @@
 package io.davit.webhook;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -129,6 +130,21 @@ class LargeConversionsTest {
         assertThat(stored("two")).isEqualTo(new OldZone.Spec(hosts(1), smaller, larger, "x"));
         client.resources(Zone.class).withName("two").delete();
         assertThat(client.resources(OldZone.class).withName("two").get()).isNull();
+    }
+
+    @Test
+    void aDryRunShowsNoDifferenceIfManagersApplyInDifferentVersions() {
+        apply("drift", hosts(2), "text", null);
+        Zone zone = new Zone();
+        zone.setMetadata(new ObjectMetaBuilder().withName("drift").build());
+        zone.setSpec(new Zone.Spec(List.of(new Host("new")), "x"));
+        client.resource(zone).fieldManager("new").serverSideApply();
+
+        Zone dryRun = client.resource(zone).dryRun().fieldManager("new").serverSideApply();
+
+        ObjectMeta live = client.resource(zone).require().getMetadata();
+        assertThat(dryRun.getMetadata().getAnnotations()).isNotEmpty().isEqualTo(live.getAnnotations());
+        assertThat(dryRun.getMetadata().getLabels()).isEmpty();
     }
 
     @Test

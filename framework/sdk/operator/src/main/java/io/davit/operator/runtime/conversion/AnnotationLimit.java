@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.conversion;
 
+import java.util.function.BooleanSupplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.Digest;
@@ -37,15 +38,11 @@ final class AnnotationLimit {
      */
     private static boolean mayBeMerged(JsonNode converted) {
         JsonNode metadata = converted.path("metadata");
+        String version = converted.path("apiVersion").asText();
         return metadata.has("resourceVersion")
                 && (!metadata.has("managedFields")
-                        || metadata.path("managedFields")
-                                .valueStream()
-                                .anyMatch(entry -> entry.path("operation")
-                                                .asText()
-                                                .equals("Apply")
-                                        && entry.path("subresource").asText().isEmpty()
-                                        && !entry.path("apiVersion").equals(converted.path("apiVersion"))));
+                        || AppliedFields.of(converted)
+                                .anyMatch(applied -> !applied.apiVersion().equals(version)));
     }
 
     /** Returns whether the labels of a pack were written during the current request. Storing them changes the version. */
@@ -58,8 +55,12 @@ final class AnnotationLimit {
         return "." + Long.toHexString(Digest.compute(resource.at("/metadata/resourceVersion")));
     }
 
-    /** Changes the metadata in place. */
-    static void enforce(ObjectNode resource) {
+    /**
+     * Changes the metadata in place.
+     *
+     * @param lacksAppliedFields tells the smaller result of a merge from a complete resource, such as that of a dry run
+     */
+    static void enforce(ObjectNode resource, BooleanSupplier lacksAppliedFields) {
         ObjectNode annotations = JsonTrees.annotations(resource);
         boolean merging = mayBeMerged(resource);
         if (!merging && sizeOf(annotations) <= BUDGET_BYTES) {
@@ -82,6 +83,7 @@ final class AnnotationLimit {
         if (packs.isEmpty()) {
             return;
         }
+        boolean pruned = merging && (!resource.path("metadata").has("managedFields") || lacksAppliedFields.getAsBoolean());
         ObjectNode labels = resource.withObjectProperty("metadata").withObjectProperty("labels");
         labels.remove(packs.keySet()); // what remains of damaged packs gives way to the values that were written since
         annotations.remove(packs.keySet());
@@ -91,9 +93,12 @@ final class AnnotationLimit {
             placeholders.retain(packs.keySet());
         }
         if (merging) {
-            packs.keySet()
-                    .forEach(name ->
-                            labels.put(name, labels.has(name) ? labels.get(name).asText() + stampOf(resource) : ""));
+            packs.keySet().stream()
+                    .filter(labels::has)
+                    .forEach(name -> labels.put(name, labels.get(name).asText() + stampOf(resource)));
+        }
+        if (pruned) {
+            packs.keySet().forEach(name -> labels.putIfAbsent(name, labels.textNode("")));
             if (sizeOf(annotations) + sizeOf(placeholders) <= MAX_BYTES) {
                 placeholders.forEachEntry(annotations::putIfAbsent);
             }

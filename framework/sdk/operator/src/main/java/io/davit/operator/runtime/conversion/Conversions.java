@@ -1,5 +1,7 @@
 package io.davit.operator.runtime.conversion;
 
+import java.util.Map;
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Conversion;
@@ -119,12 +121,31 @@ public final class Conversions implements VersionConverter {
                                 .formatted(from));
             }
         }
-        ObjectNode result = (ObjectNode) unpacked.resource();
+        ObjectNode source = (ObjectNode) unpacked.resource();
+        ObjectNode result = follow(route, source, failureListener);
+        AnnotationLimit.enforce(result, () -> lacksAppliedFields(source));
+        return result;
+    }
+
+    private static ObjectNode follow(
+            List<ConversionStep> route, ObjectNode resource, BiConsumer<String, Throwable> failureListener) {
+        ObjectNode result = resource;
         for (ConversionStep step : route) {
             result = step.apply(result, failureListener);
         }
-        AnnotationLimit.enforce(result);
         return result;
+    }
+
+    /** While a server-side apply removes fields, the resource still has the {@code managedFields} that list them. */
+    private boolean lacksAppliedFields(ObjectNode resource) {
+        String kind = resource.path("kind").asText();
+        String from = resource.path("apiVersion").asText();
+        Map<String, Optional<ObjectNode>> versions = new HashMap<>();
+        return AppliedFields.of(resource).anyMatch(applied -> versions.computeIfAbsent(
+                        applied.apiVersion(),
+                        to -> findRoute(kind, from, to, "").map(route -> follow(route, resource, (field, cause) -> {})))
+                .filter(view -> !applied.areAllIn(view))
+                .isPresent());
     }
 
     /** Removes the annotations with the values of a version, and returns whether there were any. */

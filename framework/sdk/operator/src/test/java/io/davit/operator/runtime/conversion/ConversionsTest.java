@@ -410,17 +410,32 @@ class ConversionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Apply, v2, '', true", "Apply, v1, '', false", "Apply, v2, status, false", "Update, v2, '', false"})
-    void addsEmptyPacksOnlyIfAnApplyInAnotherVersionCouldRemoveFields(
-            String operation, String version, String subresource, boolean added) {
-        ObjectNode note = note("v2", "{zone: 'x'}");
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            Apply  | v2 |        | {'f:zone': {}, 'f:link': {}}                                  | true
+            Apply  | v2 |        | {'f:zone': {}}                                                | false
+            Apply  | v2 |        | {'f:endpoints': {'k:{`name`:`b`}': {'.': {}}}}                | true
+            Apply  | v2 |        | {'f:endpoints': {'k:{`name`:`a`}': {'f:zone': {}}}}           | true
+            Apply  | v2 |        | {'f:endpoints': {'k:{`name`:`a`}': {'.': {}, 'f:name': {}}}}  | false
+            Apply  | v2 |        | {'f:other': {'v:2': {}}}                                      | true
+            Apply  | v2 |        | {'f:other': {'v:1': {}}}                                      | false
+            Apply  | v3 |        | {'f:copies': {}}                                              | false
+            Apply  | v3 |        | {'f:copies': {}, 'f:removed': {}}                             | true
+            Apply  | v1 |        | {'f:link': {}}                                                | false
+            Apply  | v2 | status | {'f:link': {}}                                                | false
+            Update | v2 |        | {'f:link': {}}                                                | false
+            """)
+    void addsEmptyPacksOnlyWhileAnApplyInAnotherVersionRemovesFields(
+            String operation, String version, @Nullable String subresource, String applied, boolean added) {
+        ObjectNode note = note("v2", "{zone: 'x', scale: {replicas: 1}, endpoints: [{name: 'a'}], other: [1]}");
         note.withObjectProperty("metadata")
                 .put("resourceVersion", "1")
                 .putArray("managedFields")
                 .addObject()
                 .put("operation", operation)
                 .put("apiVersion", "example.org/" + version)
-                .put("subresource", subresource);
+                .put("subresource", subresource == null ? "" : subresource)
+                .putObject("fieldsV1")
+                .set("f:spec", json(applied.replace("`", "\\\"")));
 
         ObjectNode converted = to("v1", note);
 
