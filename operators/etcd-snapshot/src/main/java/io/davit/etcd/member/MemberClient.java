@@ -380,6 +380,7 @@ public final class MemberClient implements AutoCloseable {
     EtcdException toEtcdException(Status status) {
         String message = io.davit.storage.etcd.connection.Member.describe(status);
         boolean malformed = status.getCause() instanceof InvalidProtocolBufferException;
+        boolean learner = io.davit.storage.etcd.connection.Member.isRejectedByLearner(status);
         Reason reason = switch (status.getCode()) {
             case UNAVAILABLE, DEADLINE_EXCEEDED -> Reason.Unavailable;
             case CANCELLED -> Reason.Interrupted;
@@ -388,7 +389,7 @@ public final class MemberClient implements AutoCloseable {
             default ->
                 TokenCredentials.isAuthFailure(status)
                         ? Reason.Denied
-                        : malformed ? Reason.InvalidAnswer : Reason.Refused;
+                        : malformed ? Reason.InvalidAnswer : learner ? Reason.Unavailable : Reason.Refused;
         };
         if (reason == Reason.Denied) {
             message += user == null

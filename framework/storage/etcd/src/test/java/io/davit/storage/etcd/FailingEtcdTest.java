@@ -58,6 +58,22 @@ class FailingEtcdTest {
     }
 
     @Test
+    void leavesALearnerForTheNextEndpoint() {
+        try (LocalEtcd voter = LocalEtcd.start(tempDir.resolve("voter"));
+                LocalEtcd learner = voter.startLearner(tempDir.resolve("learner"));
+                EtcdStore store = EtcdStore.open(EtcdOptions.at(learner.url(), voter.url()));
+                RawEtcdClient writer = new RawEtcdClient(learner.url(), voter.url())) {
+            RecordingWatchListener watch = new RecordingWatchListener();
+            store.watch("", store.revision(), watch);
+
+            writer.put("/registry/a", "the first call of this client");
+
+            assertThat(store.compareAndSet("/registry/b", 0, new byte[1])).isInstanceOf(Outcome.Committed.class);
+            assertThat(watch.awaitChanges(2)).hasSize(2);
+        }
+    }
+
+    @Test
     void failsWhenMissedRevisionsAreCompacted() throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(tempDir.resolve("etcd"));
                 RawEtcdClient otherClient = new RawEtcdClient(etcd.url());

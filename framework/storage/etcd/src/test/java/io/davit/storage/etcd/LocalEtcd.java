@@ -1,5 +1,8 @@
 package io.davit.storage.etcd;
 
+import io.davit.storage.etcd.membership.Belonging;
+import io.davit.storage.etcd.membership.Membership;
+import io.davit.storage.StoreException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.await.Await;
@@ -116,6 +119,24 @@ public final class LocalEtcd implements AutoCloseable {
         cluster.forEach(LocalEtcd::awaitReady);
         awaitLeader(cluster);
         return cluster;
+    }
+
+    /** Adds a learner to this single member's cluster, and starts it. Nobody promotes it. */
+    LocalEtcd startLearner(Path directory) {
+        String peer = localUrl(FreePort.next());
+        String cluster;
+        try (Membership membership = Membership.of(EtcdOptions.at(url))) {
+            Belonging voter = membership.list().getFirst();
+            cluster = voter.name() + "=" + voter.peer() + ",learner=" + peer;
+            Await.atMost(Duration.ofMinutes(1)).until(() -> membership.addLearner(URI.create(peer)));
+        }
+        LocalEtcd learner = start("learner", directory, FreePort.next(), cluster, "--initial-cluster-state=existing");
+        try (Membership membership = Membership.of(EtcdOptions.at(learner.url))) {
+            Await.atMost(Duration.ofMinutes(1))
+                    .ignoreExceptionsInstanceOf(StoreException.class)
+                    .until(membership::isLearner);
+        }
+        return learner;
     }
 
     /* etcd takes connections earlier. */

@@ -38,6 +38,9 @@ enum EtcdErrorKind {
 
     static EtcdErrorKind classify(StatusRuntimeException e) {
         Status status = e.getStatus();
+        if (Member.isRejectedByLearner(status)) {
+            return NOT_APPLIED;
+        }
         String description = status.getDescription() == null ? "" : status.getDescription();
         return switch (status.getCode()) {
             case OUT_OF_RANGE -> description.contains("compacted") ? COMPACTED : FUTURE_REVISION;

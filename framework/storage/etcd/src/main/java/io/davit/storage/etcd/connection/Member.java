@@ -86,4 +86,9 @@ public record Member(URI url, ManagedChannel channel) {
         }
         return status.getDescription() == null ? status.getCode().toString() : status.getDescription();
     }
+
+    /** Returns whether a learner has rejected a call. etcd 3.6 uses the code of other errors for that. */
+    public static boolean isRejectedByLearner(Status status) {
+        return "etcdserver: rpc not supported for learner".equals(status.getDescription());
+    }
 }
