@@ -292,23 +292,38 @@ final class SnapshotTask {
             }
             throw new SnapshotDeletedException("snapshot %s was deleted from its location".formatted(id));
         }
+        if (found.isPresent()) {
+            return found.get();
+        }
+        try {
+            return take(snapshot, id, repository, snapshotRepository, progress);
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Exists || snapshot.getSpec().scheduleRef() == null) {
+                throw e;
+            }
+            // The store has gone back to before the EtcdSnapshot that took this run, and no user can choose another name.
+            RunId qualified = id.withClusterSuffix(snapshot.getMetadata().getUid());
+            return take(snapshot, qualified, repository, snapshotRepository, progress);
+        }
+    }
+
+    private Run take(
+            EtcdSnapshot snapshot,
+            RunId id,
+            Repository repository,
+            EtcdSnapshotRepository snapshotRepository,
+            Consumer<EtcdSnapshot.Status> progress)
+            throws IOException {
         EtcdConnection etcd = snapshot.getSpec().etcd();
-        if (found.isEmpty() && etcd == null) {
+        if (etcd == null) {
             return embeddedRepository(repository)
                     .takeSnapshot(
                             id, snapshot.getMetadata().getUid(), action -> progress.accept(SnapshotStatus.of(action)));
         }
-        if (found.isEmpty()) {
-            try (MemberClient member = clientFactory.connectToFirstHealthyMember(
-                    snapshot.getMetadata().getNamespace(), Objects.requireNonNull(etcd))) {
-                return snapshotRepository.takeSnapshot(
-                        member,
-                        id,
-                        snapshot.getMetadata().getUid(),
-                        action -> progress.accept(SnapshotStatus.of(action)));
-            }
+        try (MemberClient member = clientFactory.connectToFirstHealthyMember(snapshot.getMetadata().getNamespace(), etcd)) {
+            return snapshotRepository.takeSnapshot(
+                    member, id, snapshot.getMetadata().getUid(), action -> progress.accept(SnapshotStatus.of(action)));
         }
-        return found.get();
     }
 
     /** Thrown when the location is readable but no longer contains the snapshot. */

@@ -119,6 +119,26 @@ class EtcdSnapshotOperatorTest {
                 .contains("hash matches etcd's at revision " + taken.getStatus().revision());
     }
 
+    /** A store that has gone back in time has lost the EtcdSnapshot, and its schedule chooses the same name again. */
+    @Test
+    void aScheduledSnapshotSucceedsIfItsNameIsTakenInTheLocation(TestCluster cluster, KubernetesClient client)
+            throws Exception {
+        String yaml = snapshotYaml("hourly-1", etcd.url()).replace("spec: {", "spec: {scheduleRef: {name: hourly}, ");
+        EtcdSnapshot lost = cluster.awaitReady(cluster.<EtcdSnapshot>apply(yaml));
+        client.resource(lost).delete();
+        cluster.awaitDeleted(lost);
+        etcd.runEtcdctl("put", "written", "later");
+
+        EtcdSnapshot again = cluster.awaitReady(cluster.<EtcdSnapshot>apply(yaml));
+
+        assertThat(again.getStatus().revision()).isGreaterThan(lost.getStatus().revision());
+        try (Repository repository = openRepository()) {
+            assertThat(repository.runs(cluster.namespace() + "/etcd/hourly"))
+                    .hasSize(2)
+                    .allMatch(run -> run.isVerified());
+        }
+    }
+
     @Test
     void reportsConnectionErrors(TestCluster cluster) throws Exception {
         try (Socket silent = new Socket()) { // has the port, and does not listen
