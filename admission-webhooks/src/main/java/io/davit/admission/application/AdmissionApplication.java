@@ -1,5 +1,6 @@
 package io.davit.admission.application;
 
+import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.admission.cluster.ApiOwnerSource;
 import io.davit.admission.cluster.ApiPullSecretSource;
 import io.davit.admission.cluster.ClusterReader;
@@ -93,7 +94,7 @@ public class AdmissionApplication {
     }
 
     @Bean
-    ImageVerifier imageVerifier(ImageVerificationProperties properties, ClusterClient api, KubernetesClient client) {
+    ImageVerifier imageVerifier(ImageVerificationProperties properties, DefaultCluster cluster) {
         if (properties.registries().isEmpty()) {
             return ImageVerifier.failing(image -> AllowedRegistries.rejectionMessage(image.registry()));
         }
@@ -103,8 +104,8 @@ public class AdmissionApplication {
                             new AllowedRegistries(properties.registries()),
                             Objects.requireNonNullElse(properties.caBundle(), "")),
                     new PullSecrets(
-                            new ApiPullSecretSource(WatchedObjects.createReader(api)),
-                            Objects.requireNonNullElse(client.getNamespace(), "default"),
+                            new ApiPullSecretSource(WatchedObjects.createReader(cluster.clusterClient())),
+                            Objects.requireNonNullElse(cluster.client().getNamespace(), "default"),
                             properties.pullSecrets(),
                             properties.podPullSecrets()),
                     properties.cacheTtl(),
@@ -140,8 +141,8 @@ public class AdmissionApplication {
     /** Syncs the caches before any review is served, because a missing parameter would change the results. */
     @Bean
     WatchedObjects watchedObjects(
-            ClusterClient api, ActivePolicies policies, AdmissionProperties properties, MeterRegistry meters) {
-        WatchedObjects watched = new WatchedObjects(api, properties.cacheBytes(), Clock.systemUTC());
+            DefaultCluster cluster, ActivePolicies policies, AdmissionProperties properties, MeterRegistry meters) {
+        WatchedObjects watched = new WatchedObjects(cluster.clusterClient(), properties.cacheBytes(), Clock.systemUTC());
         Gauge.builder("davit.admission.cache", watched::estimatedBytes)
                 .description("Estimated size of the objects that policies read")
                 .baseUnit("bytes")
@@ -219,9 +220,9 @@ public class AdmissionApplication {
 
     @Bean
     PolicyDiagnostics policyDiagnostics(
-            ClusterClient api, WatchedObjects watched, AdmissionScope scope, ActivePolicies configured) {
+            DefaultCluster cluster, WatchedObjects watched, AdmissionScope scope, ActivePolicies configured) {
         PolicyDiagnostics diagnostics =
-                new PolicyDiagnostics(WatchedObjects.createReader(api), watched, scope, Clock.systemUTC());
+                new PolicyDiagnostics(WatchedObjects.createReader(cluster.clusterClient()), watched, scope, Clock.systemUTC());
         diagnostics
                 .findUnmatchedRules(configured.get())
                 .forEach(warning -> LOG.warn("Check the policies: {}", warning));
@@ -233,14 +234,14 @@ public class AdmissionApplication {
     @ConditionalOnBooleanProperty(name = "davit.admission.resources", matchIfMissing = true)
     PolicyController policyController(
             ImageVerifier images,
-            ClusterClient api,
+            DefaultCluster cluster,
             ActivePolicies policies,
             WatchedObjects watched,
             AdmissionProperties properties,
             PolicyDiagnostics diagnostics,
             MeterRegistry meters) {
         PolicyController controller = new PolicyController(
-                api,
+                cluster.clusterClient(),
                 policies,
                 resource -> ConfiguredPolicies.compile(resource, properties, Clock.systemUTC(), images),
                 watched,
@@ -270,13 +271,13 @@ public class AdmissionApplication {
     }
 
     @Bean
-    PolicyWebhook.ClusterAccess lookups(ClusterClient api, WatchedObjects watched) {
+    PolicyWebhook.ClusterAccess lookups(DefaultCluster cluster, WatchedObjects watched) {
         return new PolicyWebhook.ClusterAccess(
                 watched.knownObjects(),
                 watched::getNamespace,
-                user -> new SubjectAccessReviewAuthorizer(api, user),
-                new ClusterTypes(WatchedObjects.createReader(api), Clock.systemUTC()),
-                WorkloadOwnerResolver.forAdmission(new ApiOwnerSource(WatchedObjects.createReader(api))));
+                user -> new SubjectAccessReviewAuthorizer(cluster.clusterClient(), user),
+                new ClusterTypes(WatchedObjects.createReader(cluster.clusterClient()), Clock.systemUTC()),
+                WorkloadOwnerResolver.forAdmission(new ApiOwnerSource(WatchedObjects.createReader(cluster.clusterClient()))));
     }
 
     /** Creates the webhooks, which share everything but their phase. */
@@ -295,8 +296,8 @@ public class AdmissionApplication {
     }
 
     @Bean
-    ViolationRecorder violationRecorder(ClusterClient api) {
-        return new ViolationRecorder(api.eventRecorder("davit-admission-webhooks", Clock.systemUTC()));
+    ViolationRecorder violationRecorder(DefaultCluster cluster) {
+        return new ViolationRecorder(cluster.clusterClient().eventRecorder("davit-admission-webhooks", Clock.systemUTC()));
     }
 
     @Bean
@@ -320,15 +321,15 @@ public class AdmissionApplication {
             ActivePolicies policies,
             AdmissionScope scope,
             WatchedObjects watched,
-            ClusterClient api,
+            DefaultCluster cluster,
             AdmissionProperties properties,
             MeterRegistry meters,
             @Value("${davit.webhook.name:${spring.application.name:davit}}") String name) {
         ScanReports.Limits limits = new ScanReports.Limits(
                 properties.scan().maxResultsPerNamespace(), properties.scan().maxResults());
-        PolicyReportWriter writer = properties.scan().policyReports() ? new PolicyReportWriter(api, name) : null;
+        PolicyReportWriter writer = properties.scan().policyReports() ? new PolicyReportWriter(cluster.clusterClient(), name) : null;
         return new BackgroundScan(
-                policies, scope, WatchedObjects.createReader(api), watched, writer, limits, Clock.systemUTC(), meters);
+                policies, scope, WatchedObjects.createReader(cluster.clusterClient()), watched, writer, limits, Clock.systemUTC(), meters);
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package io.davit.admission.application;
 
+import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.operator.Events;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -16,12 +17,12 @@ final class ServiceEventRecorder {
     private final HasMetadata service;
 
     ServiceEventRecorder(
-            KubernetesClient client,
+            DefaultCluster cluster,
             @Value("${davit.webhook.service:${davit.webhook.name:davit-admission-webhooks}}") String name) {
-        this.events = ClusterClient.of(client).eventRecorder("davit-admission-webhooks", Clock.systemUTC());
+        this.events = cluster.clusterClient().eventRecorder("davit-admission-webhooks", Clock.systemUTC());
         this.service = new ServiceBuilder()
                 .withNewMetadata()
-                .withNamespace(Objects.requireNonNullElse(client.getNamespace(), "default"))
+                .withNamespace(Objects.requireNonNullElse(cluster.client().getNamespace(), "default"))
                 .withName(name)
                 .endMetadata()
                 .build();

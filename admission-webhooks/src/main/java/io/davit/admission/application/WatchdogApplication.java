@@ -1,5 +1,6 @@
 package io.davit.admission.application;
 
+import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
 import io.davit.webhook.registration.Watchdog;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,7 +29,7 @@ final class WatchdogApplication {
 
     @Bean
     PeriodicTask watchdog(
-            KubernetesClient client,
+            DefaultCluster cluster,
             @Value("${davit.webhook.name:}") String name,
             AdmissionProperties properties,
             ServiceEventRecorder events) {
@@ -37,9 +38,9 @@ final class WatchdogApplication {
                     "No webhook is configured for the watchdog to monitor.", "Set davit.webhook.name.");
         }
         Watchdog watchdog = new Watchdog(
-                client,
+                cluster.client(),
                 name,
-                Objects.requireNonNullElse(client.getNamespace(), "default"),
+                Objects.requireNonNullElse(cluster.client().getNamespace(), "default"),
                 properties.watchdog().patience(),
                 Clock.systemUTC());
         watchdog.onUnregistered(

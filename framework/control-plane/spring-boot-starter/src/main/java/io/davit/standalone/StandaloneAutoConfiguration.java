@@ -1,5 +1,6 @@
 package io.davit.standalone;
 
+import io.davit.apiserver.files.DataDirectory;
 import io.davit.apiserver.DavitServer;
 import io.davit.assembly.LocalClients;
 import io.davit.operator.Operator;
@@ -99,8 +100,9 @@ public final class StandaloneAutoConfiguration {
     }
 
     @Bean
-    OwnServer davitOwnServer(DavitServer server) {
-        return new OwnServer(server.options().store().isShared());
+    OwnServer davitOwnServer(DavitServer server, ObjectProvider<DataDirectory> data) {
+        boolean shared = server.options().store().isShared();
+        return new OwnServer(shared, !shared && data.getIfAvailable() instanceof DataDirectory home ? home.storeDirectory().getParent() : null);
     }
 
     /** Primary, because another library's bean would describe the cluster of the environment. */

@@ -68,19 +68,7 @@ final class StandaloneDefaults implements EnvironmentPostProcessor {
         if (environment.getProperty(POSTGRESQL, Boolean.class, false)) {
             return Map.of();
         }
-        String data = "${" + DATA + "}";
-        Map<String, String> locations =
-                new HashMap<>(Map.of(DATA, "data", "davit.server.kubeconfig", data + "/kubeconfig"));
-        // Replicas would each keep a part of the backups.
-        if (!Binder.get(environment)
-                .bind("davit.server.etcd.servers", String[].class)
-                .isBound()) {
-            for (String operator : List.of("davit.backup", "davit.etcd-snapshot")) {
-                locations.put(operator + ".directory", data + "/backups");
-                locations.put(operator + ".key-file", data + "/backup.key");
-            }
-        }
-        return locations;
+        return Map.of(DATA, "data", "davit.server.kubeconfig", "${" + DATA + "}/kubeconfig");
     }
 
     static boolean isTrainingRun(Environment environment) {

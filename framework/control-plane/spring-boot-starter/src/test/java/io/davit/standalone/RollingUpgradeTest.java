@@ -1,5 +1,6 @@
 package io.davit.standalone;
 
+import io.davit.operator.runtime.boot.OwnServer;
 import static io.davit.standalone.RunningShop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -102,6 +103,13 @@ class RollingUpgradeTest {
         try (RunningShop restarted = first.start(shared)) {
             assertThat(restarted.get(DATABASE).path("spec"))
                     .isEqualTo(Json.object().put("size", 7).put("plan", "gold"));
+        }
+    }
+
+    @Test
+    void theOperatorsKeepNoFilesOnTheDiskOfOneReplica() throws IOException {
+        try (RunningShop replica = first.start(shared)) {
+            assertThat(replica.context.getBean(OwnServer.class).storeHome()).isNull();
         }
     }
 

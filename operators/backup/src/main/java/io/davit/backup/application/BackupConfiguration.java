@@ -1,5 +1,7 @@
 package io.davit.backup.application;
 
+import io.davit.operator.runtime.boot.OwnServer;
+import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.backup.BackupController;
 import io.davit.backup.BackupLocationController;
 import io.davit.backup.BackupOperators;
@@ -26,18 +28,18 @@ class BackupConfiguration {
 
     @Bean
     BackupOperators backupOperators(
-            KubernetesClient client,
-            ClusterClient api,
-            Events events,
+            DefaultCluster cluster,
+            ObjectProvider<OwnServer> server,
             BackupProperties properties,
             DataMoverProperties mover,
             Clock clock,
             ObjectProvider<MeterRegistry> meters) {
         return BackupOperators.of(
-                client,
-                api,
-                events,
-                new DefaultLocation(properties.directory(), properties.keyFile()),
+                cluster.client(),
+                cluster.clusterClient(),
+                cluster.events(),
+                new DefaultLocation(properties.directory(), properties.keyFile())
+                        .orIn(server.getIfAvailable() instanceof OwnServer standalone ? standalone.storeHome() : null),
                 mover.toDataMover(),
                 properties.maxConcurrentRuns(),
                 clock,
@@ -45,8 +47,8 @@ class BackupConfiguration {
     }
 
     @Bean(initMethod = "start")
-    OrphanedPodCleaner leftoverPods(KubernetesClient client, ClusterClient api) {
-        return new OrphanedPodCleaner(client, api);
+    OrphanedPodCleaner leftoverPods(DefaultCluster cluster) {
+        return new OrphanedPodCleaner(cluster.client(), cluster.clusterClient());
     }
 
     @Bean

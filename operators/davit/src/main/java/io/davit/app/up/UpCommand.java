@@ -235,7 +235,7 @@ public final class UpCommand implements Callable<Integer> {
                 kubeconfig,
                 DurationFlag.parseWithDays(spec, "--keep-history", keepHistory, Duration.ofSeconds(1)),
                 running,
-                backupFlags.defaultLocation(directory),
+                backupFlags.defaultLocation(directory, shared != null),
                 salvage,
                 accessOptions.serverAddresses(),
                 options -> network.apply(consoleCustomizer.apply(

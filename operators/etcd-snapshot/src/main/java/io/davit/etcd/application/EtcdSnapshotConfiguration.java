@@ -1,5 +1,7 @@
 package io.davit.etcd.application;
 
+import io.davit.operator.runtime.boot.OwnServer;
+import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.etcd.EtcdMaintenanceController;
 import io.davit.etcd.EtcdOperators;
 import io.davit.etcd.EtcdRestoreController;
@@ -28,19 +30,19 @@ class EtcdSnapshotConfiguration {
 
     @Bean
     EtcdOperators etcdOperators(
-            KubernetesClient client,
-            ClusterClient api,
-            Events events,
+            DefaultCluster cluster,
+            ObjectProvider<OwnServer> server,
             EtcdSnapshotProperties properties,
             DataMoverProperties mover,
             ObjectProvider<Store> store,
             Clock clock,
             ObjectProvider<MeterRegistry> meters) {
         return EtcdOperators.of(
-                client,
-                api,
-                events,
-                new DefaultLocation(properties.directory(), properties.keyFile()),
+                cluster.client(),
+                cluster.clusterClient(),
+                cluster.events(),
+                new DefaultLocation(properties.directory(), properties.keyFile())
+                        .orIn(server.getIfAvailable() instanceof OwnServer standalone ? standalone.storeHome() : null),
                 mover.toDataMover(),
                 store.getIfUnique() instanceof CheckpointStore own ? new EmbeddedStoreSnapshotter(own) : null,
                 properties.scratchDirectoryOrDefault(),

@@ -1,5 +1,6 @@
 package io.davit.hpa.application;
 
+import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.hpa.HpaController;
 import io.davit.hpa.prometheus.DirectMetricsSource;
 import io.davit.hpa.trigger.TriggerSource;
@@ -47,13 +48,13 @@ public class HpaApplication {
     Controller autoscaling(
             HpaProperties properties,
             Environment environment,
-            Config config,
+            DefaultCluster cluster,
             Clock clock,
             @Value("${spring.application.name}") String name) {
         String lease = environment.getProperty("davit.operator.leader-election.lease-name", name);
         String namespace = watchedNamespaces(environment).stream()
                 .findFirst()
-                .orElseGet(() -> Objects.requireNonNullElse(config.getNamespace(), "default"));
+                .orElseGet(() -> Objects.requireNonNullElse(cluster.client().getNamespace(), "default"));
         return new HpaController(
                 properties.settings(),
                 new DirectMetricsSource(
@@ -73,7 +74,7 @@ public class HpaApplication {
 
     @Bean
     @ConditionalOnAvailableEndpoint
-    AutoscalersEndpoint autoscalersEndpoint(KubernetesClient client, HpaProperties properties, Clock clock) {
-        return new AutoscalersEndpoint(ClusterClient.of(client, TIMEOUT), properties.settings(), clock::instant);
+    AutoscalersEndpoint autoscalersEndpoint(DefaultCluster cluster, HpaProperties properties, Clock clock) {
+        return new AutoscalersEndpoint(ClusterClient.of(cluster.client(), TIMEOUT), properties.settings(), clock::instant);
     }
 }

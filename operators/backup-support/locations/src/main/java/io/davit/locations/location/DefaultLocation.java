@@ -13,6 +13,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record DefaultLocation(@Nullable Path root, @Nullable Path keyFile) {
 
+    /**
+     * Completes this location with the backups and the key in a server's data directory.
+     *
+     * @param data null if the server shares its store, because each server would then have only some of the runs
+     */
+    public DefaultLocation orIn(@Nullable Path data) {
+        return data == null
+                ? this
+                : new DefaultLocation(
+                        root == null ? data.resolve("backups") : root,
+                        keyFile == null ? data.resolve("backup.key") : keyFile);
+    }
+
     /** Returns the directory for backups that specify no location. */
     public Path defaultDirectory() {
         return requireRoot().resolve("own");
@@ -22,8 +35,9 @@ public record DefaultLocation(@Nullable Path root, @Nullable Path keyFile) {
         if (root == null) {
             throw new BackupException(
                     "NoLocation",
-                    "the operator has no default backup location: specify a BackupLocation in spec.locationRef, or set "
-                            + "davit.backup.directory (davit.etcd-snapshot.directory for the etcd snapshot operator)");
+                    "the operator has no directory for backups: specify a remote BackupLocation in spec.locationRef, or name"
+                            + " a directory that all replicas share in davit.backup.directory (davit.etcd-snapshot.directory"
+                            + " for the etcd snapshot operator, --backup-dir for davit up)");
         }
         return root;
     }

@@ -33,4 +33,14 @@ class DefaultLocationTest {
         assertThatThrownBy(() -> new DefaultLocation(null, null).defaultDirectory())
                 .hasMessageContaining("davit.backup.directory");
     }
+
+    @Test
+    void aDataDirectoryProvidesOnlyWhatIsNotConfigured() {
+        Path data = Path.of("/data");
+
+        assertThat(new DefaultLocation(null, null).orIn(data))
+                .isEqualTo(new DefaultLocation(data.resolve("backups"), data.resolve("backup.key")));
+        assertThat(LOCATION.orIn(data)).isEqualTo(new DefaultLocation(Path.of("/backups"), data.resolve("backup.key")));
+        assertThat(LOCATION.orIn(null)).isEqualTo(LOCATION);
+    }
 }

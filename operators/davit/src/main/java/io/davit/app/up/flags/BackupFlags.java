@@ -30,17 +30,21 @@ public final class BackupFlags {
             names = "--backup-dir",
             paramLabel = "DIR",
             description = "The directory for backups that specify no location (default: " + BACKUP_DIRECTORY_NAME
-                    + " in the data directory); none disables the backup operator.")
+                    + " in the data directory, unless the store is etcd or PostgreSQL); none disables the backup operator.")
     private @Nullable String directory;
 
     /**
      * Returns the default backup location, or null if the operator is disabled.
      *
      * @param data the data directory, which also holds the key; without one, the key is stored next to the backups
+     * @param sharedStore whether other servers may use the same store, so that each would have only some of the runs
      */
-    public @Nullable DefaultLocation defaultLocation(@Nullable Path data) {
+    public @Nullable DefaultLocation defaultLocation(@Nullable Path data, boolean sharedStore) {
         if (DISABLED_KEYWORD.equals(directory)) {
             return null;
+        }
+        if (directory == null && sharedStore) {
+            return new DefaultLocation(null, null);
         }
         Path path = directory != null
                 ? Path.of(directory)

@@ -23,14 +23,14 @@ final class ClientAutoConfiguration {
     @Primary
     @Conditional(OnLibraryClientCondition.class)
     KubernetesClient davitKubernetesClient(DefaultCluster cluster) {
-        return cluster.ownClient();
+        return cluster.client();
     }
 
     /** Lazy, so that an application without operators starts without a cluster. */
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    ClusterClient davitClusterClient(DefaultCluster cluster, KubernetesJson json, OperatorProperties properties) {
-        return new ClusterClient(new ApiClient(cluster.client(), json, properties.requestTimeout()));
+    ClusterClient davitClusterClient(DefaultCluster cluster) {
+        return cluster.applicationClusterClient();
     }
 }

@@ -1,5 +1,11 @@
 package io.davit.operator.runtime.boot;
 
+import io.davit.operator.runtime.Operators;
+import io.davit.operator.Events;
+import org.springframework.core.env.Environment;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
@@ -37,9 +43,34 @@ public final class DefaultCluster implements AutoCloseable {
         this.mode = mode;
     }
 
-    /** Returns the client for Davit's own requests. */
+    /**
+     * Returns the one client that Davit creates for this cluster, which {@link #close} closes. Davit's own beans use it
+     * instead of injecting a client, because the application's bean may be for another cluster.
+     */
     public KubernetesClient client() {
-        return isSelected(beans, isNamed()) ? ownClient.obtain() : beans.getBean(KubernetesClient.class);
+        return ownClient.obtain();
+    }
+
+    /** Returns a client that uses the connections of {@link #client}. */
+    public ClusterClient clusterClient() {
+        return clusterClientOf(client());
+    }
+
+    /** Returns a recorder that writes Events with the operators' connection. */
+    public Events events() {
+        return new ApplicationEvents(
+                () -> beans.getBean(Operators.class),
+                beans.getBean(Environment.class).getProperty("spring.application.name", "operator"));
+    }
+
+    /** Returns the client for the application's beans, which follows their own client unless a cluster is selected. */
+    ClusterClient applicationClusterClient() {
+        return clusterClientOf(isSelected(beans, isNamed()) ? client() : beans.getBean(KubernetesClient.class));
+    }
+
+    private ClusterClient clusterClientOf(KubernetesClient client) {
+        return new ClusterClient(
+                new ApiClient(client, beans.getBean(KubernetesJson.class), properties.requestTimeout()));
     }
 
     Config config() {
@@ -59,11 +90,6 @@ public final class DefaultCluster implements AutoCloseable {
 
     Config configFromProperties() {
         return fromProperties.obtain();
-    }
-
-    /** Returns the one client that Davit creates for this cluster, which {@link #close} closes. */
-    KubernetesClient ownClient() {
-        return ownClient.obtain();
     }
 
     /** @param named whether a property names a cluster */

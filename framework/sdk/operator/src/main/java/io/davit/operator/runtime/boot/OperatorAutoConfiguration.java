@@ -200,7 +200,7 @@ public final class OperatorAutoConfiguration {
     @Lazy
     @ConditionalOnMissingBean
     KubernetesClient kubernetesClient(DefaultCluster cluster) {
-        return cluster.ownClient();
+        return cluster.client();
     }
 
     /** A fallback, so that the application's own {@link Clock} is injected if it has one. */
@@ -229,9 +229,8 @@ public final class OperatorAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    Events davitOperatorEvents(ObjectProvider<Operators> operators, Environment environment) {
-        return new ApplicationEvents(
-                operators::getObject, environment.getProperty("spring.application.name", "operator"));
+    Events davitOperatorEvents(DefaultCluster cluster) {
+        return cluster.events();
     }
 
     @Bean

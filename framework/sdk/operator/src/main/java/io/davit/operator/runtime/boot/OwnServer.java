@@ -1,8 +1,12 @@
 package io.davit.operator.runtime.boot;
 
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A bean that is present if the operators use the application's own API server.
  *
  * @param sharedStore whether other replicas may use the same store, and so need a leader
+ * @param storeHome the data directory of a store that is not shared, in which the operators may also keep files
  */
-public record OwnServer(boolean sharedStore) {}
+public record OwnServer(boolean sharedStore, @Nullable Path storeHome) {}

@@ -86,6 +86,14 @@ class DefaultClusterTest {
                 .run(context -> assertUses(context, NAMED, SURROUNDING));
     }
 
+    @Test
+    void davitUsesNoClientOfTheApplicationEvenIfNoClusterIsNamed() {
+        application
+                .withBean(Config.class, () -> configOf(SELECTED))
+                .withBean(KubernetesClient.class, () -> clientOf(SURROUNDING))
+                .run(context -> assertUses(context, SELECTED, SURROUNDING));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"davitStandaloneConfig", "davitPreviewConfig", "davitTestConfig"})
     void theClusterOfAStandaloneApplicationOrAnOperatorTestWinsOverBoth(String bean) {
