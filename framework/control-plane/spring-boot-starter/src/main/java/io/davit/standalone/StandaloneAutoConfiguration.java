@@ -16,6 +16,8 @@ import io.davit.operator.runtime.explain.ExplainServer;
 import io.davit.standalone.chart.ChartObjects;
 import io.davit.standalone.chart.PackagedChart;
 import io.davit.standalone.replica.LocalWebhooks;
+import io.davit.storage.Lineage;
+import io.davit.storage.Store;
 import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,8 +103,12 @@ public final class StandaloneAutoConfiguration {
 
     @Bean
     OwnServer davitOwnServer(DavitServer server, ObjectProvider<DataDirectory> data) {
-        boolean shared = server.options().store().isShared();
-        return new OwnServer(shared, !shared && data.getIfAvailable() instanceof DataDirectory home ? home.storeDirectory().getParent() : null);
+        Store store = server.options().store();
+        DataDirectory home = store.isShared() ? null : data.getIfAvailable();
+        return new OwnServer(
+                store.isShared(),
+                home == null ? null : home.storeDirectory().getParent(),
+                Lineage.REWIND.followIn(store));
     }
 
     /** Primary, because another library's bean would describe the cluster of the environment. */

@@ -11,7 +11,8 @@ import java.util.Optional;
  * @param externalName the existing external resource to import, from the annotation {@code davit.io/external-name}.
  *     This is user input: verify that the resource may manage it.
  * @param restored whether the previous result or the key may identify something that was deleted: the resource was
- *     restored from a copy, or returned to the selector during its cleanup. It is true until a call succeeds.
+ *     restored from a copy, it returned to the selector during its cleanup, or the store of a standalone application may
+ *     have gone back in time. It is true until a call succeeds.
  */
 public record ExternalIdentity(String idempotencyKey, Optional<String> externalName, boolean restored) {
 

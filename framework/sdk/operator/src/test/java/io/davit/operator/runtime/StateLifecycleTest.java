@@ -19,6 +19,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.boot.OwnServer;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.preview.PreviewReport;
 import io.davit.operator.runtime.reconcile.OperatorPreview;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 
 /** The stored state across releases, installations and restores. Each test has its own selector, key and resource. */
 class StateLifecycleTest {
@@ -128,6 +130,23 @@ class StateLifecycleTest {
                 throw new Gone("the account was closed");
             }
             return account.orElseGet(() -> create(identity.idempotencyKey()));
+        }
+    }
+
+    @Operator(name = "shop", selector = "for=${for}")
+    static class Telling extends Cards {
+        @External(keep = true)
+        void account(Item item, ExternalIdentity identity) {
+            CALLS.add(item.value() + (identity.restored() ? " restored" : ""));
+        }
+    }
+
+    static class RewindingServer {
+        static volatile String lastRewind = "";
+
+        @Bean
+        OwnServer ownServer() {
+            return new OwnServer(false, null, () -> lastRewind);
         }
     }
 
@@ -424,6 +443,23 @@ class StateLifecycleTest {
         saved.getMetadata().setResourceVersion(null);
         ITEMS.awaitReadyReason(SERVER.client().resource(saved).create(), "Reconciled");
         assertThat(ACCOUNTS).hasSize(1).doesNotContainAnyElementsOf(closed);
+    }
+
+    @Test
+    void aMethodIsToldOnceOfEachRewindSinceItsFirstCall() {
+        RewindingServer.lastRewind = "before the resource";
+        application = SERVER.startApplication(
+                List.of(Telling.class, RewindingServer.class),
+                "for=" + name,
+                "davit.operator.state.key-secret=default/" + name);
+        reconcile("1");
+        RewindingServer.lastRewind = "first";
+        reconcile("2");
+        reconcile("3");
+        RewindingServer.lastRewind = "second";
+        reconcile("4");
+
+        assertThat(CALLS).containsExactly("1", "2 restored", "3", "4 restored");
     }
 
     @ParameterizedTest

@@ -57,6 +57,7 @@ public final class ApiClient {
     private final Reachability reachabilityProbe;
     private final Map<CacheId, WriteResponseDecoder<?>> writeResponseDecoders;
     private final @Nullable String cacheFieldManager;
+    private final Supplier<String> lastRewind;
 
     private record CacheId(Class<?> type, String manager) {}
 
@@ -73,7 +74,8 @@ public final class ApiClient {
                 kubernetesJson,
                 new Reachability(platform),
                 new ConcurrentHashMap<>(),
-                null);
+                null,
+                () -> "");
     }
 
     private ApiClient(
@@ -81,13 +83,15 @@ public final class ApiClient {
             KubernetesJson kubernetesJson,
             Reachability reachabilityProbe,
             Map<CacheId, WriteResponseDecoder<?>> writeResponseDecoders,
-            @Nullable String cacheFieldManager) {
+            @Nullable String cacheFieldManager,
+            Supplier<String> lastRewind) {
         this.requestSender = requestSender;
         this.kubernetesJson = kubernetesJson;
         this.appliedFields = new AppliedFields(kubernetesJson.mapper());
         this.reachabilityProbe = reachabilityProbe;
         this.writeResponseDecoders = writeResponseDecoders;
         this.cacheFieldManager = cacheFieldManager;
+        this.lastRewind = lastRewind;
     }
 
     /** Returns a copy that sends its requests with another client. */
@@ -97,7 +101,19 @@ public final class ApiClient {
                 kubernetesJson,
                 reachabilityProbe,
                 writeResponseDecoders,
-                cacheFieldManager);
+                cacheFieldManager,
+                lastRewind);
+    }
+
+    /** Returns a copy for an API server that tells its {@link #lastRewind}. */
+    public ApiClient withLastRewind(Supplier<String> source) {
+        return new ApiClient(
+                requestSender, kubernetesJson, reachabilityProbe, writeResponseDecoders, cacheFieldManager, source);
+    }
+
+    /** Returns an ID that changes whenever the server's store may have gone back in time; empty if none is known. */
+    public String lastRewind() {
+        return lastRewind.get();
     }
 
     /** Returns the platform on which the users of this client run. */
@@ -117,7 +133,8 @@ public final class ApiClient {
                 kubernetesJson,
                 reachabilityProbe,
                 writeResponseDecoders,
-                cacheFieldManager);
+                cacheFieldManager,
+                lastRewind);
     }
 
     /**
@@ -125,7 +142,8 @@ public final class ApiClient {
      * response to a patch and its watch event {@linkplain WriteResponseDecoder may be one instance}, which must not be modified.
      */
     public ApiClient withCacheFieldManager(String manager) {
-        return new ApiClient(requestSender, kubernetesJson, reachabilityProbe, writeResponseDecoders, manager);
+        return new ApiClient(
+                requestSender, kubernetesJson, reachabilityProbe, writeResponseDecoders, manager, lastRewind);
     }
 
     /** The mode of a server-side apply. */

@@ -74,7 +74,14 @@ record ClusterFactory(
                         .formatted(config.getMasterUrl(), String.join(", ", missing)));
             }
             return new OperatorCluster(
-                    name, client, kubernetesJson, buildSettings(client), clock, clusterTelemetry, operatorBeans);
+                    name,
+                    client,
+                    kubernetesJson,
+                    buildSettings(client),
+                    clock,
+                    clusterTelemetry,
+                    operatorBeans,
+                    ownServer.map(OwnServer::lastRewind).orElse(() -> ""));
         } catch (KubernetesClientException e) {
             client.close();
             throw new IllegalStateException("a request to %s failed".formatted(config.getMasterUrl()), e);

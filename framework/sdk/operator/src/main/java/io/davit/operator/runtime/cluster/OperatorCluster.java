@@ -27,6 +27,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,19 @@ public final class OperatorCluster implements AutoCloseable {
             OperatorClock clock,
             Telemetry telemetry,
             OperatorBeans beans) {
+        this(name, client, json, settings, clock, telemetry, beans, () -> "");
+    }
+
+    /** @param lastRewind see {@link ApiClient#lastRewind} */
+    public OperatorCluster(
+            String name,
+            KubernetesClient client,
+            KubernetesJson json,
+            Settings settings,
+            OperatorClock clock,
+            Telemetry telemetry,
+            OperatorBeans beans,
+            Supplier<String> lastRewind) {
         this.name = name;
         this.client = client;
         this.settings = settings;
@@ -95,7 +109,8 @@ public final class OperatorCluster implements AutoCloseable {
         this.leaderGuard = new LeaderCallGuard(leadership::isLeading);
         KubernetesClient leaderOnlyClient =
                 ClientVariant.derive(client, "leader", new LeaderWriteInterceptor(leadership));
-        ApiClient api = new ApiClient(leaderOnlyClient, json, settings.requestTimeout(), platform);
+        ApiClient api =
+                new ApiClient(leaderOnlyClient, json, settings.requestTimeout(), platform).withLastRewind(lastRewind);
         this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
         this.selectedNamespaces = new SelectedNamespaces(informerFactory, settings.namespaceSelector());
         Settings.Retry retry = settings.retry();

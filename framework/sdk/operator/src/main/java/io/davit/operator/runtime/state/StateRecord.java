@@ -40,6 +40,7 @@ public final class StateRecord {
     private static final String RESETS_FIELD = "resets";
     private static final String REPLACES_LOST_FIELD = "replacesLost";
     private static final String CONFIRMED_UID_FIELD = "uid";
+    private static final String CONFIRMED_REWIND_FIELD = "rewind";
     private static final String CLEANING_FIELD = "cleaning";
     private static final String UNSTORABLE_FIELD = "unstorable";
 
@@ -186,6 +187,24 @@ public final class StateRecord {
     public void confirm(String method, String uid) {
         if (isRestored(method, uid)) {
             getOrCreateCallNode(method).put(CONFIRMED_UID_FIELD, uid).remove(CLEANING_FIELD);
+        }
+    }
+
+    /** Returns whether the entry is older than a rewind of the store, which may have lost the record of its cleanup. */
+    public boolean predatesRewind(String method, String rewind) {
+        return hasStarted(method)
+                && !rewind.isEmpty()
+                && !json.path(CALLS_FIELD)
+                        .path(method)
+                        .path(CONFIRMED_REWIND_FIELD)
+                        .asText()
+                        .equals(rewind);
+    }
+
+    /** Records that the entry is valid since a rewind of the store. */
+    public void confirmSinceRewind(String method, String rewind) {
+        if (predatesRewind(method, rewind)) {
+            getOrCreateCallNode(method).put(CONFIRMED_REWIND_FIELD, rewind);
         }
     }
 

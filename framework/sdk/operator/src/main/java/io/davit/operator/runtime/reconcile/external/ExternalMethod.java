@@ -7,6 +7,7 @@ import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -67,6 +68,10 @@ public final class ExternalMethod {
         Object value = latestReport().filter(any -> transitions.isEndless()).orElse(result.returnedValue());
         return new ExternalTransitions.Facts(
                 inputs, state, new StepResult.Value(value, value == null ? Permit.UPDATE : arguments.permit()), now);
+    }
+
+    boolean isRestored(HasMetadata resource) {
+        return result.isRestored(resource);
     }
 
     boolean hasResultInMemory() {

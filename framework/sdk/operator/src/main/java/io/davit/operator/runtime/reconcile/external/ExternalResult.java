@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ final class ExternalResult {
     private final ExternalPlan externalPlan;
     private final Step step;
     private final StateStore stateStore;
+    private final Supplier<String> lastRewind;
     private volatile @Nullable Object returnedValue;
 
     /** The idempotency key of the entry whose last result could not be stored. */
@@ -43,15 +45,21 @@ final class ExternalResult {
 
     private boolean callStartPersisted;
 
-    ExternalResult(OperatorPlan plan, ExternalPlan externalPlan, Step step, StateStore stateStore) {
+    ExternalResult(
+            OperatorPlan plan,
+            ExternalPlan externalPlan,
+            Step step,
+            StateStore stateStore,
+            Supplier<String> lastRewind) {
         this.plan = plan;
         this.externalPlan = externalPlan;
         this.step = step;
         this.stateStore = stateStore;
+        this.lastRewind = lastRewind;
     }
 
     /** The entry for which a call was made. An administrator may forget it before the call ends. */
-    record Intent(String uid, String idempotencyKey) {}
+    record Intent(String uid, String idempotencyKey, String rewind) {}
 
     /** Returns a hash of what makes the method due when it changes. */
     long digest(ApiClient api, Arguments arguments) {
@@ -63,13 +71,17 @@ final class ExternalResult {
 
     /** Stores that the method is about to be called. */
     Intent persistCallStart(HasMetadata resource) {
+        String rewind = lastRewind.get();
         if (step.role() == Role.CLEANUP) {
             persistCleanupStart();
         } else if (externalPlan.hasStoredState(step) && !externalPlan.needsStoredValue(step) && !stateStore.isKnown()) {
             stateStore.noteUnrecordedCalls(List.of(step.stateKey()));
         } else if (externalPlan.hasStoredState(step)) {
             stateStore.update(state -> {
-                state.markStarted(step.stateKey(), resource.getMetadata().getUid());
+                if (!state.hasStarted(step.stateKey())) {
+                    state.markStarted(step.stateKey(), resource.getMetadata().getUid());
+                    state.confirmSinceRewind(step.stateKey(), rewind);
+                }
                 if (!callStartPersisted
                         && step.hasPreviousResultParameter()
                         && state.result(step.stateKey()).isEmpty()) {
@@ -81,7 +93,7 @@ final class ExternalResult {
             callStartPersisted = true;
         }
         return new Intent(
-                resource.getMetadata().getUid(), stateStore.currentState().idempotencyKey(step.stateKey()));
+                resource.getMetadata().getUid(), stateStore.currentState().idempotencyKey(step.stateKey()), rewind);
     }
 
     private void persistCleanupStart() {
@@ -113,12 +125,16 @@ final class ExternalResult {
                     new ExternalIdentity(
                             state.idempotencyKey(owner.stateKey()),
                             name,
-                            step.role() == Role.EXTERNAL
-                                    && state.isRestored(
-                                            owner.stateKey(),
-                                            arguments.resource().getMetadata().getUid())));
+                            step.role() == Role.EXTERNAL && isRestored(arguments.resource())));
         }
         return injected;
+    }
+
+    /** Returns whether the method's work may have been deleted. */
+    boolean isRestored(HasMetadata resource) {
+        StateRecord state = stateStore.currentState();
+        return state.isRestored(step.stateKey(), resource.getMetadata().getUid())
+                || state.predatesRewind(step.stateKey(), lastRewind.get());
     }
 
     /** Stores a result. This runs on the call's thread, so it does not depend on another reconciliation. */
@@ -130,6 +146,7 @@ final class ExternalResult {
         String json = externalPlan.storesResult(step) ? encodeIfStorable(intent, value) : null;
         updateEntry(intent, state -> {
             state.confirm(step.stateKey(), intent.uid());
+            state.confirmSinceRewind(step.stateKey(), intent.rewind());
             if (externalPlan.storesResult(step)) {
                 state.setResult(step.stateKey(), json);
             }

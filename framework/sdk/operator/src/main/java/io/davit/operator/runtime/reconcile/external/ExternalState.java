@@ -75,7 +75,7 @@ public final class ExternalState {
     private boolean isUnconfirmed(Step step, HasMetadata resource) {
         StateRecord record = store.currentState();
         return externalPlan.needsStoredValue(step)
-                && (record.isRestored(step.stateKey(), resource.getMetadata().getUid())
+                && (methodFor(step).isRestored(resource)
                         || (step.hasPreviousResultParameter()
                                 && record.result(step.stateKey()).isEmpty()));
     }

@@ -74,7 +74,7 @@ public final class ExternalStates {
                 step -> new ExternalMethod(
                         Objects.requireNonNull(transitions.get(step)),
                         calls,
-                        new ExternalResult(plan, externalPlan, step, store)));
+                        new ExternalResult(plan, externalPlan, step, store, api::lastRewind)));
     }
 
     /** A second key would split the records between two Secrets, and keep a backup of the first from being restored. */
