@@ -8,12 +8,23 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
+import io.davit.storage.Entry;
+import io.davit.storage.ForwardingStore;
+import io.davit.storage.Lineage;
+import io.davit.storage.Store;
+import io.davit.storage.memory.CheckpointWriter;
+import io.davit.storage.memory.MemoryStore;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class ClusterIdentityTest {
@@ -28,6 +39,61 @@ class ClusterIdentityTest {
                 0,
                 Json.object().put("clusterUid", cluster).put("clusterRevision", revision),
                 Optional.empty()));
+    }
+
+    @Test
+    void assignsNewIdOnceForEachRecordedCopy() {
+        try (Store store = MemoryStore.create()) {
+            String original = idOn(store, true);
+            Lineage.recordRestore(store);
+            String copy = idOn(store, true);
+            String restarted = idOn(store, true);
+            Lineage.recordRestore(store);
+
+            assertThat(copy).startsWith(original + ".").isEqualTo(restarted);
+            assertThat(idOn(store, true)).startsWith(original + ".").isNotEqualTo(copy);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 3", "true, 1"})
+    void aRevisionFromTheClockMeansARestoreUnlessTheStoreSkipsRevisions(
+            boolean skipsRevisions, int expectedIds, @TempDir Path directory) {
+        Store original = MemoryStore.create();
+        String first = idOn(original, skipsRevisions);
+        Store bumped = continuedAt(1_800_000_000_000_000L, original, directory.resolve("once"));
+        String second = idOn(bumped, skipsRevisions);
+        String third = idOn(continuedAt(1_800_002_000_000_000L, bumped, directory.resolve("twice")), skipsRevisions);
+
+        assertThat(Stream.of(first, second, third).distinct()).hasSize(expectedIds);
+    }
+
+    /** Returns a store whose objects keep their revisions, as after a restore of etcd. */
+    private static Store continuedAt(long revision, Store store, Path directory) {
+        List<Entry> entries = store.list("", null, 0, 0).entries();
+        try (CheckpointWriter writer = new CheckpointWriter(directory, revision, revision - 1)) {
+            writer.writeCount(entries.size());
+            entries.forEach(writer::writeEntry);
+            writer.writeCount(0);
+        }
+        return MemoryStore.open(directory);
+    }
+
+    private static String idOn(Store store, boolean skipsRevisions) {
+        Store keptOpen = new ForwardingStore(store) {
+            @Override
+            public boolean skipsRevisions() {
+                return skipsRevisions;
+            }
+
+            @Override
+            public void close() {}
+        };
+        try (TestServer server = new TestServer(keptOpen)) {
+            return new ClusterIdentity(ClusterClient.of(server.adminClient(), Duration.ofSeconds(30)), "default")
+                    .identify(List.of())
+                    .cluster();
+        }
     }
 
     @Test

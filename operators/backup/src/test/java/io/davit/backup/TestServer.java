@@ -32,11 +32,17 @@ public final class TestServer implements AutoCloseable {
 
     private static final String ADMIN_USER = "admin";
 
-    private final Store store = MemoryStore.create();
+    private final Store store;
     private final DavitServer server;
     private final KubernetesClient adminClient;
 
     public TestServer(String... users) {
+        this(MemoryStore.create(), users);
+    }
+
+    /** @param store is closed with the server */
+    public TestServer(Store store, String... users) {
+        this.store = store;
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         List<StaticToken> tokens = Stream.concat(
                         Stream.of(new StaticToken(ADMIN_USER, Caller.of(ADMIN_USER, "system:masters"))),

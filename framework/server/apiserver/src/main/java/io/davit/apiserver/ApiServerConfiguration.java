@@ -17,6 +17,7 @@ import io.davit.apiserver.metrics.Exposition;
 import io.davit.apiserver.node.NodeClient;
 import io.davit.apiserver.published.ClusterAuthenticationTrust;
 import io.davit.apiserver.published.LegacyTokenTracker;
+import io.davit.apiserver.published.StoreAnnotations;
 import io.davit.apiserver.replicas.ConsistentReads;
 import io.davit.apiserver.replicas.SharedKeysCheck;
 import io.davit.apiserver.security.AnonymousAuthenticator;
@@ -140,6 +141,7 @@ public class ApiServerConfiguration {
         }
         options.enabledPlugins().forEach(registry::enableAdmission);
         options.disabledPlugins().forEach(registry::disableAdmission);
+        StoreAnnotations.publish(registry);
         ClusterAuthenticationTrust.publish(
                 registry,
                 options.keyring().authority(),

@@ -31,6 +31,16 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
+    public boolean isWritable() {
+        return store.isWritable();
+    }
+
+    @Override
+    public boolean skipsRevisions() {
+        return store.skipsRevisions();
+    }
+
+    @Override
     public void catchUp() {
         store.catchUp();
     }

@@ -54,6 +54,16 @@ public interface Store extends AutoCloseable {
         return false;
     }
 
+    /** Returns false while this process is known to be unable to write, although it may still read. Does not block. */
+    default boolean isWritable() {
+        return true;
+    }
+
+    /** Whether the revision also jumps without a restore, such as after a failover. See {@link Lineage}. */
+    default boolean skipsRevisions() {
+        return false;
+    }
+
     /**
      * Returns the revision up to which history has been compacted, or 0 if there was no compaction. A list at this
      * revision is rejected, but a watch can start from it.

@@ -2,6 +2,7 @@ package io.davit.app.server;
 
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.cli.CommandException;
+import io.davit.storage.Lineage;
 import io.davit.storage.Store;
 import io.davit.storage.StoreCopier;
 import io.davit.storage.embedded.EmbeddedStore;
@@ -47,7 +48,7 @@ public sealed interface StoreLocation {
         public long copyFrom(Store source) {
             try (DataDirectory directory = DataDirectory.open(path, "--to");
                     Store store = EmbeddedStore.createAfter(directory.storeDirectory(), source.revision())) {
-                return StoreCopier.copy(source, store);
+                return copy(source, store);
             }
         }
     }
@@ -76,7 +77,7 @@ public sealed interface StoreLocation {
                                     + source.revision());
                 }
                 etcd.raise(source.revision());
-                return StoreCopier.copy(source, etcd);
+                return copy(source, etcd);
             }
         }
     }
@@ -98,9 +99,15 @@ public sealed interface StoreLocation {
             try (PostgresqlStore store = PostgresqlStore.open(options)) {
                 requireEmpty(store, options + " already has objects: choose another with --postgresql-schema");
                 store.raise(source.revision());
-                return StoreCopier.copy(source, store);
+                return copy(source, store);
             }
         }
+    }
+
+    private static long copy(Store source, Store destination) {
+        long copied = StoreCopier.copy(source, destination);
+        Lineage.recordRestore(destination);
+        return copied;
     }
 
     private static void requireEmpty(Store store, String message) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.davit.app.Davit;
 import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
+import io.davit.storage.Lineage;
 import io.davit.storage.Store;
 import io.davit.storage.embedded.EmbeddedStore;
 import io.davit.storage.etcd.EtcdOptions;
@@ -52,7 +53,7 @@ class StoreCommandTest {
 
             Path back = tempDir.resolve("back");
             assertThat(run("store", "copy", "--from", url, "--to", back.toString()))
-                    .contains("Copied 2 objects");
+                    .contains("Copied 4 objects");
             try (EmbeddedStore store = EmbeddedStore.open(back.resolve("store"))) {
                 assertContinuesAfter(lastRevision, store);
             }
@@ -71,6 +72,7 @@ class StoreCommandTest {
     private static long assertContinuesAfter(long lastRevision, Store store) {
         Entry copied = store.get(KEY).orElseThrow();
         assertThat(copied.value()).isEqualTo("1".getBytes(UTF_8));
+        assertThat(Lineage.COPY.lastIn(store)).isNotEmpty();
         assertThat(copied.modRevision()).isGreaterThan(lastRevision);
         assertThatExceptionOfType(CompactedException.class)
                 .isThrownBy(() -> store.watch("/registry/", lastRevision, change -> {}));

@@ -28,7 +28,9 @@ public final class HealthChecks {
                 HealthCheck.of("ping", ALWAYS_HEALTHY),
                 HealthCheck.of("log", ALWAYS_HEALTHY),
                 HealthCheck.of("etcd", store),
-                HealthCheck.ofReadiness("etcd-readiness", store),
+                HealthCheck.ofReadiness(
+                        "etcd-readiness",
+                        () -> registry.store().isWritable() ? store.get() : "the store does not accept writes"),
                 HealthCheck.ofReadiness("informer-sync", ALWAYS_HEALTHY),
                 HealthCheck.of("poststarthook/start-apiextensions-controllers", ALWAYS_HEALTHY),
                 HealthCheck.of("poststarthook/crd-informer-synced", ALWAYS_HEALTHY),

@@ -5,6 +5,7 @@ import io.davit.model.error.Cause;
 import io.davit.model.error.Details;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
+import io.davit.storage.InvalidKeyException;
 import io.davit.storage.UnavailableException;
 import io.davit.storage.UnknownOutcomeException;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class Statuses {
                         RETRY_AFTER_DETAILS);
             // No Retry-After: clients would automatically repeat a write that may have succeeded.
             case UnknownOutcomeException unknown when unknown.isTimeout() -> new ApiException(Reason.TIMEOUT, message);
+            case InvalidKeyException invalid -> ApiException.badRequest(message);
             default -> ApiException.internal(message);
         };
     }

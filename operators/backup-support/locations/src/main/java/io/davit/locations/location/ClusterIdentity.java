@@ -1,5 +1,6 @@
 package io.davit.locations.location;
 
+import io.davit.model.internal.ClusterAnnotations;
 import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Origin;
@@ -20,9 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Identifies a cluster by the UID of its {@code kube-system} namespace.
  *
- * <p>A cluster that is restored from an etcd snapshot has the UID of the original, which may still be running. It therefore gets a random suffix, which is stored
- * in a Lease. A restore is recognized by the cluster's revision: it has either been bumped since the Lease was written, or is lower than one that a run
- * recorded under the same ID.
+ * <p>A restored cluster has the UID of the original, which may still be running. It therefore gets a random suffix, which is stored in a Lease. Davit's API server
+ * {@linkplain ClusterAnnotations#COPY_ID publishes} that its store is a copy. A restore of etcd leaves only a bump of the revision. Any other clone is
+ * recognized once a run has a higher revision under the same ID.
  *
  * @see <a href="https://opentelemetry.io/docs/specs/semconv/resource/k8s/#cluster">k8s.cluster.uid</a>
  * @see <a href="https://etcd.io/docs/v3.6/op-guide/recovery/">Restoring etcd with a revision bump</a>
@@ -38,8 +39,8 @@ public final class ClusterIdentity {
     /** The revision bump that Davit applies, and that the etcd documentation recommends. */
     private static final long REVISION_BUMP = 1_000_000_000;
 
-    /** Some stores use timestamps as resource versions. Gaps between those mean nothing. */
-    private static final long MIN_TIMESTAMP_REVISION = 100_000_000_000_000L;
+    /** Some stores use nanoseconds as resource versions, whose gaps mean nothing. A restore continues far below, at microseconds. */
+    private static final long MIN_TIMESTAMP_REVISION = 100_000_000_000_000_000L;
 
     private static final int MAX_ATTEMPTS = 3;
 
@@ -89,8 +90,14 @@ public final class ClusterIdentity {
                 .orElseThrow(() -> new Waiting(
                         "Missing", "the namespace kube-system, which identifies the cluster, does not exist"));
         long revision = parseRevision(list.getMetadata().getResourceVersion());
-        long gap = revision
-                - parseRevision(lease.map(Lease::getMetadata).orElse(system).getResourceVersion());
+        long gap = annotation(system, ClusterAnnotations.SKIPS_REVISIONS).isEmpty()
+                ? revision
+                        - parseRevision(
+                                lease.map(Lease::getMetadata).orElse(system).getResourceVersion())
+                : 0;
+        String copyId = annotation(system, ClusterAnnotations.COPY_ID);
+        String knownCopyId = lease.map(each -> annotation(each.getMetadata(), ClusterAnnotations.COPY_ID))
+                .orElse("");
         String id = lease.map(Lease::getSpec)
                 .map(spec -> spec.getHolderIdentity())
                 .filter(holder -> kubeSystemUid(holder).equals(system.getUid()))
@@ -99,11 +106,12 @@ public final class ClusterIdentity {
         boolean rolledBack = revision > 0
                 && runs.stream()
                         .anyMatch(run -> run.cluster().equals(Optional.of(id)) && run.clusterRevision() > revision);
-        if (gap >= REVISION_BUMP || rolledBack) {
+        boolean copied = !copyId.isEmpty() && !copyId.equals(knownCopyId);
+        if (copied || gap >= REVISION_BUMP || rolledBack) {
             String newId = system.getUid()
                     + SUFFIX_SEPARATOR
                     + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
-            saveId(lease, newId);
+            saveId(lease, newId, copied ? copyId : knownCopyId);
             LOG.warn(
                     "This cluster may have been restored from a snapshot of cluster {}. Its ID is now {}, and retention ignores earlier backups until they are taken over",
                     id,
@@ -111,15 +119,15 @@ public final class ClusterIdentity {
             return new Origin(newId, revision);
         }
         if (lease.isEmpty() || gap >= REVISION_BUMP / 10) {
-            renewLease(lease, id);
+            renewLease(lease, id, knownCopyId);
         }
         return new Origin(id, revision);
     }
 
     /** Keeps ordinary writes from adding up to a bump. A failure, as on a full etcd, must not prevent a backup. */
-    private void renewLease(Optional<Lease> lease, String id) {
+    private void renewLease(Optional<Lease> lease, String id, String copyId) {
         try {
-            saveId(lease, id);
+            saveId(lease, id, copyId);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409) {
                 throw e;
@@ -128,12 +136,13 @@ public final class ClusterIdentity {
         }
     }
 
-    private void saveId(Optional<Lease> before, String id) {
+    private void saveId(Optional<Lease> before, String id, String copyId) {
         Lease lease = before.map(LeaseBuilder::new)
                 .orElseGet(LeaseBuilder::new)
                 .editOrNewMetadata()
                 .withNamespace(namespace)
                 .withName(LEASE_NAME)
+                .addToAnnotations(ClusterAnnotations.COPY_ID, copyId)
                 .endMetadata()
                 .editOrNewSpec()
                 .withHolderIdentity(id)
@@ -149,6 +158,12 @@ public final class ClusterIdentity {
         } else {
             api.create(lease);
         }
+    }
+
+    private static String annotation(ObjectMeta metadata, String name) {
+        return metadata.getAnnotations() == null
+                ? ""
+                : metadata.getAnnotations().getOrDefault(name, "");
     }
 
     /** Returns 0 if the resource version is not a counter. */
