@@ -24,6 +24,7 @@ public enum Advice {
         STATUS_OF("statusOf", "", "--status-of"),
         STORAGE_CLASS_MAPPING("storageClassMapping", "--map-storage-class", "--map-storage-class"),
         REGISTRY_MAPPING("imageRegistryMapping", "--map-registry", "--map-registry"),
+        PATCHES("patches", "--patches", ""),
         REUSED_PVS("reusePersistentVolumes", "", "--reuse-pv"),
         DEFERRED_DATA("stages.deferredData", "", ""),
         PREREQUISITES("stages.prerequisites", "--prerequisite", "--prerequisite");

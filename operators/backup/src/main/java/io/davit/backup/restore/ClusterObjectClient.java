@@ -22,27 +22,44 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reads and writes objects of any kind in the target cluster. */
 final class ClusterObjectClient {
 
+    static final int HTTP_BAD_REQUEST = 400;
     static final int HTTP_NOT_FOUND = 404;
     static final int HTTP_CONFLICT = 409;
 
     private static final String JSON_MEDIA_TYPE = "application/json";
     private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
     private static final String FIELD_MANAGER_QUERY = "fieldManager=" + ManagedFields.RESTORE_MANAGER;
+    private static final String DRY_RUN_QUERY = "&dryRun=All";
     private static final int MAX_POLLS = 300;
 
     private final ClusterClient api;
     private final String dryRunQuery;
-    private final Map<String, Boolean> servedVersions = new ConcurrentHashMap<>();
+    private final String fieldValidationQuery;
+    private final Map<String, Set<String>> pluralsByApiVersion = new ConcurrentHashMap<>();
     private final Map<String, KubernetesClientException> unavailableResourceErrors = new ConcurrentHashMap<>();
     private volatile Map<String, ApiResource> servedResources = Map.of();
 
+    /** Creates a client that refuses to write an object of which the cluster would drop a field. */
     ClusterObjectClient(ClusterClient api, boolean dryRun) {
+        this(api, dryRun, "&fieldValidation=Strict");
+    }
+
+    /** Returns a client that lets the server drop unknown fields, for a caller that compares the result. */
+    static ClusterObjectClient lenient(ClusterClient api, boolean dryRun) {
+        return new ClusterObjectClient(api, dryRun, "");
+    }
+
+    private ClusterObjectClient(ClusterClient api, boolean dryRun, String fieldValidationQuery) {
         this.api = api;
-        this.dryRunQuery = dryRun ? "&dryRun=All" : "";
+        this.fieldValidationQuery = fieldValidationQuery;
+        this.dryRunQuery = dryRun ? DRY_RUN_QUERY : "";
         refreshDiscovery();
     }
 
@@ -51,6 +68,7 @@ final class ClusterObjectClient {
         Map<String, ApiResource> found = new HashMap<>();
         api.discover().resources().forEach(each -> found.put(ObjectPath.resource(each), each));
         servedResources = found;
+        pluralsByApiVersion.clear();
         unavailableResourceErrors.clear();
     }
 
@@ -78,21 +96,36 @@ final class ClusterObjectClient {
     /** Returns the object's path in a served API version, preferring the version in the backup. */
     ObjectPath withServedVersion(ObjectPath object) {
         ApiResource resource = servedResources.get(object.resource());
-        if (resource == null || resource.version().equals(object.version()) || isVersionServed(object.apiVersion())) {
+        if (resource == null || resource.version().equals(object.version()) || !isVersionRemoved(object)) {
             return object;
         }
         return new ObjectPath(object.group(), resource.version(), object.plural(), object.namespace(), object.name());
     }
 
-    private boolean isVersionServed(String apiVersion) {
-        return servedVersions.computeIfAbsent(apiVersion, ignored -> {
-            try {
-                api.readBytes((apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion);
-                return true;
-            } catch (KubernetesClientException e) {
-                return false;
+    /** Returns false if discovery fails: a request in the object's own version then reports the cause. */
+    private boolean isVersionRemoved(ObjectPath object) {
+        try {
+            return !pluralsByApiVersion
+                    .computeIfAbsent(object.apiVersion(), this::discoverPlurals)
+                    .contains(object.plural());
+        } catch (KubernetesClientException e) {
+            return false;
+        }
+    }
+
+    private Set<String> discoverPlurals(String apiVersion) {
+        try {
+            return api.read((apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion, JsonNode.class)
+                    .path("resources")
+                    .valueStream()
+                    .map(resource -> resource.path("name").asText())
+                    .collect(Collectors.toSet());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HTTP_NOT_FOUND) {
+                return Set.of();
             }
-        });
+            throw e;
+        }
     }
 
     /** Visits all objects with the same resource and namespace as the given path. */
@@ -172,22 +205,13 @@ final class ClusterObjectClient {
     }
 
     ObjectNode create(ObjectPath object, ObjectNode body) {
-        ObjectPath path = withServedVersion(object);
-        body.put("apiVersion", path.apiVersion());
-        return api.send(
-                "POST",
-                path.listUrl() + "?" + FIELD_MANAGER_QUERY + dryRunQuery,
-                JSON_MEDIA_TYPE,
-                ControllerRevisions.withGoJsonEscaping(body),
-                ObjectNode.class);
+        return write("POST", object, body, dryRunQuery);
     }
 
     /** Creates the object as a dry run, and throws any rejection except a name conflict. */
     void dryRunCreate(ObjectPath object, ObjectNode body) {
-        ObjectPath path = withServedVersion(object);
-        body.put("apiVersion", path.apiVersion());
         try {
-            api.send("POST", path.listUrl() + "?" + FIELD_MANAGER_QUERY + "&dryRun=All", JSON_MEDIA_TYPE, body);
+            write("POST", object, body, DRY_RUN_QUERY);
         } catch (KubernetesClientException e) {
             if (e.getCode() != HTTP_CONFLICT) {
                 throw e;
@@ -196,23 +220,39 @@ final class ClusterObjectClient {
     }
 
     ObjectNode replace(ObjectPath object, ObjectNode body) {
-        return replace(object, body, dryRunQuery);
+        return write("PUT", object, body, dryRunQuery);
     }
 
     /** Replaces the object as a dry run, and returns the result. */
     ObjectNode dryRunReplace(ObjectPath object, ObjectNode body) {
-        return replace(object, body, "&dryRun=All");
+        return write("PUT", object, body, DRY_RUN_QUERY);
     }
 
-    private ObjectNode replace(ObjectPath object, ObjectNode body, String options) {
+    /** @throws UnknownFieldsException if the cluster would drop a field of the object */
+    private ObjectNode write(String method, ObjectPath object, ObjectNode body, String options) {
         ObjectPath path = withServedVersion(object);
         body.put("apiVersion", path.apiVersion());
-        return api.send(
-                "PUT",
-                path.url() + "?" + FIELD_MANAGER_QUERY + options,
-                JSON_MEDIA_TYPE,
-                ControllerRevisions.withGoJsonEscaping(body),
-                ObjectNode.class);
+        String url = (method.equals("POST") ? path.listUrl() : path.url()) + "?" + FIELD_MANAGER_QUERY;
+        Function<String, ObjectNode> send = query -> api.send(
+                method, url + query, JSON_MEDIA_TYPE, ControllerRevisions.withGoJsonEscaping(body), ObjectNode.class);
+        try {
+            return send.apply(options + fieldValidationQuery);
+        } catch (KubernetesClientException e) {
+            // Webhooks and malformed values cause the same status code, but also without field validation.
+            if (e.getCode() == HTTP_BAD_REQUEST && !isBadRequest(() -> send.apply(DRY_RUN_QUERY))) {
+                throw new UnknownFieldsException(e);
+            }
+            throw e;
+        }
+    }
+
+    private static boolean isBadRequest(Supplier<ObjectNode> request) {
+        try {
+            request.get();
+            return false;
+        } catch (KubernetesClientException e) {
+            return e.getCode() == HTTP_BAD_REQUEST;
+        }
     }
 
     /** @param subresource such as {@code /status}; empty for the object itself */

@@ -165,7 +165,10 @@ public final class ClusterRestorer {
         new WriteAccessCheck(client).requirePermissions(planned);
 
         OwnerReferenceMapper owners = new OwnerReferenceMapper(
-                planned.stream().map(PlannedAction::uid).collect(Collectors.toSet()), clusterObjects::ownerExists);
+                planned.stream()
+                        .collect(Collectors.toMap(PlannedAction::uid, PlannedAction::sourcePath, (one, _) -> one)),
+                restoreFilter::targetPath,
+                clusterObjects::ownerExists);
 
         String uid = Objects.requireNonNullElseGet(
                 restore.getMetadata().getUid(), () -> UUID.randomUUID().toString());
@@ -207,8 +210,8 @@ public final class ClusterRestorer {
         missingVolumes.forEach(dataRestorer::recordMissingVolume);
         RestorableVolumes volumes = RestorableVolumes.of(paths, databases, dataRestorer::snapshotSize, name, uid);
         VolumeBinding binding = new VolumeBinding(clusterObjects, volumes, planned, restoreProgress, advice);
-        ObjectWriter writer =
-                new ObjectWriter(clusterObjects, objectPreparer, restoreFilter, owners, plan, binding, restoreProgress);
+        ObjectWriter writer = new ObjectWriter(
+                clusterObjects, objectPreparer, restoreFilter, owners, plan, binding, restoreProgress, advice);
         new RestoreExecutor(
                         stages,
                         clusterObjects,

@@ -46,6 +46,7 @@ final class ObjectWriter {
     private final RestorePlanner restorePlanner;
     private final VolumeBinding volumeBinding;
     private final RestoreProgress restoreProgress;
+    private final Advice advice;
 
     ObjectWriter(
             ClusterObjectClient clusterObjects,
@@ -54,7 +55,9 @@ final class ObjectWriter {
             OwnerReferenceMapper ownerReferenceMapper,
             RestorePlanner restorePlanner,
             VolumeBinding volumeBinding,
-            RestoreProgress restoreProgress) {
+            RestoreProgress restoreProgress,
+            Advice advice) {
+        this.advice = advice;
         this.clusterObjects = clusterObjects;
         this.objectPreparer = objectPreparer;
         this.restoreFilter = restoreFilter;
@@ -157,6 +160,9 @@ final class ObjectWriter {
                     "is left to its controller, because it was rejected: " + FailureCause.describe(cause));
             return Result.notRestored(planned, Outcome.Omitted, "its controller recreates it", false);
         }
+        if (cause instanceof UnknownFieldsException) {
+            return Result.notRestored(planned, Outcome.Failed, describeUnknownFields(planned, cause), false);
+        }
         boolean unknown = cause.getCode() == ClusterObjectClient.HTTP_NOT_FOUND
                 && !clusterObjects.isServed(planned.targetPath().resource());
         String reason = unknown
@@ -166,6 +172,16 @@ final class ObjectWriter {
         boolean retriable =
                 TRANSIENT_CODES.contains(cause.getCode()) || cause.getCode() == ClusterObjectClient.HTTP_NOT_FOUND;
         return Result.notRestored(planned, Outcome.Failed, reason, retriable);
+    }
+
+    private String describeUnknownFields(PlannedAction planned, KubernetesClientException cause) {
+        return ("it would lose fields: %s. Install a CRD or API that serves %s with these fields, or move or remove them"
+                        + " with %s, and restore again. To read the values: davit backup restore BACKUP --object %s --to DIR")
+                .formatted(
+                        FailureCause.describe(cause),
+                        planned.sourcePath().apiVersion(),
+                        advice.nameOf(Advice.Setting.PATCHES),
+                        planned.sourcePath());
     }
 
     /** An unavailable API server is not a failure of the object. An unavailable extension is. */
@@ -213,7 +229,7 @@ final class ObjectWriter {
     private ObjectNode buildCreateBody(PlannedAction planned) {
         ObjectNode body = desiredObject(planned);
         ArrayNode references =
-                ownerReferenceMapper.restorableReferences(planned.ownerReferences(), planned.targetPath());
+                ownerReferenceMapper.restorableReferences(planned.ownerReferences(), planned.sourcePath());
         if (!references.isEmpty()) {
             body.withObject("/metadata").set("ownerReferences", references);
         }
@@ -360,6 +376,13 @@ final class ObjectWriter {
         if (restoreFilter.statusResources().contains(planned.sourcePath().resource())) {
             restoreStatus(planned);
         }
+        String version = response.path("apiVersion").asText();
+        if (!version.equals(planned.sourcePath().apiVersion())) {
+            restoreProgress.warn(
+                    planned.targetPath(),
+                    "is restored as %s without conversion, because %s is not served: check its values"
+                            .formatted(version, planned.sourcePath().apiVersion()));
+        }
         ScheduleSuspendingRunReader.suspensionWarning(planned.targetPath(), response)
                 .ifPresent(warning -> restoreProgress.warn(planned.targetPath(), warning));
         Result result = new Result(planned, outcome, detail, uid, ownerReferences, false);
@@ -400,7 +423,7 @@ final class ObjectWriter {
         }
         try {
             ArrayNode references =
-                    ownerReferenceMapper.restorableReferences(planned.ownerReferences(), planned.targetPath());
+                    ownerReferenceMapper.restorableReferences(planned.ownerReferences(), planned.sourcePath());
             boolean lacksOwners = OwnerReferenceMapper.merge(result.ownerReferences(), references)
                             .size()
                     > result.ownerReferences().size();

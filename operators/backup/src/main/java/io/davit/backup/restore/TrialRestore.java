@@ -51,8 +51,8 @@ public final class TrialRestore {
      */
     public TrialRestore(ClusterClient api, RunReader runReader) {
         this.runReader = runReader;
-        this.writeClient = new ClusterObjectClient(api, false);
-        this.dryRunClient = new ClusterObjectClient(api, true);
+        this.writeClient = ClusterObjectClient.lenient(api, false);
+        this.dryRunClient = ClusterObjectClient.lenient(api, true);
     }
 
     private record ObjectEntry(Entry entry, ObjectPath path) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,7 +48,9 @@ class OwnerReferenceMapperTest {
         }
         Set<String> alive = Set.of("elsewhere0");
         OwnerReferenceMapper owners = new OwnerReferenceMapper(
-                inRun, (reference, of) -> alive.contains(reference.path("uid").asText()));
+                inRun.stream().collect(Collectors.toMap(uid -> uid, uid -> DEPENDENT_PATH.withName("n" + uid))),
+                path -> path,
+                (reference, of) -> alive.contains(reference.path("uid").asText()));
         Map<String, List<String>> graph = new HashMap<>();
         for (String uid : inRun) {
             List<String> of = new ArrayList<>();
@@ -81,7 +84,8 @@ class OwnerReferenceMapperTest {
 
     @Test
     void preservesOtherOwnerReferenceFields() {
-        OwnerReferenceMapper owners = new OwnerReferenceMapper(Set.of("a"), (reference, of) -> false);
+        OwnerReferenceMapper owners = new OwnerReferenceMapper(
+                Map.of("a", DEPENDENT_PATH.withName("na")), path -> path, (reference, of) -> false);
         owners.mapUid("a", "b");
         ArrayNode reference = ownerReferences(List.of("a"));
         ((com.fasterxml.jackson.databind.node.ObjectNode) reference.get(0)).put("controller", true);
