@@ -46,6 +46,15 @@ public record Guide(String page, String markdown) {
         return new Guide(page, firstContaining(Stream.of(markdown.split("(?m)^(?=## )", -1)), "## " + heading + "\n"));
     }
 
+    /** Returns the page from its top up to a heading of any level. */
+    public Guide before(String heading) {
+        int end = markdown.indexOf("# " + heading + "\n");
+        if (end < 0) {
+            throw new AssertionError(page + " has no heading: " + heading);
+        }
+        return new Guide(page, markdown.substring(0, end));
+    }
+
     /** Returns all code blocks, in order. */
     public List<CodeBlock> blocks() {
         return CODE_BLOCK_PATTERN

@@ -90,6 +90,6 @@ class DisasterRecoveryIT {
     private static void startWithOperator(Node node, String serviceCidr) throws IOException, InterruptedException {
         node.start(System.getProperty("kubernetes.newest"), serviceCidr);
         node.importImage("davit-backup");
-        node.run(Guide.readPage("backup.md").commandContaining("helm install") + " --wait");
+        node.run(Guide.readPage("backup.md").commandContaining("helm install"));
     }
 }

@@ -61,16 +61,20 @@ final class S3Server {
     /** Also creates the location. Its key, {@code backup.key}, is kept beside the buckets. */
     static S3Server start(Node node, Path bucketsDirectory) throws IOException, InterruptedException {
         S3Server store = startWithoutLocation(node, bucketsDirectory);
-        Guide key = Guide.readPage("backup.md").section("Encryption keys");
-        node.run("cd " + quote(bucketsDirectory.getParent()) + "\n" + String.join("\n", key.commands()));
-        node.run(
-                "kubectl create secret generic s3-login --from-literal accessKeyId=%s --from-literal secretAccessKey=%s"
-                        .formatted(ACCESS_KEY, SECRET_KEY));
-        node.apply(Guide.readPage("backup.md")
-                .yamlContaining("kind: BackupLocation")
-                .replace("https://s3.example.com", ENDPOINT));
+        Guide guide = Guide.readPage("backup.md");
+        node.run("cd " + quote(bucketsDirectory.getParent()) + "\n"
+                + String.join("\n", guide.section("Encryption keys").commands()));
+        node.run(fillIn(guide.commandContaining("s3-login")));
+        node.apply(fillIn(guide.yamlContaining("kind: BackupLocation")));
         node.awaitCondition("backuplocation/offsite", "Ready");
         return store;
+    }
+
+    /** Replaces the guide's placeholders for the endpoint and the credentials. */
+    static String fillIn(String example) {
+        return example.replace("https://s3.example.com", ENDPOINT)
+                .replace("accessKeyId=ID", "accessKeyId=" + ACCESS_KEY)
+                .replace("secretAccessKey=SECRET", "secretAccessKey=" + SECRET_KEY);
     }
 
     /** Returns a shell command that sends a request with this body. */
