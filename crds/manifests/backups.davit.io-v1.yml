@@ -25,7 +25,7 @@ spec:
       jsonPath: .spec.schedule
       name: SCHEDULE
       type: string
-    - description: The namespace whose objects to back up. Shorthand for an entry in sources with that namespace.
+    - description: The namespace whose objects and volumes to back up. Shorthand for an entry in sources with that namespace.
       jsonPath: .spec.source
       name: SOURCE
       type: string
@@ -411,7 +411,7 @@ spec:
                     type: integer
                 type: object
               source:
-                description: The namespace whose objects to back up. Shorthand for an entry in sources with that namespace.
+                description: The namespace whose objects and volumes to back up. Shorthand for an entry in sources with that namespace.
                 type: string
               sources:
                 description: 'What to back up: namespaces, selected objects, the whole cluster, volumes or the output of commands.'
@@ -566,7 +566,7 @@ spec:
                       maxItems: 100
                       type: array
                     excludedResources:
-                      description: The resources to exclude, in the same format as resources.
+                      description: The resources to exclude, in the same format as resources. The name volumes excludes the data of PersistentVolumeClaims, and keeps their objects.
                       items:
                         pattern: '\S'
                         type: string
@@ -647,7 +647,7 @@ spec:
                           description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar, and restic 0.18 or later for incremental backups. Defaults to the operator''s data mover image, or to BusyBox if none is configured.'
                           type: string
                         method:
-                          description: How to back up the data. SnapshotCopy copies the files of a temporary snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files of the volume itself. A volume without a VolumeSnapshotClass always uses Files. Defaults to Snapshot.
+                          description: How to back up the data. SnapshotCopy copies the files of a temporary snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files of the volume itself. A volume without a VolumeSnapshotClass always uses Files. Defaults to SnapshotCopy, or to Files if the volume cannot be cloned.
                           enum:
                           - Files
                           - Snapshot
@@ -663,7 +663,7 @@ spec:
                       - claimName
                       type: object
                     volumes:
-                      description: 'If set, even to {}, also backs up the data of the PersistentVolumeClaims in these namespaces, except those with the annotation davit.io/exclude-volume-data: "true".'
+                      description: How to back up the data of the PersistentVolumeClaims in these namespaces. If omitted, the data of each PersistentVolumeClaim that the source selects is backed up with the defaults, unless excludedResources has volumes. Those with the annotation davit.io/exclude-volume-data set to true are always left out.
                       properties:
                         cloneStorageClassName:
                           description: The StorageClass of the temporary PersistentVolumeClaim that SnapshotCopy reads. Its reclaim policy must be Delete. Defaults to the class of the original.

@@ -32,16 +32,20 @@ spec:
   # Joined and split again, since Kubernetes before 1.34 has no flatten().
   - name: scopes
     expression: >-
-      variables.sources.filter(s, !has(s.volume) && !has(s.command)).map(s,
-      has(s.namespaces) && size(s.namespaces) > 0
-      ? {'objects': dyn(true), 'volumes': dyn(has(s.volumes)), 'namespaces': dyn(has(s.cluster) && s.cluster && has(s.volumes)
-      || s.namespaces.exists(n, n.contains('*') || n.contains('?')) ? '' : s.namespaces.map(n, string(n)).join(','))}
-      : {'objects': dyn(has(s.namespaceSelector)), 'volumes': dyn(has(s.volumes)),
-      'namespaces': dyn(has(s.namespaceSelector) || has(s.cluster) && s.cluster ? '' : string(variables.home))})
+      variables.sources.filter(s, !has(s.volume) && !has(s.command)).map(s, {
+      'objects': dyn(has(s.namespaces) && size(s.namespaces) > 0 || has(s.namespaceSelector)),
+      'volumes': dyn(has(s.volumes)
+      || (!has(s.resources) || size(s.resources) == 0 || 'persistentvolumeclaims' in s.resources)
+      && !(has(s.excludedResources) && ('volumes' in s.excludedResources || 'persistentvolumeclaims' in s.excludedResources))),
+      'namespaces': dyn(has(s.cluster) && s.cluster ? '' : has(s.namespaces) && size(s.namespaces) > 0
+      ? (s.namespaces.exists(n, n.contains('*') || n.contains('?')) ? '' : s.namespaces.map(n, string(n)).join(','))
+      : has(s.namespaceSelector) ? '' : string(variables.home))})
   - name: namespaces
     expression: variables.scopes.filter(s, s.objects == true).map(s, string(s.namespaces))
   - name: discovered
-    expression: variables.scopes.filter(s, s.volumes == true).map(s, string(s.namespaces))
+    expression: >-
+      variables.scopes.filter(s, s.volumes == true).map(s, string(s.namespaces))
+      + (!has(object.spec.source) ? [] : [object.spec.source.contains('*') || object.spec.source.contains('?') ? '' : string(object.spec.source)])
   - name: hooks
     expression: >-
       !has(object.spec.hooks) ? [] :
@@ -163,7 +167,7 @@ spec:
   - expression: "!('volumes' in variables.denied)"
     message: >-
       spec.sources: backing up a volume requires permission to create pods in its namespace, or in all namespaces for a pattern,
-      a namespaceSelector or the cluster
+      a namespaceSelector or the cluster; to back up only objects, use a source with excludedResources: [volumes]
     reason: Forbidden
   - expression: "!('commands' in variables.denied)"
     message: 'spec.sources: running a command requires permission to create pods and pods/exec in its namespace'

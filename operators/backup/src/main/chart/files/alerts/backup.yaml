@@ -59,8 +59,8 @@
     labels: {severity: warning}
     annotations:
       runbook_url: ${guide}/backup-monitoring.md#alerts
-      summary: A run of the backup {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.backup }} is missing resources that were unavailable.
-      description: They are listed in the BackupRun's status.missing. Check their APIService or conversion webhook.
+      summary: A run of the backup {{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.backup }} lacks volumes or resources.
+      description: The BackupRun's status.missing lists them, each with its cause.
   - alert: BackupMissedRuns
     expr: >-
       max by (namespace, exported_namespace, backup) (davit_backup_missed_runs)

@@ -45,7 +45,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
     public record Spec(
             @PrinterColumn
             @JsonPropertyDescription(
-                    "The namespace whose objects to back up. Shorthand for an entry in sources with that namespace.")
+                    "The namespace whose objects and volumes to back up. Shorthand for an entry in sources with that namespace.")
             @Nullable
             String source,
 
@@ -349,7 +349,8 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             int yearly) {}
 
     /**
-     * A backup source: application data if {@code volume} or {@code command} is set, API objects otherwise.
+     * A backup source: application data if {@code volume} or {@code command} is set, otherwise API objects and
+     * the data of their PVCs.
      *
      * @param namespaces defaults to the Backup's namespace, unless {@code cluster} is set
      */
@@ -385,7 +386,10 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @Nullable
             List<@NotBlank String> resources,
 
-            @JsonPropertyDescription("The resources to exclude, in the same format as resources.") @Nullable
+            @JsonPropertyDescription(
+                    "The resources to exclude, in the same format as resources. The name volumes excludes the data of"
+                            + " PersistentVolumeClaims, and keeps their objects.")
+            @Nullable
             List<@NotBlank String> excludedResources,
 
             @JsonPropertyDescription("Backs up a PersistentVolumeClaim, as a volume snapshot or by copying its files.")
@@ -406,8 +410,10 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @Nullable
             List<@NotBlank String> excludedNamespaces,
 
-            @JsonPropertyDescription("If set, even to {}, also backs up the data of the PersistentVolumeClaims in"
-                    + " these namespaces, except those with the annotation davit.io/exclude-volume-data: \"true\".")
+            @JsonPropertyDescription("How to back up the data of the PersistentVolumeClaims in these namespaces. If"
+                    + " omitted, the data of each PersistentVolumeClaim that the source selects is backed up with the"
+                    + " defaults, unless excludedResources has volumes. Those with the annotation"
+                    + " davit.io/exclude-volume-data set to true are always left out.")
             @Nullable
             Volumes volumes) {
 
@@ -434,7 +440,8 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
     private static final String METHODS_DESCRIPTION =
             "How to back up the data. SnapshotCopy copies the files of a temporary"
                     + " snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files"
-                    + " of the volume itself. A volume without a VolumeSnapshotClass always uses Files.";
+                    + " of the volume itself. A volume without a VolumeSnapshotClass always uses Files."
+                    + " Defaults to SnapshotCopy, or to Files if the volume cannot be cloned.";
 
     private static final String CLONE_CLASS = "The StorageClass of the temporary PersistentVolumeClaim that"
             + " SnapshotCopy reads. Its reclaim policy must be Delete. Defaults to the class of the original.";
@@ -465,9 +472,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
                     + " up, in addition to the source's selector.")
             io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
 
-            @JsonPropertyDescription(
-                    METHODS_DESCRIPTION + " Defaults to SnapshotCopy, or to Files if the volume cannot be cloned.")
-            @Nullable
+            @JsonPropertyDescription(METHODS_DESCRIPTION) @Nullable
             VolumeMethod method,
 
             @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName,
@@ -514,7 +519,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
             @JsonPropertyDescription(MOVER_IMAGE) String image,
 
-            @JsonPropertyDescription(METHODS_DESCRIPTION + " Defaults to Snapshot.") @Nullable
+            @JsonPropertyDescription(METHODS_DESCRIPTION) @Nullable
             VolumeMethod method,
 
             @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName,

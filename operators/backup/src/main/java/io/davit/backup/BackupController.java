@@ -28,6 +28,7 @@ import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -146,12 +147,27 @@ public final class BackupController {
                 backup, backup.getStatus() == null ? null : backup.getStatus().specChangeTime(), now.instant());
         lastFinished(backup, runs)
                 .filter(run -> changed == null || RunStatus.endTime(run).isAfter(changed))
-                .map(BackupController::verifiedCondition)
-                .filter(verified -> verified.getStatus().equals("False"))
-                .ifPresent(verified -> {
-                    throw new Stalled("RunFailed", verified.getMessage());
-                });
+                .ifPresent(BackupController::requireComplete);
         return Optional.empty();
+    }
+
+    private static void requireComplete(BackupRun run) {
+        Condition verified = verifiedCondition(run);
+        if (verified.getStatus().equals("False")) {
+            throw new Stalled("RunFailed", verified.getMessage());
+        }
+        List<BackupRun.MissingResource> missing =
+                Objects.requireNonNullElse(run.getStatus().missing(), List.of());
+        if (!missing.isEmpty()) {
+            throw new Stalled(
+                    "RunPartial",
+                    "%s is partial, so no complete run expires. It lacks %s%s: %s"
+                            .formatted(
+                                    name(run),
+                                    missing.getFirst().resource(),
+                                    missing.size() > 1 ? " and %d more".formatted(missing.size() - 1) : "",
+                                    missing.getFirst().cause()));
+        }
     }
 
     @Reported

@@ -192,7 +192,17 @@ class AccessPolicyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
-            {sources: [{namespaces: ['team-*']}, {namespaceSelector: {}}]}        | -
+            {sources: [{namespaces: ['team-*'], excludedResources: [volumes]}]}   | -
+            {sources: [{namespaceSelector: {}, resources: [secrets]}]}            | -
+            {sources: [{cluster: true, excludedResources: [persistentvolumeclaims]}]} | -
+            {source: e}                                                           | -
+            {source: b}                                                           | excludedResources: [volumes]
+            {source: 'e*'}                                                        | create pods
+            {sources: [{}]}                                                       | create pods
+            {sources: [{namespaces: [b], resources: []}]}                         | create pods
+            {sources: [{namespaces: [b], resources: [persistentvolumeclaims]}]}   | create pods
+            {sources: [{namespaces: [b], excludedResources: [volumes], volumes: {}}]} | create pods
+            {sources: [{cluster: true, namespaces: [e]}]}                         | create pods
             {sources: [{namespaces: [e], volumes: {}}]}                           | -
             {sources: [{namespaces: [e, b], volumes: {}}]}                        | create pods
             {sources: [{volumes: {}}]}                                            | create pods
@@ -223,7 +233,8 @@ class AccessPolicyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            24 | {namespaces: [%s]}                                                           | secrets of each
+            24 | {namespaces: [%s], excludedResources: [volumes]}                             | secrets of each
+            12 | {namespaces: [%s]}                                                           | secrets of each
             24 | {volume: {namespace: %1$s, claimName: a}}, {volume: {namespace: %1$s, claimName: b}} | create pods in
             12 | {command: {namespace: %s, name: db, image: db, dump: [env]}}                 | pods/exec
             """)

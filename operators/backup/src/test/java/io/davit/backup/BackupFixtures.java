@@ -4,6 +4,7 @@ import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Source;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Backups for tests. */
 public final class BackupFixtures {
@@ -24,6 +25,11 @@ public final class BackupFixtures {
 
     public static Source namespaceSource(String name) {
         return new Source(List.of(name), false, null, null, null, null, null);
+    }
+
+    /** A namespace without the data of its PVCs. */
+    public static Source objectSource(String name, @Nullable List<String> resources) {
+        return new Source(List.of(name), false, null, resources, List.of("volumes"), null, null);
     }
 
     public static Source clusterSource() {

@@ -44,6 +44,15 @@ class VolumeSnapshotsTest {
     private static final String JSON_MEDIA_TYPE = "application/json";
     private static final String MERGE_PATCH_MEDIA_TYPE = "application/merge-patch+json";
 
+    private static final Backup.Source SNAPSHOT_SOURCE = new Backup.Source(
+            null,
+            false,
+            null,
+            null,
+            null,
+            new Backup.Volume("shop", "files", "busybox", Backup.VolumeMethod.Snapshot, null),
+            null);
+
     @RegisterExtension
     static final DavitExtension davit = DavitExtension.builder().build();
 
@@ -197,7 +206,7 @@ class VolumeSnapshotsTest {
             BackupCapture capture = new BackupCapture(client, api);
             CompletableFuture<Void> first = CompletableFuture.runAsync(() -> completeFirstSnapshot(api));
             Backup incomplete = BackupFixtures.backupOf(
-                    BackupFixtures.volumeSource("shop", "files"),
+                    SNAPSHOT_SOURCE,
                     BackupFixtures.commandSource(new Backup.Command(
                             "none", "shop", new LabelSelector(), null, null, null, List.of("true"), null)));
             assertThatThrownBy(() -> capture.captureWithoutBackupRun(incomplete, new InMemoryRun(), any -> {}))
@@ -210,8 +219,7 @@ class VolumeSnapshotsTest {
                             new InMemoryRun(),
                             any -> {}))
                     .hasMessageContaining("PersistentVolumeClaim shop/none does not exist");
-            Backup backup = BackupFixtures.backupOf(
-                    BackupFixtures.namespaceSource("shop"), BackupFixtures.volumeSource("shop", "files"));
+            Backup backup = BackupFixtures.backupOf(BackupFixtures.namespaceSource("shop"), SNAPSHOT_SOURCE);
             backup.getMetadata().setNamespace("shop");
             captureWithoutCommit(api, capture, backup);
             InMemoryRun run = new InMemoryRun();

@@ -78,7 +78,7 @@ public final class BackupCapture {
                 .filter(source -> source.volume() == null && source.command() == null)
                 .forEach(source -> scopes.put(
                         source, NamespaceScope.of(source, backupNamespace, () -> api.list(Namespace.class, null))));
-        VolumeSelector selector = new VolumeSelector(api, backupNamespace);
+        VolumeSelector selector = new VolumeSelector(api, backupNamespace, run.acceptsData());
         Set<String> podNamespaces = new TreeSet<>();
         List<Command> commands = sources.stream()
                 .flatMap(source -> Stream.ofNullable(source.command()))
@@ -215,7 +215,9 @@ public final class BackupCapture {
 
     public static boolean hasVolumes(Backup backup) {
         return allSources(backup.getSpec()).stream()
-                .anyMatch(source -> source.volume() != null || source.volumes() != null);
+                .anyMatch(source -> source.volume() != null
+                        || source.volumes() != null
+                        || VolumeSelector.includesVolumesByDefault(source));
     }
 
     /** Returns all sources, including the {@code source} shorthand. */

@@ -9,9 +9,8 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
  * A PVC whose data is to be backed up.
  *
  * @param source the item of the Backup that selects it
- * @param explicitNamespace whether that item names the PVC's namespace, rather than matching it
  */
-record SelectedVolume(Source source, PersistentVolumeClaim pvc, Volume settings, boolean explicitNamespace) {
+record SelectedVolume(Source source, PersistentVolumeClaim pvc, Volume settings) {
 
     static DataPath path(PersistentVolumeClaim pvc) {
         return new DataPath(

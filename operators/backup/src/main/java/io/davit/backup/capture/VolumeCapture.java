@@ -121,29 +121,16 @@ final class VolumeCapture implements AutoCloseable {
                         volume.pvc(), Objects.requireNonNullElse(snapshotSettings.classNames(), List.of()));
         if (snapshotClass.isPresent()) {
             task.snapshotClass = snapshotClass.get();
-            task.method = Objects.requireNonNullElse(
-                    requested, volume.isDiscovered() ? VolumeMethod.SnapshotCopy : VolumeMethod.Snapshot);
-        }
-        boolean block = "Block".equals(volume.pvc().getSpec().getVolumeMode());
-        if (block && task.method == VolumeMethod.SnapshotCopy && volume.isDiscovered()) {
-            task.method = VolumeMethod.Snapshot;
+            task.method = Objects.requireNonNullElse(requested, VolumeMethod.SnapshotCopy);
         }
         if (task.method == VolumeMethod.Snapshot) {
-            if (requested != VolumeMethod.Snapshot) {
-                warn("the data of %s is only in a snapshot, which is lost with the storage system: %s"
-                        .formatted(
-                                volume,
-                                block
-                                        ? "a raw block volume has no files to copy"
-                                        : "set method: SnapshotCopy to copy it to the location"));
-            }
             return;
         }
-        if (block) {
+        if ("Block".equals(volume.pvc().getSpec().getVolumeMode())) {
             throw new BackupException(
                     "BlockVolume",
                     volume
-                            + " is a raw block volume: back up its data with a command, or with a VolumeSnapshotClass and method: Snapshot");
+                            + " is a raw block volume, which has no files to copy to the location: back up its data with a command, or with a VolumeSnapshotClass and method: Snapshot");
         }
         if (!permittedNamespaces.contains(volume.path().namespace())) {
             accessChecker.requireExecPermission(volume.path().namespace());
@@ -291,11 +278,9 @@ final class VolumeCapture implements AutoCloseable {
     }
 
     private boolean isFatal(SelectedVolume volume, RuntimeException failure) {
-        FailureCause cause = FailureCause.of(failure);
-        // A retry is better than a partial run if the API server is unavailable, or if a permission will be granted.
+        // A retry is better than a partial run if the API server is unavailable.
         boolean retry = failure instanceof KubernetesClientException
-                ? cause.retryable()
-                : cause.reason().equals("NotAllowed") && volume.explicitNamespace();
+                && FailureCause.of(failure).retryable();
         return retry
                 || !volume.isDiscovered()
                 || dataCapture.isIncomplete(volume.path())

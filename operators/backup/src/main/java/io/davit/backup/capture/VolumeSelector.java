@@ -2,12 +2,14 @@ package io.davit.backup.capture;
 
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.ResourceFilter;
 import io.davit.backup.content.VolumeSnapshots;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.Backup.Volume;
 import io.davit.crds.backup.Backup.Volumes;
 import io.davit.locations.BackupException;
+import io.davit.locations.command.DataMover;
 import io.davit.locations.command.ExecPods;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.client.LabelSelectors;
@@ -16,6 +18,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,40 +37,70 @@ final class VolumeSelector {
     /** The annotation that excludes a PVC from discovery. */
     static final String EXCLUDE_ANNOTATION = "davit.io/exclude-volume-data";
 
+    private static final String PVCS_RESOURCE = "persistentvolumeclaims";
+    private static final Volumes DEFAULT_SETTINGS = new Volumes(null, null, null, DataMover.BUSYBOX_IMAGE, null);
+
     private final ClusterClient api;
     private final String backupNamespace;
+    private final boolean locationAcceptsData;
     private final Map<DataPath, SelectedVolume> selectedVolumes = new LinkedHashMap<>();
     private final Map<DataPath, String> omittedVolumes = new LinkedHashMap<>();
     private final Map<DataPath, String> missingVolumes = new LinkedHashMap<>();
     private final Set<DataPath> unusableVolumes = new LinkedHashSet<>();
 
+    /** The PVCs that a source has excluded, which no other source's default overrides. */
+    private final Set<DataPath> excludedVolumes = new HashSet<>();
+
+    /** False in a cluster that does not serve these kinds. */
+    private boolean hasPodsOrPvcs;
+
     /**
      * @param backupNamespace the Backup's namespace
      */
-    VolumeSelector(ClusterClient api, String backupNamespace) {
+    VolumeSelector(ClusterClient api, String backupNamespace, boolean locationAcceptsData) {
         this.api = api;
+        this.locationAcceptsData = locationAcceptsData;
         this.backupNamespace = backupNamespace;
     }
 
     /** Notes an object of the backup. A PVC counts as omitted until it is selected. */
     void recordObject(ObjectPath object) {
-        if (object.resource().equals("persistentvolumeclaims")) {
+        hasPodsOrPvcs |= object.resource().equals("pods") || object.resource().equals(PVCS_RESOURCE);
+        if (object.resource().equals(PVCS_RESOURCE)) {
             omittedVolumes.put(
                     new DataPath(DataPath.VOLUMES_KIND, String.valueOf(object.namespace()), object.name()),
-                    "no source selects it; see kubectl explain backup.spec.sources.volumes");
+                    locationAcceptsData ? "its source excludes volumes" : "the location stores only objects");
         }
     }
 
-    /** Returns each selected PVC once. A source that names a PVC takes precedence over one that discovers it. */
+    /** Returns whether a source of objects has no {@code volumes}, and still covers the data of its PVCs. */
+    static boolean includesVolumesByDefault(Source source) {
+        ResourceFilter filter = ResourceFilter.of(source.resources(), source.excludedResources());
+        return source.volume() == null
+                && source.command() == null
+                && source.volumes() == null
+                && filter.includes(PVCS_RESOURCE)
+                && !filter.excluded().contains(DataPath.VOLUMES_KIND);
+    }
+
+    /**
+     * Returns each selected PVC once, with the settings of the first source that names it, or else has {@code volumes},
+     * or else covers it by default.
+     */
     List<SelectedVolume> select(List<Source> sources, Map<Source, NamespaceScope> scopes) {
         for (Source source : sources) {
             if (source.volume() != null) {
-                add(new SelectedVolume(source, requireNamedPvc(source.volume()), source.volume(), true));
+                add(new SelectedVolume(source, requireNamedPvc(source.volume()), source.volume()));
             }
         }
         scopes.forEach((source, scope) -> {
             if (source.volumes() != null) {
                 discoverVolumes(source, source.volumes(), scope);
+            }
+        });
+        scopes.forEach((source, scope) -> {
+            if (locationAcceptsData && hasPodsOrPvcs && includesVolumesByDefault(source)) {
+                discoverVolumes(source, DEFAULT_SETTINGS, scope);
             }
         });
         sources.stream().flatMap(source -> Stream.ofNullable(source.command())).forEach(this::deselectCoveredVolumes);
@@ -126,6 +159,7 @@ final class VolumeSelector {
                         .contains(path.name());
         pvcs.filter(pvc -> scope.contains(pvc.getMetadata().getNamespace())
                         && !pvc.getMetadata().getLabels().containsKey(VolumeSnapshots.BACKUP_SNAPSHOT_LABEL))
+                .filter(pvc -> source.volumes() != null || !excludedVolumes.contains(SelectedVolume.path(pvc)))
                 .forEach(pvc -> {
                     DataPath path = SelectedVolume.path(pvc);
                     Volume settings = new Volume(
@@ -139,8 +173,7 @@ final class VolumeSelector {
                     Optional<String> exclusion = exclusionReason(pvc, volumes);
                     Optional<String> reason = exclusion.or(() -> skipReason(pvc, source));
                     if (reason.isEmpty()) {
-                        add(new SelectedVolume(
-                                source, pvc, settings, scope.explicitNames().contains(path.namespace())));
+                        add(new SelectedVolume(source, pvc, settings));
                     } else if (exclusion.isEmpty() && isMounted.test(path)) {
                         missingVolumes.put(
                                 path,
@@ -148,9 +181,7 @@ final class VolumeSelector {
                                         .formatted(path.namespace(), path.name(), reason.get()));
                     } else if (matches(source.selector(), pvc)) {
                         omittedVolumes.put(path, reason.get());
-                        if (exclusion.isEmpty()) {
-                            unusableVolumes.add(path);
-                        }
+                        (exclusion.isEmpty() ? unusableVolumes : excludedVolumes).add(path);
                     }
                 });
     }

@@ -152,6 +152,11 @@ public final class GitExporter implements RunWriter {
         throw dataNotSupportedException();
     }
 
+    @Override
+    public boolean acceptsData() {
+        return false;
+    }
+
     private static BackupException dataNotSupportedException() {
         return new BackupException(
                 "OnlyObjects", "a Git location stores only objects; back up volumes and commands to another location");

@@ -22,8 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Reads and writes objects of any kind in the target cluster. */
@@ -233,26 +231,28 @@ final class ClusterObjectClient {
         ObjectPath path = withServedVersion(object);
         body.put("apiVersion", path.apiVersion());
         String url = (method.equals("POST") ? path.listUrl() : path.url()) + "?" + FIELD_MANAGER_QUERY;
-        Function<String, ObjectNode> send = query -> api.send(
-                method, url + query, JSON_MEDIA_TYPE, ControllerRevisions.withGoJsonEscaping(body), ObjectNode.class);
         try {
-            return send.apply(options + fieldValidationQuery);
+            return send(method, url + options + fieldValidationQuery, body);
         } catch (KubernetesClientException e) {
             // Webhooks and malformed values cause the same status code, but also without field validation.
-            if (e.getCode() == HTTP_BAD_REQUEST && !isBadRequest(() -> send.apply(DRY_RUN_QUERY))) {
+            if (e.getCode() == HTTP_BAD_REQUEST && !isBadRequest(method, url + DRY_RUN_QUERY, body)) {
                 throw new UnknownFieldsException(e);
             }
             throw e;
         }
     }
 
-    private static boolean isBadRequest(Supplier<ObjectNode> request) {
+    private boolean isBadRequest(String method, String url, ObjectNode body) {
         try {
-            request.get();
+            send(method, url, body);
             return false;
         } catch (KubernetesClientException e) {
             return e.getCode() == HTTP_BAD_REQUEST;
         }
+    }
+
+    private ObjectNode send(String method, String url, ObjectNode body) {
+        return api.send(method, url, JSON_MEDIA_TYPE, ControllerRevisions.withGoJsonEscaping(body), ObjectNode.class);
     }
 
     /** @param subresource such as {@code /status}; empty for the object itself */

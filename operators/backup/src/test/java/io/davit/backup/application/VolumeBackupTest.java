@@ -1,10 +1,10 @@
 package io.davit.backup.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.davit.await.Await;
 import io.davit.backup.capture.UncommittedSnapshots;
+import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.client.ClusterClient;
@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -140,11 +141,12 @@ class VolumeBackupTest {
                         cause -> assertThat(cause).contains(describePvc("kept"), "reclaim policy Retain"),
                         cause -> assertThat(cause).contains(describePvc("raw"), "raw block volume"));
 
-        BackupRun.Status objects = workload.awaitFinished(backUp("objects", "source: SHOP"));
+        BackupRun.Status objects = workload.awaitFinished(
+                backUp("objects", "sources: [{namespaces: [SHOP], excludedResources: [volumes]}]"));
 
         assertThat(objects.progress()).isEqualTo("verified, without the data of 7 PVCs");
         assertThat(objects.omittedVolumes()).isEqualTo(7);
-        assertThat(objects.warnings()).hasSize(7).allMatch(each -> each.contains("no source selects it"));
+        assertThat(objects.warnings()).hasSize(7).allMatch(each -> each.contains("its source excludes volumes"));
     }
 
     @Test
@@ -197,17 +199,76 @@ class VolumeBackupTest {
     }
 
     @Test
-    void retainsSnapshotOfDiscoveredBlockVolumeAndWarns() {
-        createBoundPvc("raw", "volumeMode: Block, " + CSI_PVC_SPEC);
-        BackupRun run = backUp("block", "sources: [{namespaces: [SHOP], volumes: {}}]");
+    void plainSourceIsPartialUntilItMayCopyTheFiles() {
+        workload.createPvcAndStartPod("files", "", READ_WRITE_ONCE_SPEC);
+        cluster.delete(cluster.get(RoleBinding.class, "davit-edit"));
 
+        BackupRun.Status denied = workload.awaitFinished(backUp("plain", "source: SHOP"));
+
+        assertThat(denied.progress()).startsWith("verified, partial");
+        Backup backup = operatorNamespace.get(Backup.class, "plain");
+        assertThat(operatorNamespace.awaitReason(backup, "RunPartial").getMessage())
+                .contains("no complete run expires", "kubectl create rolebinding davit-edit --clusterrole=edit")
+                .endsWith("-n " + cluster.namespace());
+
+        workload.grantRole("edit");
+        BackupRun.Status allowed = workload.awaitFinished(operatorNamespace.apply("""
+                apiVersion: davit.io/v1
+                kind: BackupRun
+                metadata: {name: plain-again}
+                spec: {backupRef: {name: plain}}
+                """));
+
+        assertThat(allowed.progress()).isEqualTo("verified");
+        assertThat(allowed.volumes()).isOne();
+        operatorNamespace.awaitReady(backup);
+    }
+
+    @Test
+    void defaultOfOneSourceDoesNotOverrideTheExclusionOfAnother() {
+        workload.createPvcAndStartPod("files", "labels: {keep: 'yes'}", READ_WRITE_ONCE_SPEC);
+        workload.createPvcAndStartPod("logs", "", READ_WRITE_ONCE_SPEC);
+
+        BackupRun.Status status = workload.awaitFinished(backUp(
+                "two",
+                "source: SHOP, sources: [{namespaces: [SHOP], volumes: {selector: {matchLabels: {keep: 'yes'}}}}]"));
+
+        assertThat(status.progress()).isEqualTo("verified, without the data of 1 PVC");
+        assertThat(status.volumes()).isOne();
+    }
+
+    @Test
+    void namedVolumeReachesTheLocationDespiteASnapshotClass() {
+        createBoundPvc("files", CSI_PVC_SPEC);
+
+        BackupRun run = backUp("named", "sources: [{volume: {namespace: SHOP, claimName: files}}]");
+        String snapshot = driver.awaitSnapshot();
+        driver.markTaken(snapshot);
+        driver.markReady(snapshot);
+        driver.provisionClone(driver.awaitConsumer(snapshot), "snapshot");
+
+        assertThat(workload.awaitFinished(run).progress()).isEqualTo("verified");
+        awaitSnapshotsAndClonesDeleted("files");
+        assertThat(driver.list("VolumeSnapshotContent"))
+                .noneMatch(each -> each.getMetadata().getName().equals(snapshot));
+    }
+
+    @Test
+    void retainsSnapshotOfBlockVolumeOnlyIfChosenByName() {
+        createBoundPvc("raw", "volumeMode: Block, " + CSI_PVC_SPEC);
+
+        assertThat(workload.awaitFinished(backUp("unnamed", "source: SHOP")).missing())
+                .singleElement()
+                .asString()
+                .contains(describePvc("raw"), "method: Snapshot");
+
+        BackupRun run = backUp(
+                "block", "source: SHOP, sources: [{volume: {namespace: SHOP, claimName: raw, method: Snapshot}}]");
         String snapshot = driver.awaitSnapshot();
         driver.markTaken(snapshot);
         driver.markReady(snapshot);
 
-        assertThat(workload.awaitFinished(run).warnings())
-                .singleElement(STRING)
-                .contains(describePvc("raw"), "only in a snapshot");
+        assertThat(workload.awaitFinished(run).progress()).isEqualTo("verified");
         assertThat(driver.list("VolumeSnapshotContent"))
                 .filteredOn(each -> each.getMetadata().getName().equals(snapshot))
                 .extracting(each -> each.<String>get("spec", "deletionPolicy"))

@@ -74,7 +74,7 @@ class RestoreSafetyTest {
         InMemoryRun run = new InMemoryRun();
         run.commit(new BackupCapture(client, api)
                 .captureWithoutBackupRun(
-                        BackupFixtures.backupOf(BackupFixtures.namespaceSource(namespace)), run, any -> {})
+                        BackupFixtures.backupOf(BackupFixtures.objectSource(namespace, null)), run, any -> {})
                 .metadata());
         return run;
     }

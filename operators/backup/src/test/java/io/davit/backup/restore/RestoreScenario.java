@@ -46,7 +46,7 @@ final class RestoreScenario {
 
     /** Backs up the given resources of the namespace, and application data. */
     void backUp(List<String> resources, Backup.Source... data) {
-        Backup.Source objects = new Backup.Source(List.of(sourceNamespace), false, null, resources, null, null, null);
+        Backup.Source objects = BackupFixtures.objectSource(sourceNamespace, resources);
         Backup backup = BackupFixtures.backupOf(
                 Stream.concat(Stream.of(objects), Stream.of(data)).toArray(Backup.Source[]::new));
         run.commit(new BackupCapture(client, api)

@@ -42,10 +42,16 @@ final class RunReporter implements AutoCloseable {
         List<String> warnings =
                 status.path("warnings").valueStream().map(JsonNode::asString).toList();
         warningLines(warnings, status.path("warningCount").asLong(0)).forEach(line -> print(err, "Warning: " + line));
+        List<String> missing = status.path("missing")
+                .valueStream()
+                .map(each -> each.path("resource").asString("") + ": "
+                        + each.path("cause").asString(""))
+                .toList();
+        warningLines(missing, 0).forEach(line -> print(err, "Missing " + line));
         if (!result.equals("Unknown")) {
             print(out, verified.path("message").asString(""));
         }
-        return OptionalInt.of(result.equals("False") ? ExitCode.SOFTWARE : ExitCode.OK);
+        return OptionalInt.of(result.equals("False") || !missing.isEmpty() ? ExitCode.SOFTWARE : ExitCode.OK);
     }
 
     /**

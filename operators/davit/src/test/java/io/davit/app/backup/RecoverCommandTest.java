@@ -145,7 +145,7 @@ class RecoverCommandTest {
     void startsOnAnEmptyVolumeOrTheOldDiskOnlyOnRequest() {
         install(lost, "empty", "cache", "old");
         install(lost, "empty", "disk", "old");
-        lost.backUp("empty", "1", "{cluster: true, selector: {matchLabels: {case: NS}}}");
+        lost.backUp("empty", "1", "{cluster: true, selector: {matchLabels: {case: NS}}, excludedResources: [volumes]}");
         String pv = lost.client
                 .persistentVolumeClaims()
                 .inNamespace("empty")
@@ -175,7 +175,7 @@ class RecoverCommandTest {
     @Test
     void recoversObjectsAndVolumesFromTwoBackups() {
         install(lost, "split", "app", "old");
-        lost.backUp("split", "1", "{namespaces: [split]}");
+        lost.backUp("split", "1", "{namespaces: [split], excludedResources: [volumes]}");
         lost.backUp("split-data", "1", "{volume: {namespace: split, claimName: app}}");
 
         run("recover split --yes", 1);
@@ -376,7 +376,7 @@ class RecoverCommandTest {
         lost.apply("held", deployment("shop", false));
         lost.apply("held-far", deployment("billing", false));
         lost.backUp("held", "1", "{namespaces: [held, held-far]}, " + failingDumpSource(true));
-        lost.backUp("held-objects", "1", "{namespaces: [held]}");
+        lost.backUp("held-objects", "1", "{namespaces: [held], excludedResources: [volumes]}");
 
         assertThat(cluster.restore("first", "backup: held").failed()).isPositive();
         cluster.letDumpSucceed("held", true);
@@ -518,7 +518,7 @@ class RecoverCommandTest {
     void promisesNoDumpUntilThePvcOfItsDatabaseCanBeBound() {
         lost.apply("unbound", staticPv("db"), staticPvc("db"), deployment("db", true));
         lost.write("unbound", "db", "old");
-        lost.backUp("unbound", "1", "{namespaces: [unbound]}, " + dumpSource(true));
+        lost.backUp("unbound", "1", "{namespaces: [unbound], excludedResources: [volumes]}, " + dumpSource(true));
 
         assertThat(run("recover unbound --dry-run", 0).text())
                 .contains(

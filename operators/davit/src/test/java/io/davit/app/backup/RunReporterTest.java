@@ -33,6 +33,15 @@ class RunReporterTest {
     }
 
     @Test
+    void failsForAPartialRunAndPrintsWhatItLacks() {
+        assertThat(reporter.reportAndGetExitCode(Json.parse("""
+                {"missing": [{"resource": "volumes/shop/uploads", "cause": "To allow it: kubectl create rolebinding"}],
+                 "conditions": [{"type": "Verified", "status": "True", "message": "intact"}]}"""))).hasValue(1);
+
+        assertThat(err.toString()).contains("Missing volumes/shop/uploads: To allow it: kubectl create rolebinding");
+    }
+
+    @Test
     void derivesExitCodeFromRunStatus() {
         assertThat(reporter.reportAndGetExitCode(Json.parse("""
                 {"conditions": [{"type": "Verified", "status": "False", "message": "the bucket is full"}]}"""))).hasValue(1);

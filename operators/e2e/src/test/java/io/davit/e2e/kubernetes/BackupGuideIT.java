@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("e2e")
 class BackupGuideIT {
 
-    private static final List<String> SETUP = List.of("Install the backup operator", "Encryption keys", "Create a location");
+    private static final List<String> SETUP =
+            List.of("Install the backup operator", "Encryption keys", "Create a location");
 
     private final Node lost;
     private final Node replacement;

@@ -149,7 +149,10 @@ abstract class BundledOperatorsContract {
     @Test
     @Order(30)
     void cliRestoresIntoAnotherNamespace() throws Exception {
-        node.apply(Guide.readPage("backup.md").yamlContaining("kind: Backup\n").replace("nightly", "objects"));
+        node.apply(Guide.readPage("backup.md")
+                .yamlContaining("kind: Backup\n")
+                .replace("nightly", "objects")
+                .replace("source: shop", "sources: [{namespaces: [shop], excludedResources: [volumes]}]"));
         runBackup("objects");
 
         objectStore.runDavit("backup restore objects --map shop=shop-copy --kubeconfig \"$KUBECONFIG\"");
@@ -188,7 +191,7 @@ abstract class BundledOperatorsContract {
                 kind: Backup
                 metadata: {name: cluster}
                 spec:
-                  sources: [{cluster: true}]
+                  sources: [{cluster: true, excludedResources: [volumes]}]
                 """));
 
         runBackup("cluster");

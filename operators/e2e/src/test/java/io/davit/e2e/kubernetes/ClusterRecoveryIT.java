@@ -50,7 +50,7 @@ class ClusterRecoveryIT {
         this.runbook = Guide.readPage("runbook-disaster.md").section("Recover a lost cluster");
         this.backup = runbook.yamlContaining("cluster: true")
                         .replace("namespace: shop", "namespace: mail")
-                        .replace("volumes: {}", "volumes: {runAsWorkloadUser: true}")
+                        .replace("[kube-*]", "[kube-*]\n    volumes: {runAsWorkloadUser: true}")
                 + HOOKS;
     }
 

@@ -26,6 +26,11 @@ public interface RunWriter extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns whether the location can hold application data, and not only API objects. */
+    default boolean acceptsData() {
+        return true;
+    }
+
     /** Returns the total size of the added content. */
     long totalBytes();
 
