@@ -2,18 +2,17 @@ package io.davit.storage.postgresql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.davit.storage.InvalidKeyException;
 import io.davit.storage.StoreException;
+import io.davit.storage.UnavailableException;
 import io.davit.storage.UnknownOutcomeException;
-import java.net.SocketTimeoutException;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
+import java.sql.SQLTimeoutException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.Condition;
@@ -29,13 +28,20 @@ final class BatchWriter {
     private static final int MAX_BATCH_WRITES = 500;
     private static final int MAX_BATCH_BYTES = 4 << 20;
 
-    private static final Set<String> CANCELED_WAIT_STATES = Set.of("01000", "57P01");
+    private static final Duration MAX_QUEUE_TIME = Duration.ofSeconds(30);
+
+    /** A commit that takes longer counts as failed until it returns. */
+    private static final Duration SLOW_COMMIT = Duration.ofSeconds(5);
+
+    private static final String WRITE = "CALL \"davit\".store_write(" + Position.ARGUMENTS + ", ?, ?, ?, '{}')";
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Write(byte[] key, long expected, byte @Nullable [] value, CompletableFuture<Long> revision) {}
+    private record Write(
+            byte[] key, long expected, byte @Nullable [] value, long queuedAtNanos, CompletableFuture<Long> revision) {}
 
     private final Database database;
     private final ChangeFeed feed;
+    private final Confirmations confirmations;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition hasWork = lock.newCondition();
     private final Queue<Write> queue = new ArrayDeque<>();
@@ -43,7 +49,13 @@ final class BatchWriter {
             Thread.ofPlatform().name("davit-store-writer").daemon().unstarted(this::run);
     private @Nullable StoreException closeCause;
 
-    BatchWriter(Database database, ChangeFeed feed) {
+    /** Null unless a batch has been sent, and may therefore be applied. */
+    private volatile @Nullable Long sentAtNanos;
+
+    private volatile boolean failing;
+
+    BatchWriter(Database database, ChangeFeed feed, Confirmations confirmations) {
+        this.confirmations = confirmations;
         this.database = database;
         this.feed = feed;
     }
@@ -52,11 +64,17 @@ final class BatchWriter {
         thread.start();
     }
 
+    /** Returns false from a failed batch until the next successful write, such as the renewal of the server's Lease. */
+    boolean isWritable() {
+        Long sentAt = sentAtNanos;
+        return !failing && (sentAt == null || System.nanoTime() - sentAt < SLOW_COMMIT.toNanos());
+    }
+
     /** Returns the revision of the write, or 0 if the key's revision was not the expected one. */
     long write(String key, long expected, byte @Nullable [] value) {
-        Write write = new Write(key.getBytes(UTF_8), expected, value, new CompletableFuture<>());
+        Write write = new Write(key.getBytes(UTF_8), expected, value, System.nanoTime(), new CompletableFuture<>());
         if (write.key().length > MAX_KEY_BYTES) {
-            throw new StoreException("the key is longer than " + MAX_KEY_BYTES + " bytes: use a shorter name");
+            throw new InvalidKeyException("the key is longer than " + MAX_KEY_BYTES + " bytes: use a shorter name");
         }
         lock.lock();
         try {
@@ -91,22 +109,30 @@ final class BatchWriter {
 
     private void run() {
         for (List<Write> batch = takeBatch(); !batch.isEmpty(); batch = takeBatch()) {
-            List<Write> writes = batch;
             try {
-                Long[] revisions = database.callReserved(session -> commit(session, writes));
-                for (int i = 0; i < revisions.length; i++) {
-                    feed.expect(revisions[i]);
-                    writes.get(i).revision().complete(revisions[i]);
-                }
+                commit(withoutExpired(batch));
             } catch (SQLException e) {
-                fail(writes, database.translate(e));
+                fail(batch, translate(e));
             } catch (RuntimeException | Error e) { // the callers must not wait forever
-                fail(writes, e);
+                fail(batch, e);
+            } finally {
+                sentAtNanos = null;
             }
         }
     }
 
-    private static void fail(List<Write> writes, Throwable cause) {
+    private static List<Write> withoutExpired(List<Write> batch) {
+        long now = System.nanoTime();
+        batch.stream()
+                .filter(write -> now - write.queuedAtNanos() > MAX_QUEUE_TIME.toNanos())
+                .forEach(write -> write.revision()
+                        .completeExceptionally(UnavailableException.late(
+                                "timed out waiting for earlier writes to PostgreSQL: try again")));
+        return batch.stream().filter(write -> !write.revision().isDone()).toList();
+    }
+
+    private void fail(List<Write> writes, Throwable cause) {
+        failing = true;
         writes.forEach(write -> write.revision().completeExceptionally(cause));
     }
 
@@ -129,36 +155,36 @@ final class BatchWriter {
         }
     }
 
-    /** @throws SQLException only if nothing was written */
-    private Long[] commit(Session session, List<Write> writes) throws SQLException {
-        Position known = feed.position();
-        try (PreparedStatement call = session.prepare(
-                        "CALL \"davit\".store_write(?, ?, ?, ?, ?, '{}')",
-                        known.revision(),
-                        known.writtenAt(),
+    private void commit(List<Write> writes) throws SQLException {
+        if (writes.isEmpty()) {
+            return;
+        }
+        Object[] parameters = feed.position()
+                .and(
                         writes.stream().map(Write::key).toArray(byte[][]::new),
                         writes.stream().mapToLong(Write::expected).toArray(),
                         writes.stream().map(Write::value).toArray(byte[][]::new));
-                ResultSet result = call.executeQuery()) {
-            // PostgreSQL only warns if the wait for a synchronous standby is canceled.
-            for (SQLWarning warning = call.getWarnings(); warning != null; warning = warning.getNextWarning()) {
-                if (CANCELED_WAIT_STATES.contains(String.valueOf(warning.getSQLState()))) {
-                    throw UnknownOutcomeException.ambiguousError(describe(warning), warning);
-                }
+        Long[] revisions = database.callReserved(session -> {
+            sentAtNanos = System.nanoTime();
+            return session.commit(WRITE, row -> (Long[]) row.getArray(1).getArray(), parameters);
+        });
+        for (int i = 0; i < revisions.length; i++) {
+            if (revisions[i] > 0) {
+                failing = false;
+                confirmations.add(revisions[i]);
+                feed.expect(revisions[i]);
             }
-            result.next();
-            return (Long[]) result.getArray(1).getArray();
-        } catch (SQLException e) {
-            if (FailureKind.of(e).precedesCommit()) {
-                throw e;
-            }
-            throw e.getCause() instanceof SocketTimeoutException
-                    ? new UnknownOutcomeException(describe(e), e)
-                    : UnknownOutcomeException.ambiguousError(describe(e), e);
+            writes.get(i).revision().complete(revisions[i]);
         }
     }
 
-    private static String describe(Throwable cause) {
-        return "PostgreSQL did not confirm the write, which may have been applied: " + cause.getMessage();
+    private StoreException translate(SQLException failure) {
+        if (sentAtNanos == null || FailureKind.of(failure).precedesCommit()) {
+            return database.translate(failure);
+        }
+        String message = "PostgreSQL did not confirm the write, which may have been applied: " + failure.getMessage();
+        return failure instanceof SQLTimeoutException
+                ? new UnknownOutcomeException(message, failure)
+                : UnknownOutcomeException.ambiguousError(message, failure);
     }
 }

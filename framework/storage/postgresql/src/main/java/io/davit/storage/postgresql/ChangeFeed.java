@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,7 @@ final class ChangeFeed {
     private static final Duration MAX_LAG = Duration.ofSeconds(5);
 
     private final Database database;
+    private final Confirmations confirmations;
     private final NotificationListener notifications;
     private final Watches watches;
     private final WatchProgress progress;
@@ -53,23 +55,27 @@ final class ChangeFeed {
     private volatile boolean failing;
     private volatile boolean closed;
 
-    private ChangeFeed(Database database, PostgresqlOptions options, Head head, Position start) {
+    private ChangeFeed(Database database, Confirmations confirmations, Head head, Position start) {
         this.database = database;
-        this.notifications = new NotificationListener(options, this::expect);
-        this.watches = new Watches(start.revision(), new VersionReader(database, this::position)::replay);
+        this.confirmations = confirmations;
+        this.notifications = new NotificationListener(database, this::expect);
+        this.watches =
+                new Watches(start.revision(), new VersionReader(database, confirmations, this::position)::replay);
         this.progress = new WatchProgress(start.revision());
         this.position = start;
         recordCompaction(head.compacted());
     }
 
     /** Returns a feed that starts at the latest revision. */
-    static ChangeFeed fromLatest(Database database, PostgresqlOptions options) {
+    static ChangeFeed fromLatest(Database database, Confirmations confirmations) {
         return database.call(session -> {
-            Restores.advanceIfMoved(session);
+            Origin origin = Restores.advanceIfMoved(session, database.primary().url(), false);
             Position start = session.queryOne(
                     "SELECT revision, written_at FROM \"davit\".store_versions ORDER BY revision DESC LIMIT 1",
-                    row -> new Position(row.getLong(1), row.getLong(2)));
-            return new ChangeFeed(database, options, Head.read(session, start), start);
+                    row -> new Position(row.getLong(1), row.getLong(2), origin.serverStartedAt()));
+            Head head = Head.read(session, start);
+            confirmations.await(session, head, start.revision());
+            return new ChangeFeed(database, confirmations, head, start);
         });
     }
 
@@ -188,29 +194,41 @@ final class ChangeFeed {
         }
     }
 
+    /** Follows the database to wherever it has moved, unless it has lost the position on its way. */
     private ChangeBatch poll() {
         try {
-            return database.callReserved(this::poll);
+            Optional<ChangeBatch> batch = database.callReserved(this::readUnlessMoved);
+            if (batch.isEmpty()) {
+                position = position.on(database.callReserved(session ->
+                        Restores.advanceIfMoved(session, database.primary().url(), true)));
+                batch = database.callReserved(this::readUnlessLost);
+            }
+            return batch.orElseThrow(
+                    () -> lose("PostgreSQL has gone back in time, and lacks revisions that this server has served"));
         } catch (SQLException e) {
             throw database.translate(e);
         }
     }
 
-    private ChangeBatch poll(Session session) throws SQLException {
+    private Optional<ChangeBatch> readUnlessLost(Session session) throws SQLException {
+        Optional<ChangeBatch> batch = readUnlessMoved(session);
+        if (batch.isEmpty()) {
+            Schema.requireComplete(session);
+            Restores.advancePast(session, position.revision());
+        }
+        return batch;
+    }
+
+    private Optional<ChangeBatch> readUnlessMoved(Session session) throws SQLException {
         try {
-            return ChangeBatch.read(session, position, position.revision());
+            ChangeBatch batch = ChangeBatch.read(session, position, position.revision());
+            confirmations.await(session, batch.head(), batch.lastRevision());
+            return Optional.of(batch);
         } catch (SQLException e) {
-            switch (FailureKind.of(e)) {
-                case REWOUND -> {
-                    Restores.advancePast(session, position.revision());
-                    throw lose("PostgreSQL has gone back in time, and lacks revisions that this server has served");
-                }
-                case MOVED -> {
-                    Restores.advanceIfMoved(session);
-                    return ChangeBatch.read(session, position, position.revision());
-                }
-                default -> throw e;
+            if (FailureKind.of(e) == FailureKind.MOVED) {
+                return Optional.empty();
             }
+            throw e;
         }
     }
 

@@ -4,13 +4,13 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.postgresql.Driver;
 
 /**
  * The store's own connection pool. No write joins a transaction of the application, and neither the application nor the
@@ -18,63 +18,89 @@ import org.postgresql.Driver;
  */
 final class Database implements AutoCloseable {
 
+    private static final Logger LOG = System.getLogger(Database.class.getName());
     private static final int MAX_READERS = 4;
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration READER_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration ELECTION_INTERVAL = Duration.ofSeconds(5);
 
-    interface Call<T> {
-        T run(Session session) throws SQLException;
-    }
+    private static final String BEGIN_SNAPSHOT = """
+            BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY;
+            SET LOCAL enable_sort = off; SET LOCAL jit = off; SET LOCAL idle_in_transaction_session_timeout = '1min'""";
 
-    private final PostgresqlOptions options;
+    private final Primary primary;
+    private final String schema;
     private final HikariDataSource pool;
     private final Semaphore readers = new Semaphore(MAX_READERS, true);
+    private final Thread elections =
+            Thread.ofVirtual().name("davit-store-elections").unstarted(this::leaveReplacedPrimaries);
 
-    private Database(PostgresqlOptions options) {
+    private Database(Primary primary, String schema) {
         HikariConfig config = new HikariConfig();
         config.setPoolName("davit-store");
-        config.setDriverClassName(Driver.class.getName());
-        config.setJdbcUrl(options.address());
-        config.setDataSourceProperties(options.driverProperties());
+        config.setDataSource(new PrimaryDataSource(primary));
         config.setMinimumIdle(2);
         config.setMaximumPoolSize(MAX_READERS + 2);
         config.setConnectionTimeout(CONNECTION_TIMEOUT.toMillis());
         config.setValidationTimeout(CONNECTION_TIMEOUT.toMillis() / 3);
         config.setInitializationFailTimeout(-1);
-        this.options = options;
+        this.primary = primary;
+        this.schema = schema;
         this.pool = new HikariDataSource(config);
     }
 
     /** Creates the schema if necessary. */
-    static Database open(PostgresqlOptions options) {
-        try (Connection connection = connect(options)) {
-            Schema.createOrVerify(new Session(connection, options.schema()), options);
+    static Database open(ConnectionFactory connections, String schema) {
+        Primary primary = new Primary(connections, schema);
+        try (Connection connection = primary.connect()) {
+            Deadlines.call(new Session(connection, schema), primary.timeout(), session -> {
+                Schema.createOrVerify(session, primary.url());
+                return true;
+            });
         } catch (SQLException e) {
-            throw translate(e, options);
+            throw translate(e, Schema.describe(schema, primary.url()));
         }
-        return new Database(options);
+        Database database = new Database(primary, schema);
+        database.elections.start();
+        return database;
     }
 
-    /** Opens a connection outside the pool. */
-    static Connection connect(PostgresqlOptions options) throws SQLException {
-        return Objects.requireNonNull(new Driver().connect(options.address(), options.driverProperties()));
+    Primary primary() {
+        return primary;
+    }
+
+    String schema() {
+        return schema;
     }
 
     /** Uses a connection in auto-commit mode, without waiting for the readers. Only the writer and the watch may call it. */
-    <T> T callReserved(Call<T> call) throws SQLException {
-        try (Connection connection = pool.getConnection()) {
-            return call.run(new Session(connection, options.schema()));
+    <T> T callReserved(Session.Call<T> call) throws SQLException {
+        Connection connection = pool.getConnection();
+        try {
+            T result = Deadlines.call(new Session(connection, schema), primary.timeout(), call);
+            connection.close();
+            return result;
         } catch (SQLException e) {
-            FailureKind kind = FailureKind.of(e);
-            if (!pool.isClosed() && (kind == FailureKind.DISCONNECTED || kind == FailureKind.READ_ONLY)) {
-                pool.getHikariPoolMXBean().softEvictConnections(); // they lead to the same server
-            }
+            discard(connection, FailureKind.of(e));
+            throw e;
+        } catch (RuntimeException | Error e) {
+            connection.close();
             throw e;
         }
     }
 
+    /** The connection may be in a failed transaction, or still be in use by an abandoned call. */
+    private void discard(Connection connection, FailureKind kind) {
+        if (!pool.isClosed()) {
+            pool.evictConnection(connection);
+            if (kind == FailureKind.DISCONNECTED || kind == FailureKind.READ_ONLY) {
+                pool.getHikariPoolMXBean().softEvictConnections(); // they lead to the same server
+            }
+        }
+    }
+
     /** Uses a connection in auto-commit mode. */
-    <T> T call(Call<T> call) {
+    <T> T call(Session.Call<T> call) {
         try {
             if (!readers.tryAcquire(READER_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 throw UnavailableException.late("all connections to PostgreSQL are busy: try again");
@@ -92,24 +118,42 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Runs queries on one snapshot of the database, and streams their rows in the order of an index. */
-    <T> T callInSnapshot(Call<T> call) {
-        return call(session -> {
-            session.connection().setAutoCommit(false); // the pool rolls back
-            session.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY; SET LOCAL enable_sort = off;"
-                    + " SET LOCAL jit = off; SET LOCAL idle_in_transaction_session_timeout = '1min'");
-            return call.run(session);
-        });
+    /** Runs queries on one snapshot of the database, in the order of an index. */
+    static <T> T inSnapshot(Session session, Session.Call<T> call) throws SQLException {
+        session.execute(BEGIN_SNAPSHOT);
+        try {
+            T result = call.run(session);
+            session.execute("ROLLBACK");
+            return result;
+        } catch (RuntimeException | Error e) {
+            session.execute("ROLLBACK");
+            throw e;
+        }
+    }
+
+    private void leaveReplacedPrimaries() {
+        while (!pool.isClosed()) {
+            try {
+                Thread.sleep(ELECTION_INTERVAL);
+                if (primary.wasReplaced()) {
+                    pool.getHikariPoolMXBean().softEvictConnections();
+                }
+            } catch (InterruptedException e) {
+                return;
+            } catch (RuntimeException e) { // the application's settings may be valid again next time
+                LOG.log(Level.DEBUG, "cannot ask the hosts for their roles: {0}", e.getMessage());
+            }
+        }
     }
 
     /** Describes a failure that has changed nothing. */
     StoreException translate(SQLException failure) {
-        return translate(failure, options);
+        return translate(failure, Schema.describe(schema, primary.url()));
     }
 
-    private static StoreException translate(SQLException failure, PostgresqlOptions options) {
+    private static StoreException translate(SQLException failure, String store) {
         Throwable reason = failure.getCause() instanceof SQLException cause ? cause : failure;
-        String message = "cannot use " + options + ": " + reason.getMessage();
+        String message = "cannot use " + store + ": " + reason.getMessage();
         return FailureKind.of(failure) == FailureKind.OTHER
                 ? new StoreException(message, failure)
                 : UnavailableException.unreachable(message, failure);
@@ -117,6 +161,7 @@ final class Database implements AutoCloseable {
 
     @Override
     public void close() {
+        elections.interrupt();
         pool.close();
     }
 }

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
@@ -15,14 +16,14 @@ final class NotificationListener {
     private static final Logger LOG = System.getLogger(NotificationListener.class.getName());
     private static final Duration PING_INTERVAL = Duration.ofSeconds(2);
 
-    private final PostgresqlOptions options;
+    private final Database database;
     private final LongConsumer onRevision;
     private final Thread thread =
             Thread.ofVirtual().name("davit-store-notifications").unstarted(this::run);
     private volatile boolean listening;
 
-    NotificationListener(PostgresqlOptions options, LongConsumer onRevision) {
-        this.options = options;
+    NotificationListener(Database database, LongConsumer onRevision) {
+        this.database = database;
         this.onRevision = onRevision;
     }
 
@@ -51,8 +52,14 @@ final class NotificationListener {
 
     /** Returns false behind a pooler, which would pass the notifications to whichever client uses the session next. */
     private boolean listenUntilDisconnected() {
-        try (Connection connection = Database.connect(options)) {
-            Session session = new Session(connection, options.schema());
+        Primary primary = database.primary();
+        try (Connection connection = primary.connect()) {
+            if (!connection.isWrapperFor(PGConnection.class)) {
+                return false;
+            }
+            connection.setNetworkTimeout(Runnable::run, (int) primary.timeout().toMillis());
+            ServerState server = primary.elected();
+            Session session = new Session(connection, database.schema());
             PGConnection driver = connection.unwrap(PGConnection.class);
             if (session.queryOne("SELECT pg_backend_pid()", row -> row.getInt(1)) != driver.getBackendPID()) {
                 return false;
@@ -60,7 +67,7 @@ final class NotificationListener {
             session.execute("LISTEN \"davit\"");
             listening = true;
             onRevision.accept(Long.MAX_VALUE); // for what was committed in the meantime
-            while (!Thread.currentThread().isInterrupted()) {
+            while (!Thread.currentThread().isInterrupted() && Objects.equals(server, primary.elected())) {
                 PGNotification[] received = driver.getNotifications((int) PING_INTERVAL.toMillis());
                 if (received == null || received.length == 0) {
                     session.execute("SELECT");
@@ -68,7 +75,7 @@ final class NotificationListener {
                     onRevision.accept(Long.parseLong(received[received.length - 1].getParameter()));
                 }
             }
-        } catch (SQLException | NumberFormatException e) {
+        } catch (SQLException | RuntimeException e) {
             LOG.log(Level.DEBUG, "notifications are interrupted: {0}", e.getMessage());
         } finally {
             listening = false;

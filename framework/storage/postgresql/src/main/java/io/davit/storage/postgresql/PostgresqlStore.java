@@ -43,11 +43,11 @@ public final class PostgresqlStore implements SharedStore, CheckpointStore {
     private final Compactor compactor;
     private final AtomicReference<@Nullable StoreException> closeCause = new AtomicReference<>();
 
-    private PostgresqlStore(Database database, ChangeFeed feed) {
+    private PostgresqlStore(Database database, ChangeFeed feed, Confirmations confirmations) {
         this.database = database;
         this.feed = feed;
-        this.reader = new VersionReader(database, feed::position);
-        this.writer = new BatchWriter(database, feed);
+        this.reader = new VersionReader(database, confirmations, feed::position);
+        this.writer = new BatchWriter(database, feed, confirmations);
         this.compactor = new Compactor(database, feed);
     }
 
@@ -57,9 +57,17 @@ public final class PostgresqlStore implements SharedStore, CheckpointStore {
      * @throws StoreException if the database cannot be used; the message never contains the password
      */
     public static PostgresqlStore open(PostgresqlOptions options) {
-        Database database = Database.open(options);
+        return open(options.connections(), options.schema());
+    }
+
+    /** Like {@link #open(PostgresqlOptions)}, with connections whose settings may change. */
+    public static PostgresqlStore open(ConnectionFactory connections, String schema) {
+        Schema.requireValidName(schema);
+        Database database = Database.open(connections, schema);
         try {
-            PostgresqlStore store = new PostgresqlStore(database, ChangeFeed.fromLatest(database, options));
+            Confirmations confirmations = new Confirmations();
+            PostgresqlStore store =
+                    new PostgresqlStore(database, ChangeFeed.fromLatest(database, confirmations), confirmations);
             var unused = store.feed.loss().thenAccept(store::terminate);
             store.writer.start();
             store.feed.start();
@@ -112,6 +120,16 @@ public final class PostgresqlStore implements SharedStore, CheckpointStore {
     @Override
     public boolean isDisconnected() {
         return feed.isDisconnected();
+    }
+
+    @Override
+    public boolean isWritable() {
+        return writer.isWritable();
+    }
+
+    @Override
+    public boolean skipsRevisions() {
+        return true;
     }
 
     @Override

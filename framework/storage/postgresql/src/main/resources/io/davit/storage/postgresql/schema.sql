@@ -9,6 +9,7 @@ BEGIN
 END $$;
 
 -- One row for each write. A row without a key starts a range of revisions.
+-- The row with the revision -1 says where the store was last used.
 CREATE TABLE "davit".store_versions (
   revision bigint PRIMARY KEY,
   written_at bigint NOT NULL, -- microseconds since 1970
@@ -38,11 +39,11 @@ DECLARE
 BEGIN
   BEGIN
     origin := origin || ' system ' || (pg_control_system()).system_identifier;
-  EXCEPTION WHEN insufficient_privilege OR feature_not_supported THEN
+  EXCEPTION WHEN OTHERS THEN
   END;
   BEGIN
     origin := origin || ' timeline ' || left(pg_walfile_name('0/1'), 8);
-  EXCEPTION WHEN insufficient_privilege OR feature_not_supported THEN
+  EXCEPTION WHEN OTHERS THEN
   END;
   RETURN origin;
 END $$;
@@ -90,6 +91,7 @@ BEGIN
   COMMIT;
   SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
   PERFORM set_config('lock_timeout', '5s', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true);
+  SET LOCAL client_min_messages = warning; -- for a commit that no standby has confirmed
   IF current_setting('synchronous_commit') IN ('off', 'local') THEN
     SET LOCAL synchronous_commit = on;
   END IF;

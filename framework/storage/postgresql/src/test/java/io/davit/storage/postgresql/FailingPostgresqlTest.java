@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
-import io.davit.storage.CompactedException;
-import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
 import io.davit.storage.RecordingWatchListener;
 import io.davit.storage.StoreException;
@@ -15,17 +13,24 @@ import io.davit.storage.etcd.RandomWorkload;
 import io.davit.storage.etcd.TcpProxy;
 import java.io.IOException;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.Driver;
 
-/** Failures and restores of PostgreSQL, as clients observe them. */
+/** Failures of PostgreSQL, as clients observe them. */
 @Tag("e2e")
 @Timeout(300)
 class FailingPostgresqlTest {
@@ -80,8 +85,6 @@ class FailingPostgresqlTest {
     void aCommitThatNoStandbyConfirmsHasAnUnknownOutcome() {
         try (PostgresqlStore store = open(primary.url())) {
             requireSynchronousStandby();
-            Await.atMost(Duration.ofSeconds(30))
-                    .until(() -> primary.sql("SHOW synchronous_standby_names"), "*"::equals);
 
             assertThat(outcomeOfInterruptedCommit(store, "/a", "pg_cancel_backend"))
                     .isInstanceOf(UnknownOutcomeException.class);
@@ -96,8 +99,8 @@ class FailingPostgresqlTest {
                 .handle((result, failure) -> failure == null ? result : failure.getCause());
         Await.atMost(Duration.ofSeconds(30))
                 .until(
-                        () -> primary.sql(
-                                "SELECT " + function + "(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'"),
+                        () -> primary.sql("SELECT " + function
+                                + "(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE 'CALL%'"),
                         "t"::equals);
         return outcome.join();
     }
@@ -129,97 +132,81 @@ class FailingPostgresqlTest {
         }
     }
 
-    @Test
-    void usesNoRevisionTwiceWhenADumpIsLoadedTwice() {
-        long seen;
-        try (PostgresqlStore store = open(primary.url())) {
-            put(store, "/kept");
-            primary.dump("dump.sql");
-            seen = put(store, "/lost");
-        }
-        for (int restore = 0; restore < 2; restore++) {
-            primary.loadDump("dump.sql");
-            seen = assertContinuesAbove(seen, primary.url());
-        }
-    }
+    @ParameterizedTest
+    @ValueSource(strings = {"&socketTimeout=3", "&options=-c%20statement_timeout=3s%20-c%20client_min_messages=error"})
+    void showsNoCommitUntilTheStandbyHasItAndLeavesNoStatementBehind(String timeout) throws IOException {
+        try (PostgresqlStore store = open(primary.url() + timeout);
+                PostgresqlStore other = open(primary.url() + timeout);
+                LocalPostgresql standby = primary.baseBackup("--write-recovery-conf")) {
+            RecordingWatchListener watch = new RecordingWatchListener();
+            other.watch("", other.revision(), watch);
+            requireSynchronousStandby();
 
-    @Test
-    void usesNoRevisionTwiceAfterAnAsynchronousFailover() throws IOException {
-        try (PostgresqlStore store = open(primary.url())) {
-            put(store, "/kept");
-        }
-        try (LocalPostgresql standby = primary.baseBackup("--write-recovery-conf")) {
-            long seen;
-            try (PostgresqlStore store = open(primary.url())) {
-                seen = put(store, "/lost");
-            }
-            primary.kill();
+            assertThatThrownBy(() -> put(store, "/a")).isInstanceOf(UnknownOutcomeException.class);
+            Await.atMost(Duration.ofSeconds(30))
+                    .until(
+                            () -> primary.sql("SELECT count(*) FROM davit.store_versions WHERE key = '/a'"),
+                            "1"::equals);
+            assertThat(store.isWritable()).isFalse();
+            assertThatThrownBy(() -> put(store, "/a")).isInstanceOf(UnavailableException.class);
+            assertThatThrownBy(() -> other.list("", null, 0, 0)).isInstanceOf(UnavailableException.class);
+            assertThatThrownBy(other::catchUp).isInstanceOf(UnavailableException.class);
+            assertThat(watch.changes()).isEmpty();
+            // One for each server's watch
+            Await.atMost(Duration.ofSeconds(30))
+                    .until(
+                            () -> primary.sql(
+                                    "SELECT count(*) <= 2 FROM pg_stat_activity WHERE wait_event = 'SyncRep'"),
+                            "t"::equals);
+
             standby.restart();
-            standby.promote();
-
-            assertContinuesAbove(seen, standby.url());
+            assertThat(watch.awaitChanges(1)).hasSize(1);
+            put(store, "/b");
+            assertThat(store.isWritable()).isTrue();
         }
     }
 
-    /** A copy of the files has the same identity, and another server has already reused the revision. */
-    @Test
-    void aRunningServerNoticesARestoreOfTheDisk() throws Exception {
-        try (PostgresqlStore running = open(primary.url())) {
-            put(running, "/kept");
-            try (LocalPostgresql disk = primary.baseBackup()) {
-                long seen = put(running, "/lost");
-                RecordingWatchListener watch = new RecordingWatchListener();
-                running.watch("", seen, watch);
-                CompletableFuture<StoreException> loss = lossOf(running);
-                disk.restart();
-                try (PostgresqlStore unaware = open(disk.url())) {
-                    assertThat(put(unaware, "/other")).isEqualTo(seen);
-                    unaware.compareAndSet("/other", seen, null);
+    /** The value exceeds the buffers of both sockets, so the client blocks while it sends. */
+    @ParameterizedTest
+    @ValueSource(strings = {"disable", "require"})
+    void abortsAWriteWhoseConnectionFallsSilent(String sslMode) throws Exception {
+        primary.enableTls();
+        try (TcpProxy relay = relayTo(primary)) {
+            AtomicInteger port = new AtomicInteger(relay.url().getPort());
+            ConnectionFactory connections = new ConnectionFactory() {
+                @Override
+                public JdbcUrl url() {
+                    return new JdbcUrl(LocalPostgresql.url(port.get()) + "&socketTimeout=3&sslmode=" + sslMode);
                 }
-                disk.kill();
-                primary.kill();
-                disk.restartOn(primary.port());
 
-                assertThatThrownBy(() -> put(running, "/late")).isInstanceOf(StoreException.class);
-                assertThat(loss.get(1, TimeUnit.MINUTES)).hasMessageContaining("gone back in time");
-                assertThat(watch.changes()).isEmpty();
-                assertContinuesAbove(seen, primary.url());
+                @Override
+                public Connection connect(JdbcUrl url) throws SQLException {
+                    return url.connect(new Driver(), Map.of());
+                }
+            };
+            try (Database database = Database.open(connections, "davit")) {
+                CompletableFuture<Thread> sender = new CompletableFuture<>();
+                assertThatThrownBy(() -> database.callReserved(session -> {
+                            sender.complete(Thread.currentThread());
+                            relay.blockTraffic();
+                            port.set(primary.port());
+                            return session.queryOne(
+                                    "SELECT length(?::bytea)", row -> true, (Object) new byte[64 << 20]);
+                        }))
+                        .isInstanceOf(SQLTimeoutException.class);
+
+                assertThat(sender.join().join(Duration.ofSeconds(30))).isTrue();
+                Await.atMost(Duration.ofMinutes(1))
+                        .ignoreExceptions()
+                        .until(() -> database.call(session -> session.queryOne("SELECT", row -> true)));
             }
-        }
-    }
-
-    @Test
-    void oneCommandAdvancesTheRevisionAfterARestoreThatNoServerNotices() throws IOException {
-        try (PostgresqlStore store = open(primary.url())) {
-            put(store, "/kept");
-        }
-        try (LocalPostgresql disk = primary.baseBackup();
-                PostgresqlStore store = open(primary.url())) {
-            long seen = put(store, "/lost");
-            disk.restart();
-
-            disk.sql("CALL davit.store_advance()");
-
-            assertContinuesAbove(seen, disk.url());
-        }
-    }
-
-    /** Returns the revision of a new write. */
-    private static long assertContinuesAbove(long seen, String url) {
-        try (PostgresqlStore store = open(url)) {
-            assertThat(store.list("", null, 0, 0).entries())
-                    .extracting(Entry::key)
-                    .containsExactly("/kept");
-            assertThat(store.revision()).isGreaterThan(seen);
-            assertThatThrownBy(() -> store.watch("", seen, new RecordingWatchListener()))
-                    .isInstanceOf(CompactedException.class);
-            return put(store, "/lost");
         }
     }
 
     private void requireSynchronousStandby() {
         primary.sql("ALTER SYSTEM SET synchronous_standby_names = '*'");
         primary.sql("SELECT pg_reload_conf()");
+        Await.atMost(Duration.ofSeconds(30)).until(() -> primary.sql("SHOW synchronous_standby_names"), "*"::equals);
     }
 
     private static CompletableFuture<StoreException> lossOf(PostgresqlStore store) {

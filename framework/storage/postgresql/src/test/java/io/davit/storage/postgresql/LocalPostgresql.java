@@ -105,7 +105,7 @@ public final class LocalPostgresql implements AutoCloseable {
     }
 
     public void dump(String name) {
-        run("pg_dump", "-h", "127.0.0.1", "-p", "" + port, "-U", "admin", "--clean", "-f", name, "shop");
+        run("pg_dump", "-h", "127.0.0.1", "-p", "" + port, "-U", "admin", "--clean", "--if-exists", "-f", name, "shop");
     }
 
     public void loadDump(String name) {
@@ -142,6 +142,15 @@ public final class LocalPostgresql implements AutoCloseable {
     public void restartOn(int listenPort) throws IOException {
         server = spawn("postgres", "-D", "data", "-p", "" + listenPort);
         awaitReady(listenPort);
+    }
+
+    /** Restarts the server with a self-signed certificate. */
+    public void enableTls() throws IOException {
+        run("openssl req -x509 -nodes -newkey rsa:2048 -subj /CN=db -keyout data/server.key -out data/server.crt"
+                .split(" "));
+        sql("ALTER SYSTEM SET ssl = on");
+        kill();
+        restart();
     }
 
     public void promote() {

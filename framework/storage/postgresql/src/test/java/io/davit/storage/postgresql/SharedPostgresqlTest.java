@@ -5,19 +5,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
 import io.davit.storage.Entry;
+import io.davit.storage.InvalidKeyException;
 import io.davit.storage.Outcome;
+import io.davit.storage.Page;
 import io.davit.storage.RecordingWatchListener;
-import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -105,12 +114,70 @@ class SharedPostgresqlTest {
                     AutoCloseable second = other.compactKeeping(Duration.ofSeconds(1))) {
                 // The live key, and the last two writes
                 Await.atMost(Duration.ofSeconds(30))
-                        .until(() -> postgresql.sql("SELECT count(*) FROM bounded.store_versions"), "3"::equals);
+                        .until(
+                                () -> postgresql.sql("SELECT count(*) FROM bounded.store_versions WHERE revision > 0"),
+                                "3"::equals);
             }
 
             assertThat(other.list("", null, 0, other.revision()).entries())
                     .extracting(Entry::key)
                     .containsExactly("/kept");
+        }
+    }
+
+    /** The second sweep waits for the first one, and then finds its row changed. */
+    @Test
+    void compactsBesideAnotherServerIfTransactionsAreSerializable() throws Exception {
+        String url = postgresql.url() + "&options=-c%20default_transaction_isolation=serializable";
+        try (PostgresqlStore store = PostgresqlStore.open(new PostgresqlOptions(url, Map.of(), "serial"));
+                Connection other = DriverManager.getConnection(url);
+                Statement sweep = other.createStatement()) {
+            store.compareAndSet("/a", 0, new byte[1]);
+            other.setAutoCommit(false);
+            sweep.execute("UPDATE serial.store_state SET swept = 1");
+            CompletableFuture<Void> compaction =
+                    CompletableFuture.runAsync(() -> store.compact(2), Thread::startVirtualThread);
+            Await.atMost(Duration.ofSeconds(30))
+                    .until(() -> postgresql.sql("SELECT count(*) FROM pg_locks WHERE NOT granted"), "1"::equals);
+            other.commit();
+
+            compaction.get();
+            assertThat(store.compactedRevision()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void fetchesLargeValuesInSmallParts() {
+        PostgresqlOptions options = new PostgresqlOptions(postgresql.url(), Map.of(), "large");
+        AtomicInteger fetches = new AtomicInteger();
+        ConnectionFactory counting = new ConnectionFactory() {
+            @Override
+            public JdbcUrl url() {
+                return options.connections().url();
+            }
+
+            @Override
+            public Connection connect(JdbcUrl url) throws SQLException {
+                Connection connection = options.connections().connect(url);
+                return (Connection) Proxy.newProxyInstance(
+                        getClass().getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
+                            if (method.getName().equals("prepareStatement")
+                                    && arguments[0].toString().contains("DISTINCT ON")) {
+                                fetches.incrementAndGet();
+                            }
+                            return method.invoke(connection, arguments);
+                        });
+            }
+        };
+        List<String> keys = IntStream.range(10, 22).mapToObj(i -> "/" + i).toList();
+        try (PostgresqlStore store = PostgresqlStore.open(counting, "large")) {
+            keys.forEach(key -> store.compareAndSet(key, 0, new byte[KeyRange.MAX_BYTES / 4]));
+
+            assertThat(store.scan("/", Entry::key).items()).isEqualTo(keys);
+            assertThat(fetches).hasValue(3);
+            Page page = store.list("/", null, 500, store.revision());
+            assertThat(page.entries()).hasSize(4);
+            assertThat(page.remaining()).isEqualTo(8);
         }
     }
 
@@ -134,9 +201,21 @@ class SharedPostgresqlTest {
     void rejectsAKeyThatIsTooLongForTheIndex() {
         try (PostgresqlStore store = open("long_keys")) {
             assertThatThrownBy(() -> store.compareAndSet("/a".repeat(2000), 0, new byte[1]))
-                    .isExactlyInstanceOf(StoreException.class)
+                    .isInstanceOf(InvalidKeyException.class)
                     .hasMessageContaining("shorter name");
         }
+    }
+
+    @Test
+    void createsNoSchemaWhilePgRestoreIsConnected() throws SQLException {
+        try (Connection restore = DriverManager.getConnection(postgresql.url() + "&ApplicationName=pg_restore")) {
+            assertThatThrownBy(() -> open("awaited"))
+                    .isInstanceOf(UnavailableException.class)
+                    .hasMessageContaining("pg_restore");
+        }
+        Await.atMost(Duration.ofSeconds(30))
+                .ignoreExceptions()
+                .untilAsserted(() -> open("awaited").close());
     }
 
     @Test

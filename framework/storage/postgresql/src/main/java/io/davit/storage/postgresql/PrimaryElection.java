@@ -1,0 +1,45 @@
+package io.davit.storage.postgresql;
+
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Chooses among several hosts. A former primary that has started again looks like any other, except for its timeline. */
+final class PrimaryElection {
+
+    record Candidate(JdbcUrl url, ServerState state) {}
+
+    private final Map<Long, Long> latestTimelineBySystem = new HashMap<>();
+
+    /** Returns the only primary on the latest timeline that any host has ever reported to this process. */
+    Candidate choose(List<Candidate> hosts) throws SQLException {
+        hosts.forEach(host ->
+                latestTimelineBySystem.merge(host.state().system(), host.state().timeline(), Math::max));
+        List<Candidate> primaries =
+                hosts.stream().filter(host -> host.state().primary()).toList();
+        if (primaries.isEmpty()) {
+            throw refusal("none of the hosts that respond is a primary");
+        }
+        List<Candidate> current = primaries.stream().filter(this::isCurrent).toList();
+        if (current.isEmpty()) {
+            throw refusal(primaries.getFirst().url()
+                    + " is a former primary, and the server that has replaced it is unavailable. To return to the"
+                    + " former one and lose the later writes, remove the other hosts from the URL");
+        }
+        if (current.stream().map(Candidate::state).distinct().count() > 1) {
+            throw refusal("several hosts are primaries: stop all but one of "
+                    + current.stream().map(Candidate::url).toList());
+        }
+        return current.getFirst();
+    }
+
+    private boolean isCurrent(Candidate host) {
+        return host.state().timeline()
+                >= latestTimelineBySystem.getOrDefault(host.state().system(), 0L);
+    }
+
+    private static SQLException refusal(String reason) {
+        return new SQLException(reason, FailureKind.CONNECTION_FAILURE);
+    }
+}
