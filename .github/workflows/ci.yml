@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: ${{ fromJSON(inputs.full && '["lint", "verify", "upgrades", "e2e", "packages", "release", "etcd", "bench"]' || '["default"]') }}
+        stage: ${{ fromJSON(inputs.full && '["lint", "verify", "upgrades", "e2e", "packages", "release", "etcd", "postgresql", "bench"]' || '["default"]') }}
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     container:
