@@ -62,7 +62,7 @@ final class S3Server {
     static S3Server start(Node node, Path bucketsDirectory) throws IOException, InterruptedException {
         S3Server store = startWithoutLocation(node, bucketsDirectory);
         Guide guide = Guide.readPage("backup.md");
-        node.run("cd " + quote(bucketsDirectory.getParent()) + "\n"
+        node.run("cd " + quote(bucketsDirectory.resolve("..")) + "\n"
                 + String.join("\n", guide.section("Encryption keys").commands()));
         node.run(fillIn(guide.commandContaining("s3-login")));
         node.apply(fillIn(guide.yamlContaining("kind: BackupLocation")));
@@ -103,7 +103,7 @@ final class S3Server {
                 %s
                 %s %s --location s3://backups/clusters/west --endpoint %s --key-file backup.key
                 """.formatted(
-                        quote(bucketsDirectory.getParent()),
+                        quote(bucketsDirectory.resolve("..")),
                         exportCredentialsCommand(),
                         Checkout.DAVIT_COMMAND,
                         arguments,
