@@ -157,6 +157,11 @@ public final class ApiClient {
         return kubernetesJson.mapper().valueToTree(object);
     }
 
+    /** Returns the tree from which to compute a digest that is stored. It does not tell an omitted list from an empty one. */
+    public JsonNode treeWithEmptyLists(HasMetadata object) {
+        return kubernetesJson.treeWithEmptyLists(object);
+    }
+
     public JsonNode valueTree(@Nullable Object value) {
         return kubernetesJson.mapper().valueToTree(value);
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -35,7 +36,9 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * The JSON serialization for clients, configured so that resource classes need to declare only the fields that they
@@ -58,6 +61,8 @@ public final class KubernetesJson {
                     .build())
             .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
 
+    private final Supplier<ObjectMapper> emptyListMapper;
+
     private final KubernetesSerialization serialization;
 
     public KubernetesJson() {
@@ -66,10 +71,16 @@ public final class KubernetesJson {
 
     /** @param applicationModules registered first, so that strings, times and durations keep the formats of the CRDs */
     public KubernetesJson(List<Module> applicationModules) {
+        this(applicationModules, new NullableLists());
+    }
+
+    private KubernetesJson(List<Module> applicationModules, AnnotationIntrospector listRules) {
+        emptyListMapper = SingletonSupplier.of(
+                () -> new KubernetesJson(applicationModules, AnnotationIntrospector.nopInstance()).mapper)::obtain;
         mapper.configure(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, false);
         // Go writes an empty list as null in some places.
         mapper.configOverride(List.class).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
-        mapper.setAnnotationIntrospector(new Fabric8Overrides());
+        mapper.setAnnotationIntrospector(AnnotationIntrospector.pair(new Fabric8Overrides(), listRules));
         mapper.addHandler(new UnknownStatusFieldHandler());
         Scheme.attachTo(mapper);
         mapper.registerModules(applicationModules);
@@ -97,6 +108,12 @@ public final class KubernetesJson {
 
     public ObjectMapper mapper() {
         return mapper;
+    }
+
+    /** Returns an object's tree with each omitted list empty, also a {@code @Nullable} one, as stored digests expect. */
+    JsonNode treeWithEmptyLists(Object object) {
+        ObjectMapper other = emptyListMapper.get();
+        return other.valueToTree(other.convertValue(object, object.getClass()));
     }
 
     /** Introspects a class ahead of its first use, which takes a tenth of a second for one as large as Deployment. */

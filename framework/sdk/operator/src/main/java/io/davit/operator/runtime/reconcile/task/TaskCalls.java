@@ -123,13 +123,20 @@ public record TaskCalls(
         JsonNode value = source.contains("/")
                 ? api.valueTree(Annotations.get(resource, source).orElse(""))
                 : fieldOf(resource, source);
+        if (value.isContainerNode()) {
+            value = api.treeWithEmptyLists(resource).at(pointerTo(source));
+        }
         boolean absent =
                 value.isContainerNode() ? value.isEmpty() : value.asText("").isEmpty();
         return absent ? "" : Long.toHexString(Digest.compute(value));
     }
 
     private JsonNode fieldOf(HasMetadata resource, String path) {
-        return api.tree(resource).at("/" + path.replace('.', '/'));
+        return api.tree(resource).at(pointerTo(path));
+    }
+
+    private static String pointerTo(String path) {
+        return "/" + path.replace('.', '/');
     }
 
     /** Calls the task's {@code @Ready} method, if it has one. */
