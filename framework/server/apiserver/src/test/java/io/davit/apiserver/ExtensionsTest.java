@@ -61,6 +61,27 @@ class ExtensionsTest {
         }
     }
 
+    /** Knows only the field of autoscaling/v1, which is a list of metrics in v2. */
+    private static final class CpuTargetStep implements AdmissionStep {
+
+        private static final String FIELD = "targetCPUUtilizationPercentage";
+
+        @Override
+        public void mutate(AdmissionRequest request) {
+            if (request.matchesResource("autoscaling", "v1", "horizontalpodautoscalers")
+                    && request.object().path("spec").path(FIELD).asInt(0) < 10) {
+                request.object().withObjectProperty("spec").put(FIELD, 10);
+            }
+        }
+
+        @Override
+        public void validate(AdmissionRequest request) {
+            if (request.object().path("spec").path(FIELD).asInt(0) > 90) {
+                throw request.forbidden("the target may be at most 90");
+            }
+        }
+    }
+
     /** Allows Alice to read ConfigMaps regardless of RBAC, and denies all reads of {@code hidden}. */
     private record CustomAuthorizer(Authorizer rbac) implements Authorizer {
 
@@ -86,7 +107,7 @@ class ExtensionsTest {
     @BeforeAll
     static void start() {
         server = TestApiServer.start(options -> options.withAuthorizer(CustomAuthorizer::new)
-                .withAdmissionSteps(List.of(new AuthorLabelStep(), new TeamLabelStep())));
+                .withAdmissionSteps(List.of(new AuthorLabelStep(), new TeamLabelStep(), new CpuTargetStep())));
     }
 
     @AfterAll
@@ -109,6 +130,31 @@ class ExtensionsTest {
 
         assertThat(rejected.statusCode()).isEqualTo(403);
         assertThat(rejected.body()).contains("configmaps \\\"refused\\\" is forbidden: it needs the label team");
+    }
+
+    @Test
+    void admissionStepForOneVersionHoldsForTheOthers() throws Exception {
+        HttpResponse<String> rejected = createAutoscalerV2("high", 95);
+        assertThat(rejected.statusCode()).isEqualTo(403);
+        assertThat(rejected.body()).contains("the target may be at most 90");
+
+        HttpResponse<String> raised = createAutoscalerV2("low", 1);
+        assertThat(raised.statusCode()).as(raised.body()).isEqualTo(201);
+        assertThat(raised.body()).contains("\"averageUtilization\":10");
+        assertThat(raised.headers().allValues("Warning")).hasSize(1);
+    }
+
+    private static HttpResponse<String> createAutoscalerV2(String name, int cpuTarget) throws Exception {
+        return server.send(
+                "POST",
+                "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers",
+                """
+                {"metadata": {"name": "%s"}, "spec": {"maxReplicas": 2,
+                 "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"},
+                 "metrics": [{"type": "Resource",
+                   "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": %d}}}]}}
+                """.formatted(name, cpuTarget),
+                TestApiServer.ADMIN_TOKEN);
     }
 
     @Test

@@ -1,11 +1,14 @@
 package io.davit.registry.extension;
 
+import io.davit.policy.MatchedVersion;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.policy.VersionedAdmissionRequest;
 import io.davit.registry.resource.Catalog;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Adapts an application's {@link AdmissionStep} to an admission plugin. */
 public final class AddedStep implements AdmissionPlugin {
@@ -38,27 +41,36 @@ public final class AddedStep implements AdmissionPlugin {
 
     @Override
     public void admit(Attributes attributes) {
-        AdmissionRequest request = toAdmissionRequest(attributes);
-        if (attributes.object() != null && appliesTo(attributes, request)) {
-            step.mutate(request);
-            request.commitChanges();
+        if (attributes.object() != null) {
+            forEachVersion(attributes, request -> {
+                step.mutate(request);
+                request.commitChanges();
+            });
         }
     }
 
     @Override
     public void validate(Attributes attributes) {
-        AdmissionRequest request = toAdmissionRequest(attributes);
-        if (appliesTo(attributes, request)) {
-            step.validate(request);
+        forEachVersion(attributes, step::validate);
+    }
+
+    /**
+     * Calls the step for the version of the request and then for each other one, because a client can choose the version
+     * whose fields the step does not read. The server's own writes are exempt, because rejecting them would prevent
+     * startup.
+     */
+    private void forEachVersion(Attributes attributes, Consumer<AdmissionRequest> call) {
+        if (attributes.isSystemRequest()) {
+            return;
         }
-    }
-
-    private AdmissionRequest toAdmissionRequest(Attributes attributes) {
-        return new AdmissionRequest(attributes, new VersionedAdmissionRequest(attributes, catalog, authorizer));
-    }
-
-    /** The server's own writes are exempt, because rejecting them would prevent startup. */
-    private boolean appliesTo(Attributes attributes, AdmissionRequest request) {
-        return !attributes.isSystemRequest() && step.handles(request);
+        VersionedAdmissionRequest versioned = new VersionedAdmissionRequest(attributes, catalog, authorizer);
+        List<MatchedVersion> versions = new ArrayList<>(List.of(versioned.requestVersion()));
+        versions.addAll(versioned.equivalentVersions());
+        for (MatchedVersion version : versions) {
+            AdmissionRequest request = new AdmissionRequest(attributes, versioned, version);
+            if (step.handles(request)) {
+                call.accept(request);
+            }
+        }
     }
 }

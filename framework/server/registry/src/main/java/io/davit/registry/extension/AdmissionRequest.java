@@ -11,7 +11,7 @@ import io.davit.registry.request.Caller;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A write request, as passed to an {@link AdmissionStep}. Objects are in the request's API version. */
+/** A write request, as passed to an {@link AdmissionStep}. Objects are in the API version of {@link #resource}. */
 public final class AdmissionRequest {
 
     private final Attributes attributes;
@@ -19,16 +19,17 @@ public final class AdmissionRequest {
     private final MatchedVersion version;
     private @Nullable ObjectNode originalObject;
 
-    AdmissionRequest(Attributes attributes, VersionedAdmissionRequest versionedRequest) {
+    AdmissionRequest(Attributes attributes, VersionedAdmissionRequest versionedRequest, MatchedVersion version) {
         this.attributes = attributes;
         this.versionedRequest = versionedRequest;
-        this.version = versionedRequest.requestVersion();
+        this.version = version;
     }
 
     public Operation operation() {
         return attributes.operation();
     }
 
+    /** Returns the resource in the version of this call, which need not be the one that the client has used. */
     public GroupVersionResource resource() {
         return version.resource();
     }
@@ -41,7 +42,15 @@ public final class AdmissionRequest {
         return resource().group().equals(group) && resource().resource().equals(resource);
     }
 
-    /** @deprecated use {@link #matchesResource} */
+    /**
+     * Returns whether this call presents a resource in one version. The step is called in that version whichever one the
+     * client has used, as long as it is served.
+     */
+    public boolean matchesResource(String group, String version, String resource) {
+        return matchesResource(group, resource) && resource().version().equals(version);
+    }
+
+    /** @deprecated use {@link #matchesResource(String, String)} */
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public boolean isAbout(String group, String resource) {

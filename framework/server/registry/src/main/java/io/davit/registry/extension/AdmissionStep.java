@@ -18,6 +18,9 @@ import io.davit.registry.admission.Operation;
  * }
  * }</pre>
  *
+ * <p>If a resource is served in several API versions, the step is called once for each, with the converted object. A rule
+ * about the fields of one version therefore holds for all, and a mutation must be idempotent.
+ *
  * <p>Steps must be thread-safe, and are called again if a write is retried after a conflict. They are not called for
  * the server's own writes.
  */
