@@ -66,6 +66,9 @@ final class IngressRoutes implements HttpRouter {
         NetworkState network = informers.state();
         IngressMatcher matcher = IngressMatcher.builtIn(network);
         IngressRoute route = matcher.route(request);
+        if (route instanceof IngressRoute.HttpsRedirect) {
+            return new HttpsRedirect();
+        }
         if (!(route instanceof IngressRoute.ToService service)) {
             return new Rejection(route instanceof IngressRoute.NoMatch ? 404 : 503, route.toString());
         }

@@ -499,6 +499,7 @@ final class ConnectionTracer {
         return switch (route) {
             case IngressRoute.NoMatch noMatch -> addFailedStep("Ingress", noMatch.because());
             case IngressRoute.Blocked blocked -> addFailedStep("Ingress", blocked.toString());
+            case IngressRoute.HttpsRedirect redirect -> addFailedStep("Ingress", redirect + ": use https://");
             case IngressRoute.ResourceBackend resource -> {
                 steps.add(new Step("Ingress", Result.UNSURE, resource.toString()));
                 yield List.of();

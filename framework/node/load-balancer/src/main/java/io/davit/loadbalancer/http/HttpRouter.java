@@ -10,7 +10,10 @@ import java.util.Optional;
 public interface HttpRouter {
 
     /** The result of routing a request. */
-    sealed interface Destination permits Rejection, Backend {}
+    sealed interface Destination permits Rejection, HttpsRedirect, Backend {}
+
+    /** The client is sent to the same URL with HTTPS. */
+    record HttpsRedirect() implements Destination {}
 
     /** The request gets an error response from this server. */
     record Rejection(int statusCode, String reason) implements Destination {}

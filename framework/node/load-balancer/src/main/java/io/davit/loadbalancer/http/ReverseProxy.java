@@ -137,6 +137,7 @@ public final class ReverseProxy implements AutoCloseable {
                 .subscribeOn(Schedulers.boundedElastic())
                 .flatMap(destination -> switch (destination) {
                     case HttpRouter.Rejection rejection -> reject(response, rejection.statusCode(), rejection.reason());
+                    case HttpRouter.HttpsRedirect _ -> redirectToHttps(response, ingressRequest.host(), target);
                     case HttpRouter.Backend backend -> forward(request, response, secure, backend, query);
                 })
                 .onErrorResume(failure -> {
@@ -147,6 +148,13 @@ public final class ReverseProxy implements AutoCloseable {
                             failure.toString());
                     return response.hasSentHeaders() ? Mono.error(failure) : reject(response, 502, "Bad Gateway");
                 });
+    }
+
+    /** Uses 308, so that the client keeps its method and body. */
+    private static Mono<Void> redirectToHttps(HttpServerResponse response, String host, String target) {
+        String authority = host.contains(":") ? "[" + host + "]" : host;
+        return reject(
+                response.header(HttpHeaderNames.LOCATION, "https://" + authority + target), 308, "Permanent Redirect");
     }
 
     private static Mono<Void> reject(HttpServerResponse response, int code, String reason) {

@@ -61,6 +61,9 @@ class ReverseProxyTest {
 
         @Override
         public Destination route(String client, Request request) {
+            if (request.path().equals("/login")) {
+                return new HttpsRedirect();
+            }
             if (request.path().equals("/chat")) {
                 return new Backend((InetSocketAddress) webSocketBackend.address(), "/");
             }
@@ -132,6 +135,14 @@ class ReverseProxyTest {
                             .build(),
                     BodyHandlers.ofString());
         }
+    }
+
+    @Test
+    void redirectsToTheSameUrlWithHttps() throws Exception {
+        HttpResponse<String> response = send("POST", "/login?next=%2F", "password");
+
+        assertThat(response.statusCode()).isEqualTo(308);
+        assertThat(response.headers().firstValue("Location")).hasValue("https://127.0.0.1/login?next=%2F");
     }
 
     @Test

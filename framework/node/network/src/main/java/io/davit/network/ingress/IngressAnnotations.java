@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the annotations for other Ingress controllers that Davit's controller does not implement. */
+/** Interprets the annotations for other Ingress controllers. */
 public final class IngressAnnotations {
 
     private static final String NGINX_PREFIX = "nginx.ingress.kubernetes.io/";
@@ -22,6 +22,9 @@ public final class IngressAnnotations {
 
     private static final Pattern HOST_WIDE_ANNOTATION_PATTERN =
             Pattern.compile("auth-tls|server-snippet|ssl-passthrough|tls\\.options");
+    private static final Pattern HTTPS_REDIRECT_PATTERN =
+            Pattern.compile(".*/((force-)?ssl-redirect|redirect-to-https)");
+    private static final String ALLOW_HTTP_ANNOTATION = "kubernetes.io/ingress.allow-http";
     private static final Set<String> DISABLED_VALUES = Set.of("", "false", "off", "none");
 
     private IngressAnnotations() {}
@@ -38,7 +41,18 @@ public final class IngressAnnotations {
     public static List<String> ignoredAnnotations(Ingress ingress) {
         return enabledAnnotations(ingress)
                 .filter(name -> name.startsWith(NGINX_PREFIX) && !PathRewrite.SUPPORTED_ANNOTATIONS.contains(name))
+                .filter(HTTPS_REDIRECT_PATTERN.asMatchPredicate().negate())
                 .toList();
+    }
+
+    /** Returns whether the Ingress forbids plain HTTP. As in ingress-nginx, {@code ssl-redirect} needs a {@code tls} section. */
+    static boolean requiresHttps(Ingress ingress) {
+        boolean hasTls = !ingress.getSpec().getTls().isEmpty();
+        return "false".equals(annotations(ingress).get(ALLOW_HTTP_ANNOTATION))
+                || enabledAnnotations(ingress)
+                        .filter(CONTROLLER_ANNOTATION_PATTERN.asMatchPredicate())
+                        .filter(HTTPS_REDIRECT_PATTERN.asMatchPredicate())
+                        .anyMatch(name -> hasTls || !name.equals(NGINX_PREFIX + "ssl-redirect"));
     }
 
     /** Returns whether a restriction also applies to the paths that other Ingresses define for the same hosts. */
@@ -47,11 +61,13 @@ public final class IngressAnnotations {
     }
 
     private static Stream<String> enabledAnnotations(Ingress ingress) {
-        return Objects.requireNonNullElse(ingress.getMetadata().getAnnotations(), Map.<String, String>of())
-                .entrySet()
-                .stream()
+        return annotations(ingress).entrySet().stream()
                 .filter(annotation -> !DISABLED_VALUES.contains(annotation.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted();
+    }
+
+    private static Map<String, String> annotations(Ingress ingress) {
+        return Objects.requireNonNullElse(ingress.getMetadata().getAnnotations(), Map.of());
     }
 }

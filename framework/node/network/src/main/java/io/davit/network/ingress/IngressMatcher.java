@@ -70,14 +70,14 @@ public final class IngressMatcher {
     }
 
     /**
-     * Routes a request. A blocked Ingress keeps its paths in every spelling, because a shorter path of another Ingress
-     * often leads to the same backend.
+     * Routes a request. An Ingress that is blocked or requires HTTPS keeps its paths in every spelling, because a shorter
+     * path of another Ingress often leads to the same backend.
      */
     public IngressRoute route(Request request) {
         Request normalized = request.normalized();
-        return !normalized.equals(request) && match(normalized) instanceof IngressRoute.Blocked blocked
-                ? blocked
-                : match(request);
+        IngressRoute route = match(normalized);
+        boolean isRestricted = route instanceof IngressRoute.Blocked || route instanceof IngressRoute.HttpsRedirect;
+        return isRestricted || normalized.equals(request) ? route : match(request);
     }
 
     /** Returns why Davit's controller does not serve one of its own Ingresses. */
@@ -110,6 +110,7 @@ public final class IngressMatcher {
             if (found.isPresent()) {
                 HostPathRule hostPath = found.get();
                 return routeTo(
+                        request,
                         hostPath.ingress(),
                         hostPath.displayName(),
                         hostPath.backend(),
@@ -123,12 +124,17 @@ public final class IngressMatcher {
         return served.stream()
                 .filter(each -> each.getSpec().getDefaultBackend() != null)
                 .findFirst()
-                .map(each -> routeTo(each, "its default backend", each.getSpec().getDefaultBackend(), request.path()))
+                .map(each -> routeTo(
+                        request, each, "its default backend", each.getSpec().getDefaultBackend(), request.path()))
                 .orElseGet(() -> new IngressRoute.NoMatch(noMatchMessage(request, hostPaths)));
     }
 
-    private IngressRoute routeTo(Ingress ingress, String rule, IngressBackend backend, String path) {
-        return findBlockedRoute(ingress).orElseGet(() -> toBackend(ingress, rule, backend, path));
+    private IngressRoute routeTo(Request request, Ingress ingress, String rule, IngressBackend backend, String path) {
+        boolean redirects = !request.secure() && isBuiltIn(ingress) && IngressAnnotations.requiresHttps(ingress);
+        return findBlockedRoute(ingress)
+                .orElseGet(() -> redirects
+                        ? new IngressRoute.HttpsRedirect(Key.of(ingress))
+                        : toBackend(ingress, rule, backend, path));
     }
 
     private static IngressRoute toBackend(Ingress ingress, String rule, IngressBackend backend, String path) {

@@ -44,6 +44,15 @@ public sealed interface IngressRoute {
         }
     }
 
+    /** A plain HTTP request for an Ingress that allows only HTTPS. */
+    record HttpsRedirect(Key ingress) implements IngressRoute {
+
+        @Override
+        public String toString() {
+            return "Ingress %s redirects HTTP to HTTPS".formatted(ingress);
+        }
+    }
+
     /** No backend: the controller responds itself, usually with 404. */
     record NoMatch(String because) implements IngressRoute {
 

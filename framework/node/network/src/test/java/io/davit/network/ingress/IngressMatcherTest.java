@@ -180,6 +180,32 @@ class IngressMatcherTest {
                 .isInstanceOf(served ? IngressRoute.ToService.class : IngressRoute.NoMatch.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "nginx.ingress.kubernetes.io/force-ssl-redirect: \"true\", false, /login, true",
+        "nginx.ingress.kubernetes.io/force-ssl-redirect: \"true\", false, //%6cogin, true",
+        "nginx.ingress.kubernetes.io/force-ssl-redirect: \"true\", false, /, false",
+        "nginx.ingress.kubernetes.io/force-ssl-redirect: \"false\", true, /login, false",
+        "nginx.ingress.kubernetes.io/ssl-redirect: \"true\", true, /login, true",
+        "nginx.ingress.kubernetes.io/ssl-redirect: \"true\", false, /login, false",
+        "haproxy.org/ssl-redirect: \"true\", false, /login, true",
+        "kubernetes.io/ingress.allow-http: \"false\", true, /login, true"
+    })
+    void redirectsPlainHttpIfAnAnnotationForbidsIt(String annotation, boolean tls, String path, boolean redirected) {
+        IngressMatcher matcher = IngressMatcher.builtIn(new NetworkFixture()
+                .addYaml(ingressYaml("open", "", ruleYaml("a.example", pathYaml("/", "Prefix", "s"))))
+                .addYaml(ingressYaml(
+                        "login",
+                        ", annotations: {" + annotation + "}",
+                        (tls ? "tls: [{hosts: [a.example]}], " : "")
+                                + ruleYaml("a.example", pathYaml("/login", "Prefix", "s"))))
+                .toNetworkState());
+
+        assertThat(matcher.route(new Request(false, "a.example", path)))
+                .isInstanceOf(redirected ? IngressRoute.HttpsRedirect.class : IngressRoute.ToService.class);
+        assertThat(matcher.route(new Request(true, "a.example", path))).isInstanceOf(IngressRoute.ToService.class);
+    }
+
     @Test
     void reportsMissingOrInvalidTlsSecret() {
         NetworkFixture networkFixture = new NetworkFixture()
