@@ -303,6 +303,7 @@ final class ConnectEndpoint {
         if (!request.method().equals("GET")) {
             throw ApiException.methodNotSupported(NODES_RESOURCE, request.info().verb());
         }
+        ProxyBodies.sandbox(request.exchange().getResponse());
         return nodeProxy.proxyGet(request, node, path);
     }
 }

@@ -17,6 +17,16 @@ final class ProxyBodies {
 
     private ProxyBodies() {}
 
+    /**
+     * Gives a proxied page an origin of its own. With this server's, its scripts could read the console's storage, and
+     * call the API with the browser's client certificate. A policy that the page sends itself can only add restrictions.
+     *
+     * @see <a href="https://www.w3.org/TR/CSP3/#directive-sandbox">The sandbox directive</a>
+     */
+    static void sandbox(ServerHttpResponse response) {
+        response.getHeaders().add("Content-Security-Policy", "sandbox allow-downloads allow-forms allow-scripts");
+    }
+
     static Publisher<ByteBuf> requestBody(HttpServerRequest request) {
         HttpHeaders headers = request.requestHeaders();
         boolean hasBody = headers.contains(HttpHeaderNames.CONTENT_LENGTH)
@@ -64,6 +74,7 @@ final class ProxyBodies {
                 responseHeaders.add(header.getKey(), header.getValue());
             }
         });
+        sandbox(response);
         boolean empty = request.method().equals("HEAD") || code == 204 || code == 304;
         return empty
                 ? response.setComplete()

@@ -394,6 +394,19 @@ class PodDebuggingTest {
     }
 
     @Test
+    void proxiedPagesDoNotShareTheOriginOfTheConsole() {
+        String node = runKubectl("get pod web -o jsonpath={.spec.nodeName}");
+        for (String path : List.of(
+                "namespaces/default/pods/web:80/proxy/",
+                "namespaces/default/services/web:8080/proxy/",
+                "nodes/" + node + "/proxy/containerLogs/default/web/web")) {
+            assertThat(kubectl.run("get", "--raw", "/api/v1/" + path, "-v=8").stderr())
+                    .contains("Content-Security-Policy: sandbox ")
+                    .doesNotContain("allow-same-origin");
+        }
+    }
+
+    @Test
     void doesNotServeIngressWithUnsupportedAuthAnnotation() throws Exception {
         String addresses = "get ingress web -o jsonpath={.status.loadBalancer.ingress[*].ip}";
         runKubectl("create ingress web --class=davit --default-backend=web:8080");
@@ -401,6 +414,10 @@ class PodDebuggingTest {
             assertThat(runKubectl(addresses)).isEqualTo("127.8.0.1");
             assertThat(fetchThroughIngress()).isEqualTo("200 welcome\n");
         });
+
+        runKubectl("annotate ingress web nginx.ingress.kubernetes.io/force-ssl-redirect=true");
+        Await.atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(fetchThroughIngress()).startsWith("308 "));
 
         runKubectl("annotate ingress web nginx.ingress.kubernetes.io/auth-type=basic");
 
