@@ -79,7 +79,7 @@ spec:
         - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ENABLED
           value: "true"
         {{- if include "davit.servesMetrics" . }}
-        {{- include "davit.exposure" (list . (.Values.serviceMonitor.enabled | ternary "health,operators,prometheus" "health,prometheus")) | nindent 8 }}
+        {{- include "davit.exposure" (list . "health,prometheus") | nindent 8 }}
         {{- end }}
         {{- with .Values.webhooks }}
         - name: DAVIT_WEBHOOK_ENABLED

@@ -45,6 +45,16 @@ class HelmValuesTest {
         chartDirectory = helm.writeChart(ChartTest.generateChart(Samples.WEBPAGE));
     }
 
+    /** The management port has no authentication, and the endpoint {@code operators} shows every tenant's reconciles. */
+    @Test
+    void serviceMonitorExposesOnlyHealthAndMetrics() throws Exception {
+        assertThat(renderFirstOfKind("Deployment", "serviceMonitor: {enabled: true}")
+                        .at(POD_SPEC_POINTER + "/containers/0/env"))
+                .filteredOn(each -> each.path("name").asText().equals("MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE"))
+                .extracting(each -> each.path("value").asText())
+                .containsExactly("health,prometheus");
+    }
+
     @Test
     void appliesImageAndSchedulingValuesToPodSpec() throws Exception {
         JsonNode pod =
