@@ -34,8 +34,7 @@ import org.springframework.boot.test.context.SpringBootTest;
  *
  * <p>The same tests run against an existing cluster with {@code -Ddavit.test.kubeconfig=<file>}, or against k3s in a
  * container with
- * {@code -Ddavit.test.k3s=<image>} and {@code org.testcontainers:testcontainers-k3s} on the class path; without Docker
- * they are skipped.
+ * {@code -Ddavit.test.k3s=<image>} and {@code org.testcontainers:testcontainers-k3s} on the class path.
  * Objects that a test applied are deleted after its class. These clusters call the application's webhooks too:
  * {@code -Ddavit.test.webhook-address=<host>[:<port>]} sets the address at which they reach this JVM.
  */
@@ -43,7 +42,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 @Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith({DockerCondition.class, OperatorTestExtension.class})
+@ExtendWith(OperatorTestExtension.class)
 @SpringBootTest(properties = OperatorTestWebEnvironment.MARKER_PROPERTY + "=true")
 public @interface OperatorTest {
 

@@ -42,11 +42,6 @@ record TestSettings(
         return from(System::getProperty, System::getenv);
     }
 
-    /** Returns the k3s image without validating the other settings. */
-    static @Nullable String k3sImage() {
-        return readSetting(K3S_PROPERTY, System::getProperty, System::getenv).orElse(null);
-    }
-
     /** Returns whether tests record the operators' permissions instead of enforcing them. */
     static boolean recordsPermissions() {
         return recordsPermissions(System::getProperty, System::getenv);
