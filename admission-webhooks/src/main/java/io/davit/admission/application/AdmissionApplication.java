@@ -1,6 +1,5 @@
 package io.davit.admission.application;
 
-import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.admission.cluster.ApiOwnerSource;
 import io.davit.admission.cluster.ApiPullSecretSource;
 import io.davit.admission.cluster.ClusterReader;
@@ -25,9 +24,8 @@ import io.davit.admission.verdict.WorkloadOwnerResolver;
 import io.davit.admission.webhook.PolicyWebhook;
 import io.davit.admission.webhook.PolicyWebhook.Phase;
 import io.davit.admission.webhook.ViolationRecorder;
-import io.davit.operator.client.ClusterClient;
+import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.webhook.WebhookStatus;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.GeneralSecurityException;
@@ -142,7 +140,8 @@ public class AdmissionApplication {
     @Bean
     WatchedObjects watchedObjects(
             DefaultCluster cluster, ActivePolicies policies, AdmissionProperties properties, MeterRegistry meters) {
-        WatchedObjects watched = new WatchedObjects(cluster.clusterClient(), properties.cacheBytes(), Clock.systemUTC());
+        WatchedObjects watched =
+                new WatchedObjects(cluster.clusterClient(), properties.cacheBytes(), Clock.systemUTC());
         Gauge.builder("davit.admission.cache", watched::estimatedBytes)
                 .description("Estimated size of the objects that policies read")
                 .baseUnit("bytes")
@@ -221,8 +220,8 @@ public class AdmissionApplication {
     @Bean
     PolicyDiagnostics policyDiagnostics(
             DefaultCluster cluster, WatchedObjects watched, AdmissionScope scope, ActivePolicies configured) {
-        PolicyDiagnostics diagnostics =
-                new PolicyDiagnostics(WatchedObjects.createReader(cluster.clusterClient()), watched, scope, Clock.systemUTC());
+        PolicyDiagnostics diagnostics = new PolicyDiagnostics(
+                WatchedObjects.createReader(cluster.clusterClient()), watched, scope, Clock.systemUTC());
         diagnostics
                 .findUnmatchedRules(configured.get())
                 .forEach(warning -> LOG.warn("Check the policies: {}", warning));
@@ -277,7 +276,8 @@ public class AdmissionApplication {
                 watched::getNamespace,
                 user -> new SubjectAccessReviewAuthorizer(cluster.clusterClient(), user),
                 new ClusterTypes(WatchedObjects.createReader(cluster.clusterClient()), Clock.systemUTC()),
-                WorkloadOwnerResolver.forAdmission(new ApiOwnerSource(WatchedObjects.createReader(cluster.clusterClient()))));
+                WorkloadOwnerResolver.forAdmission(
+                        new ApiOwnerSource(WatchedObjects.createReader(cluster.clusterClient()))));
     }
 
     /** Creates the webhooks, which share everything but their phase. */
@@ -297,7 +297,8 @@ public class AdmissionApplication {
 
     @Bean
     ViolationRecorder violationRecorder(DefaultCluster cluster) {
-        return new ViolationRecorder(cluster.clusterClient().eventRecorder("davit-admission-webhooks", Clock.systemUTC()));
+        return new ViolationRecorder(
+                cluster.clusterClient().eventRecorder("davit-admission-webhooks", Clock.systemUTC()));
     }
 
     @Bean
@@ -327,9 +328,17 @@ public class AdmissionApplication {
             @Value("${davit.webhook.name:${spring.application.name:davit}}") String name) {
         ScanReports.Limits limits = new ScanReports.Limits(
                 properties.scan().maxResultsPerNamespace(), properties.scan().maxResults());
-        PolicyReportWriter writer = properties.scan().policyReports() ? new PolicyReportWriter(cluster.clusterClient(), name) : null;
+        PolicyReportWriter writer =
+                properties.scan().policyReports() ? new PolicyReportWriter(cluster.clusterClient(), name) : null;
         return new BackgroundScan(
-                policies, scope, WatchedObjects.createReader(cluster.clusterClient()), watched, writer, limits, Clock.systemUTC(), meters);
+                policies,
+                scope,
+                WatchedObjects.createReader(cluster.clusterClient()),
+                watched,
+                writer,
+                limits,
+                Clock.systemUTC(),
+                meters);
     }
 
     @Bean

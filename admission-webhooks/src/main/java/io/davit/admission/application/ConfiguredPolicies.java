@@ -116,11 +116,6 @@ final class ConfiguredPolicies {
                 return;
             }
             actions.put(name, value.equals("true") ? properties.action() : parseAction(name, value));
-            BuiltInPolicies.parameterName(name)
-                    .filter(parameter -> !properties.parameters().containsKey(parameter))
-                    .ifPresent(parameter -> {
-                        throw new UnreadableManifestException(name, "requires the parameter " + parameter);
-                    });
         });
         return actions;
     }

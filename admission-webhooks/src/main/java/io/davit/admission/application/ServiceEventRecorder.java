@@ -1,11 +1,9 @@
 package io.davit.admission.application;
 
-import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.operator.Events;
-import io.davit.operator.client.ClusterClient;
+import io.davit.operator.runtime.boot.DefaultCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.Objects;
 import org.springframework.beans.factory.annotation.Value;

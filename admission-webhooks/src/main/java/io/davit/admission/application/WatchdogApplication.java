@@ -3,7 +3,6 @@ package io.davit.admission.application;
 import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
 import io.davit.webhook.registration.Watchdog;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.Objects;
 import org.springframework.beans.factory.annotation.Value;

@@ -7,7 +7,7 @@ import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.JavaPolicy;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.kinds.codec.YamlBody;
-import io.davit.model.meta.Meta;
+import io.davit.model.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -58,6 +58,10 @@ public final class BuiltInPolicies {
             "priority-classes",
             "required-labels");
 
+    /** The required parameter of a policy, which is also the name of the variable that holds it. */
+    private static final Map<String, String> PARAMETERS_BY_POLICY =
+            Map.of("image-registries", "registries", "required-labels", "labels");
+
     private static final String BASELINE_POLICY_NAME = "pod-security-baseline";
 
     /** This standard includes the baseline one. */
@@ -74,25 +78,29 @@ public final class BuiltInPolicies {
                 .toList();
     }
 
-    /** Returns a policy with its examples and matching parameters. */
-    public static PolicyTestSuite loadWithExamples(String name) {
-        List<Manifest> manifests = Stream.concat(
-                        loadPolicyWithBinding(name, Action.Deny, false).stream(), readExampleParameters(name).stream())
+    /** Returns a policy and a binding that denies. Its parameter, if it has one, is an example. */
+    public static List<Manifest> loadWithExampleParameters(String name) {
+        return loadPolicyWithBinding(name, Action.Deny, false).stream()
                 .map(object -> new Manifest(name, 1, object))
                 .toList();
+    }
+
+    /** Returns a policy with its examples and matching parameters. */
+    public static PolicyTestSuite loadWithExamples(String name) {
         List<Manifest> bad = new ArrayList<>(readManifests(name + "/bad.yaml"));
         if (name.equals(RESTRICTED_POLICY_NAME)) {
             bad.addAll(readManifests(BASELINE_POLICY_NAME + "/bad.yaml"));
         }
-        return new PolicyTestSuite(name, manifests, readManifests(name + "/good.yaml"), bad, List.of());
+        return new PolicyTestSuite(
+                name, loadWithExampleParameters(name), readManifests(name + "/good.yaml"), bad, List.of());
     }
 
     /**
-     * Returns the selected policies, their bindings, and a ConfigMap for each parameter that has a value. A policy
-     * without its parameter has no effect.
+     * Returns the selected policies and their bindings. A parameter becomes part of its policy, so that only someone who
+     * may edit the policy can change it.
      *
      * @param actions the action by policy name
-     * @throws UnreadableManifestException if a policy or parameter is unknown
+     * @throws UnreadableManifestException if a policy or parameter is unknown, or a required parameter is missing
      */
     public static List<Manifest> manifestsFor(Map<String, Action> actions, Map<String, String> parameters) {
         rejectUnknownParameters(parameters.keySet());
@@ -100,13 +108,15 @@ public final class BuiltInPolicies {
         actions.forEach((name, action) -> {
             Action baseline = actions.get(BASELINE_POLICY_NAME);
             List<ObjectNode> objects =
-                    new ArrayList<>(loadPolicyWithBinding(name, action, baseline == action || baseline == Action.Deny));
+                    loadPolicyWithBinding(name, action, baseline == action || baseline == Action.Deny);
             Optional.ofNullable(parameters.get(POD_SECURITY_VERSION))
                     .ifPresent(version -> setPodSecurityVersion(objects.getFirst(), version));
-            parameterName(name).filter(parameters::containsKey).ifPresent(parameter -> {
-                ObjectNode configMap = readExampleParameters(name).orElseThrow();
-                configMap.putObject("data").put(parameter, parameters.get(parameter));
-                objects.add(configMap);
+            parameterName(name).ifPresent(parameter -> {
+                String value = parameters.get(parameter);
+                if (value == null) {
+                    throw new UnreadableManifestException(name, "requires the parameter " + parameter);
+                }
+                setVariable(objects.getFirst(), parameter, Json.quote(value));
             });
             objects.forEach(object -> all.add(new Manifest(name, 1, object)));
         });
@@ -122,11 +132,8 @@ public final class BuiltInPolicies {
     }
 
     private static void rejectUnknownParameters(Set<String> parameters) {
-        if (parameters.isEmpty()) {
-            return;
-        }
-        Set<String> validParameters = new TreeSet<>(Set.of(POD_SECURITY_VERSION));
-        names().forEach(name -> parameterName(name).ifPresent(validParameters::add));
+        Set<String> validParameters = new TreeSet<>(PARAMETERS_BY_POLICY.values());
+        validParameters.add(POD_SECURITY_VERSION);
         for (String parameter : parameters) {
             if (!validParameters.contains(parameter)) {
                 throw new UnreadableManifestException(
@@ -143,9 +150,13 @@ public final class BuiltInPolicies {
             throw new UnreadableManifestException(
                     POD_SECURITY_VERSION, "must be v1.25 or later, such as v1.30, not '" + version + "'");
         }
+        setVariable(policy, "minorVersion", matcher.group("minor"));
+    }
+
+    private static void setVariable(ObjectNode policy, String name, String expression) {
         for (JsonNode variable : policy.at("/spec/variables")) {
-            if (variable.path("name").asString("").equals("minorVersion")) {
-                ((ObjectNode) variable).put("expression", matcher.group("minor"));
+            if (variable.path("name").asString("").equals(name)) {
+                ((ObjectNode) variable).put("expression", expression);
             }
         }
     }
@@ -184,27 +195,12 @@ public final class BuiltInPolicies {
                 .put("operator", "NotIn")
                 .putArray("values");
         SYSTEM_NAMESPACES.forEach(system::add);
-        readExampleParameters(name)
-                .map(Meta::of)
-                .ifPresent(params -> spec.putObject("paramRef")
-                        .put("name", params.name())
-                        .put("namespace", params.namespace())
-                        .put("parameterNotFoundAction", "Allow"));
         return binding;
     }
 
     /** Returns the name of the policy's parameter, if it has one. */
     public static Optional<String> parameterName(String name) {
-        return readExampleParameters(name)
-                .map(configMap ->
-                        configMap.path("data").propertyNames().iterator().next());
-    }
-
-    /** Returns the ConfigMap with an example of the policy's parameter. */
-    private static Optional<ObjectNode> readExampleParameters(String name) {
-        return readManifests(name + "/params.yaml").stream()
-                .map(Manifest::object)
-                .findFirst();
+        return Optional.ofNullable(PARAMETERS_BY_POLICY.get(name));
     }
 
     /** Returns the policy's description. */

@@ -3,6 +3,7 @@ package io.davit.admission.verdict;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.UnreadableManifestException;
 import io.davit.model.meta.Meta;
+import io.davit.model.selector.LabelSelector;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,10 +59,32 @@ public final class PolicyExport {
                                 .put("name", "exception.davit.io/" + exception.name())
                                 .put("expression", exception.toMatchCondition()));
             }
+            if (object.at("/spec/paramRef") instanceof ObjectNode reference
+                    && denies(object)
+                    && manifests.stream().anyMatch(other -> isNamedBy(reference, other.object()))) {
+                // In a file the parameter is always there. In a cluster, deleting it must not lift the policy.
+                reference.put("parameterNotFoundAction", "Deny");
+            }
             if (!each.kind().equals(PolicyException.KIND)) {
                 objects.add(object);
             }
         }
         return objects;
+    }
+
+    private static boolean denies(ObjectNode binding) {
+        return binding.at("/spec/validationActions")
+                .valueStream()
+                .anyMatch(action -> action.asString("").equals("Deny"));
+    }
+
+    /** A reference without a namespace follows the request, and most namespaces may have no parameter. */
+    private static boolean isNamedBy(ObjectNode reference, ObjectNode object) {
+        Meta meta = Meta.of(object);
+        return !meta.namespace().isEmpty()
+                && meta.namespace().equals(reference.path("namespace").asString(""))
+                && (reference.has("selector")
+                        ? LabelSelector.of(reference.get("selector")).matches(meta.labels())
+                        : meta.name().equals(reference.path("name").asString("")));
     }
 }

@@ -8,9 +8,7 @@ import static io.davit.admission.webhook.CelExpressions.or;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import io.davit.admission.library.BuiltInPolicies;
-import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyScope;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -42,10 +40,8 @@ final class WebhookSafeConditions {
                     "object.metadata.?ownerReferences != oldObject.metadata.?ownerReferences"));
 
     /** The conditions of the built-in policies, which never fail. */
-    private static final Set<String> BUILT_IN_CONDITIONS = BuiltInPolicies.manifestsFor(
-                    BuiltInPolicies.names().stream().collect(Collectors.toMap(name -> name, name -> Action.Deny)),
-                    Map.of())
-            .stream()
+    private static final Set<String> BUILT_IN_CONDITIONS = BuiltInPolicies.names().stream()
+            .flatMap(name -> BuiltInPolicies.loadWithExampleParameters(name).stream())
             .flatMap(each -> each.object().at("/spec/matchConditions").valueStream())
             .map(each -> each.path("expression").asString(""))
             .collect(Collectors.toSet());

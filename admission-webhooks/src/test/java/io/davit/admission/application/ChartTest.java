@@ -38,7 +38,11 @@ class ChartTest extends ChartContract {
     @Test
     void declaresTheScannedResourcesOfEachPolicy() throws Exception {
         JsonNode scanned = readChartFile("files/scanned.yaml");
-        Examples.compile(Examples.policyManifests(BuiltInPolicies.names(), Action.Warn, Map.of(), ""))
+        Examples.compile(Examples.policyManifests(
+                        BuiltInPolicies.names(),
+                        Action.Warn,
+                        Map.of("registries", "registry.example.com", "labels", "owner"),
+                        ""))
                 .validatingConstraints()
                 .forEach((name, constraints) -> assertThat(
                                 scanned.path(name).valueStream().map(JsonNode::asString))

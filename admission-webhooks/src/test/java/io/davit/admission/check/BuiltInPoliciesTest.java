@@ -75,7 +75,14 @@ class BuiltInPoliciesTest {
         PolicyTestSuite policy = BuiltInPolicies.loadWithExamples(name);
         // Some rules hold only in older versions of the Pod Security Standards.
         List<Manifest> oldest = BuiltInPolicies.manifestsFor(
-                Map.of(name, Action.Deny), Map.of(BuiltInPolicies.POD_SECURITY_VERSION, "v1.25"));
+                Map.of(name, Action.Deny),
+                Map.of(
+                        BuiltInPolicies.POD_SECURITY_VERSION,
+                        "v1.25",
+                        "registries",
+                        "registry.example.com",
+                        "labels",
+                        "owner"));
         List<String> messages = Stream.concat(
                         check.check(policy.manifests(), policy.badExamples()).stream(),
                         check

@@ -4,14 +4,14 @@ metadata:
   name: image-registries
   annotations:
     kubernetes.io/description: >-
-      Images must come from an allowed registry. The ConfigMap image-registries lists the comma-separated image prefixes.
+      Images must come from an allowed registry. The parameter registries lists the comma-separated image prefixes.
 spec:
-  paramKind:
-    apiVersion: v1
-    kind: ConfigMap
   variables:
+  # An example, which the parameter replaces.
+  - name: registries
+    expression: "'registry.example.com'"
   - name: allowed
-    expression: params.data.registries.split(',').map(r, r.trim()).filter(r, r != '')
+    expression: variables.registries.split(',').map(r, r.trim()).filter(r, r != '')
   validations:
   # An image without a registry comes from Docker Hub. A prefix with a path may be a whole repository.
   - require: >-

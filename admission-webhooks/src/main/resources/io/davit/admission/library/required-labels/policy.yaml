@@ -4,12 +4,9 @@ metadata:
   name: required-labels
   annotations:
     kubernetes.io/description: >-
-      Namespaces and workloads must have certain labels, such as an owner or a cost center. The ConfigMap required-labels lists them,
+      Namespaces and workloads must have certain labels, such as an owner or a cost center. The parameter labels lists them,
       comma-separated.
 spec:
-  paramKind:
-    apiVersion: v1
-    kind: ConfigMap
   matchConstraints:
     resourceRules:
     - apiGroups: [""]
@@ -32,9 +29,12 @@ spec:
   - name: changes-labels
     expression: oldObject == null || object.metadata.?labels != oldObject.metadata.?labels
   variables:
+  # An example, which the parameter replaces.
+  - name: labels
+    expression: "'owner, cost-center'"
   - name: missing
     expression: >-
-      params.data.labels.split(',').map(l, l.trim()).filter(l, l != '' &&
+      variables.labels.split(',').map(l, l.trim()).filter(l, l != '' &&
       object.metadata.?labels[?l].orValue('') == '')
   validations:
   - expression: variables.missing.all(l, oldObject != null && oldObject.metadata.?labels[?l].orValue('') == '')

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -87,13 +86,6 @@ final class PolicyCheckCommand implements Callable<Integer> {
 
     /** Returns the policies to evaluate. A built-in policy that is among the manifests keeps its own binding. */
     private List<Manifest> policiesToEvaluate(List<Manifest> checked) {
-        for (String policy : policyOption.policies) {
-            Optional<String> missing = selection.findMissingParameter(policy);
-            if (missing.isPresent() && !containsManifest(checked, "ConfigMap", policy)) {
-                throw new CommandException(policy + " requires parameters: add the ConfigMap " + policy
-                        + " in namespace default to the manifests, or pass --param " + missing.get() + "=…");
-            }
-        }
         return selection.loadManifests(
                 policyOption.policies.stream()
                         .filter(each -> !containsManifest(checked, PolicyObjects.VALIDATING_KIND, each))

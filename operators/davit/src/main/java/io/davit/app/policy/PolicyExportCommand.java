@@ -52,13 +52,6 @@ final class PolicyExportCommand implements Runnable {
         List<Manifest> manifests = selection.loadManifests(policyNames, action);
         PolicyManifestValidator.validate(manifests, BuiltInPolicies.JAVA_POLICIES);
         List<ObjectNode> objects = PolicyExport.export(manifests, BuiltInPolicies.JAVA_POLICIES, Clock.systemUTC());
-        // Only a warning: the parameter may already exist in the cluster.
-        PrintWriter err = spec.commandLine().getErr();
-        policyNames.forEach(policy -> selection
-                .findMissingParameter(policy)
-                .ifPresent(
-                        name -> err.println(policy + " has no effect without its parameter: --param " + name + "=…")));
-        err.flush();
         PrintWriter out = spec.commandLine().getOut();
         out.print(objects.stream().map(Yaml::serialize).collect(Collectors.joining("---\n")));
         out.flush();

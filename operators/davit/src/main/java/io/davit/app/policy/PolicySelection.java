@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -70,6 +69,7 @@ public final class PolicySelection {
             if (!BuiltInPolicies.names().contains(each) && Files.exists(Path.of(each))) {
                 custom.addAll(readPolicyManifests(each, action));
             } else if (!each.equals(NO_POLICIES_KEYWORD)) {
+                requireParameter(each);
                 builtIn.put(each, action);
             }
         }
@@ -77,6 +77,14 @@ public final class PolicySelection {
                 Stream.concat(BuiltInPolicies.manifestsFor(builtIn, parameters).stream(), custom.stream())
                         .toList(),
                 action);
+    }
+
+    private void requireParameter(String policy) {
+        BuiltInPolicies.parameterName(policy)
+                .filter(name -> !parameters.containsKey(name))
+                .ifPresent(name -> {
+                    throw new CommandException(policy + " requires a parameter: --param " + name + "=…");
+                });
     }
 
     private static List<Manifest> readPolicyManifests(String path, Action action) {
@@ -90,18 +98,8 @@ public final class PolicySelection {
         return manifests;
     }
 
-    /** Returns the name of a required parameter of a built-in policy that has no value. */
-    Optional<String> findMissingParameter(String policy) {
-        return BuiltInPolicies.names().contains(policy)
-                ? BuiltInPolicies.parameterName(policy).filter(name -> !parameters.containsKey(name))
-                : Optional.empty();
-    }
-
     /** Validates and compiles the policies. */
     public PolicySet compile(List<String> paths) {
-        paths.forEach(policy -> findMissingParameter(policy).ifPresent(name -> {
-            throw new CommandException(policy + " requires a parameter: --param " + name + "=…");
-        }));
         PolicySet policies = new PolicySet(
                 PolicyManifestValidator.validate(loadManifests(paths, Action.Deny), BuiltInPolicies.JAVA_POLICIES),
                 BuiltInPolicies.JAVA_POLICIES,

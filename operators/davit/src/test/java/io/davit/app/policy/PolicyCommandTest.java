@@ -54,7 +54,7 @@ class PolicyCommandTest {
         assertThat(output.toString()).contains("contains no ValidatingAdmissionPolicy");
         assertThat(run("check", "--policy", "image-registries", tempDir.toString()))
                 .isEqualTo(2);
-        assertThat(output.toString()).contains("add the ConfigMap image-registries in namespace default");
+        assertThat(output.toString()).contains("image-registries requires a parameter: --param registries=");
     }
 
     @Test
@@ -100,6 +100,44 @@ class PolicyCommandTest {
         assertThat(output.toString())
                 .contains(
                         "warning: Pod web: each image must come from ghcr.io/acme: violated by container web with image nginx:latest (image-registries)");
+    }
+
+    @Test
+    void exportedBuiltInPolicyContainsItsParameter() {
+        assertThat(run("export", "image-registries", "--action", "Deny", "--param", "registries=ghcr.io/acme"))
+                .isZero();
+        assertThat(output.toString()).contains("ghcr.io/acme").doesNotContain("ConfigMap", "paramRef");
+
+        assertThat(run("export", "image-registries", "--action", "Deny")).isEqualTo(1);
+        assertThat(output.toString()).contains("image-registries requires a parameter");
+    }
+
+    @Test
+    void exportedPolicyDeniesIfItsExportedParameterIsDeleted() throws IOException {
+        write("policy.yaml", """
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicy
+                metadata: {name: names}
+                spec:
+                  paramKind: {apiVersion: v1, kind: ConfigMap}
+                  matchConstraints:
+                    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+                  validations: [{expression: object.metadata.name in params.data}]
+                ---
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicyBinding
+                metadata: {name: names}
+                spec:
+                  policyName: names
+                  validationActions: [Deny]
+                  paramRef: {name: names, namespace: default, parameterNotFoundAction: Allow}
+                ---
+                {apiVersion: v1, kind: ConfigMap, metadata: {name: names, namespace: default}, data: {web: ""}}
+                """);
+
+        assertThat(run("export", tempDir.resolve("policy.yaml").toString())).isZero();
+
+        assertThat(output.toString()).containsPattern("parameterNotFoundAction: \"?Deny");
     }
 
     @Test

@@ -29,8 +29,9 @@ public final class BackupFlags {
     @Option(
             names = "--backup-dir",
             paramLabel = "DIR",
-            description = "The directory for backups that specify no location (default: " + BACKUP_DIRECTORY_NAME
-                    + " in the data directory, unless the store is etcd or PostgreSQL); none disables the backup operator.")
+            description =
+                    "The directory for backups that specify no location (default: " + BACKUP_DIRECTORY_NAME
+                            + " in the data directory, unless the store is etcd or PostgreSQL); none disables the backup operator.")
     private @Nullable String directory;
 
     /**
