@@ -10,7 +10,7 @@
   "directory" "/etc/davit/policies" "failure-policy" (empty .Values.failClosed | ternary .Values.failurePolicy "Fail") "scan" .Values.scan
   "resources" (not (empty (include "davit.policyResources" .))) "allow-existing-violations" (.Values.policies.allowExistingViolations | default false) }}
 {{- $webhook := dict "enabled" $webhooks.enabled "name" (include "davit.clusterName" .) "service" (printf "%s-webhook" $name) "port" $webhooks.port
-  "interval" "10s" "excluded-namespaces" .Values.excludedNamespaces "watchdog" true "unregister-on-shutdown" (empty .Values.failClosed) }}
+  "interval" "10s" "excluded-namespaces" .Values.excludedNamespaces "watchdog" true }}
 {{- if $certManager }}
 {{- $_ := set $webhook "certificates" "/etc/davit/webhook" }}
 {{- end }}

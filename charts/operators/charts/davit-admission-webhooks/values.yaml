@@ -58,8 +58,7 @@ crds:
 
 # What happens to a write while the webhook is unreachable: Ignore admits it; Fail rejects it until the watchdog unregisters the webhook.
 failurePolicy: Ignore
-# Never admit a write unchecked that a Deny policy could reject. Recommended for security policies. Implies failurePolicy Fail and no watchdog,
-# and the webhooks stay registered when the last replica stops.
+# Never admit a write unchecked that a Deny policy could reject. Recommended for security policies. Implies failurePolicy Fail and no watchdog.
 failClosed: false
 # Namespaces to exempt, in addition to kube-system, kube-node-lease and the release's own. Add those of the CNI plugin and anything else that pods need to start.
 excludedNamespaces: []

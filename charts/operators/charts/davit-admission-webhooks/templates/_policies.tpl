@@ -32,7 +32,6 @@ While no replica responds, writes are admitted unchecked.
 {{- if .Values.watchdog.enabled }}
 The watchdog unregisters the webhooks if no replica responds for {{ .Values.watchdog.patience }}, even with failurePolicy Fail.
 {{- end }}
-The last replica to stop unregisters the webhooks.
 {{- end }}
 {{- end }}
 {{- end }}

@@ -17,7 +17,7 @@ spec:
     port: 443
     targetPort: webhook
 ---
-# The operator adds its webhooks to these two configurations once the API server can reach it, and removes them when it stops.
+# The operator adds its webhooks to these two configurations once the API server can reach it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -154,10 +154,14 @@ rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
-# The last replica unregisters the admission webhooks when it shuts down.
+# The last replica to stop unregisters the admission webhooks that fail open, or all of them if the Service is deleted.
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [list]
+- apiGroups: [""]
+  resources: [services]
+  resourceNames: [{{ $name }}]
+  verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

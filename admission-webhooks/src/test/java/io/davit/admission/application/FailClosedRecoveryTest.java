@@ -260,9 +260,14 @@ class FailClosedRecoveryTest {
     }
 
     @Test
-    void unregistersWebhooksWhenLastReplicaStops() throws IOException {
+    void staysClosedAfterTheLastReplicaStopsUntilTheWatchdogActs() throws IOException {
         installation.stop(installation.start(FAIL_CLOSED_ARGS));
-        assertThat(webhookConfiguration().get().getWebhooks()).isEmpty();
+        assertThat(dryRunDeployment(workloadNamespace, "nginx:1.29").message()).contains("failed calling webhook");
+
+        installation.startWatchdog(cluster.config(serviceNamespace));
+        AdmissionTestCluster.await(
+                "the withdrawal",
+                () -> webhookConfiguration().get().getWebhooks().isEmpty());
     }
 
     private void awaitEnforced() {

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * The admission request for a write, which a {@link Check} method may take as its second parameter. Such a method is
  * called only during admission, not before a reconciliation.
  *
- * <p>An {@link Operator}'s check of this kind is therefore skipped while its webhook is unreachable. A rule that must
- * always be enforced belongs in a {@link Webhook} with {@code failurePolicy = Fail}.
+ * <p>If the {@link Operator} of a custom resource has such a check, the API server rejects edits while it cannot call the
+ * webhook. For a built-in kind it admits them, so put a rule that must always hold in a {@link Webhook} with {@code
+ * failurePolicy = Fail}.
  */
 public final class Admission<T extends HasMetadata> {
 

@@ -11,11 +11,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Marks a Spring bean whose {@link Check} and {@link Defaults} methods are admission webhooks, typically for kinds that
- * the application
- * does not own. The methods of an {@link Operator} are registered as webhooks without this annotation, but they fail
- * open: writes are
- * admitted while the webhook is unreachable. A rule that must always be enforced belongs here, with {@code
- * failurePolicy = Fail}.
+ * the application does not own. The methods of an {@link Operator} are registered as webhooks without this annotation.
  *
  * <pre>{@code
  * @Webhook(name = "image-policy")
@@ -57,7 +53,7 @@ public @interface Webhook {
     enum FailurePolicy {
         /** The request is admitted. */
         Ignore,
-        /** The request is rejected. */
+        /** The request is rejected, also while the application is stopped, until it is uninstalled. */
         Fail
     }
 }

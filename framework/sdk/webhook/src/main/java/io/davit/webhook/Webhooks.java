@@ -10,6 +10,7 @@ import io.davit.webhook.server.ReviewLimits;
 import io.davit.webhook.server.ReviewServer;
 import io.davit.webhook.server.WebhookRequest;
 import io.davit.webhook.server.WebhookResponse;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +32,7 @@ import org.springframework.context.SmartLifecycle;
  * Manages the lifecycle of an application's webhooks.
  *
  * <p>The server starts first, then the webhooks are registered. Registration is retried in the background until it
- * succeeds. On shutdown, the webhooks are unregistered before the server stops.
+ * succeeds. On shutdown, they are {@linkplain Registration#unregister unregistered} before the server stops.
  */
 public final class Webhooks implements SmartLifecycle {
 
@@ -121,6 +122,7 @@ public final class Webhooks implements SmartLifecycle {
 
     @Override
     public void start() {
+        requireNoInstalledReplica();
         registeredLatch = new CountDownLatch(1);
         Thread started = Thread.ofPlatform().name("webhooks").unstarted(this::serveUntilStopped);
         thread = started;
@@ -135,6 +137,15 @@ public final class Webhooks implements SmartLifecycle {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void requireNoInstalledReplica() {
+        try {
+            Optional.ofNullable(registrationFactory.apply(settings.port()))
+                    .ifPresent(Registration::requireNoInstalledReplica);
+        } catch (KubernetesClientException e) {
+            LOG.debug("Could not look for an installed operator; each attempt to register does so again", e);
         }
     }
 
@@ -290,8 +301,8 @@ public final class Webhooks implements SmartLifecycle {
     }
 
     /**
-     * Replicas that stop together still see each other at first, so one that left the webhooks registered checks again
-     * after the endpoints have been updated.
+     * Replicas that stop together still see each other at first, and an uninstallation may delete the Service after the
+     * pods. A replica that left webhooks registered therefore checks again after it has drained.
      */
     private void shutDown(ReviewServer server, @Nullable Registration registration) {
         boolean unregistered = unregister(registration);

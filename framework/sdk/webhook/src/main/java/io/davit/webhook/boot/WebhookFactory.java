@@ -70,10 +70,13 @@ record WebhookFactory(
                     "Set davit.webhook.certificates to the directory with tls.crt and tls.key.");
         }
         boolean inCluster = properties.service() != null || !properties.register();
-        AdmissionReviews reviews = properties.register()
-                ? new AdmissionReviews(mapper, constraints)
-                : new AdmissionReviews(
-                        mapper, constraints, DeclaredWebhooks.exemptRequestPredicate(properties.excludedNamespaces()));
+        AdmissionReviews reviews = new AdmissionReviews(
+                mapper,
+                constraints,
+                properties.register()
+                        ? (webhook, request) -> false
+                        : DeclaredWebhooks.exemptRequestPredicate(properties.excludedNamespaces()),
+                path -> client.get().raw(path));
         Webhooks created = new Webhooks(
                 new Webhooks.Settings(
                         shouldStart(!webhooks.isEmpty()
@@ -108,8 +111,12 @@ record WebhookFactory(
         NamespaceScope scope = NamespaceScope.of(
                         operatorProperties.namespaces(), properties.allExcludedNamespaces(namespace()))
                 .withSelector(operatorProperties.namespaceSelector());
+        // No pod needs an operator's custom resources in order to start.
+        NamespaceScope mandatoryScope =
+                new NamespaceScope(scope.included(), properties.excludedNamespaces(), scope.selector());
         List<WebhookEntry> entries = new ArrayList<>();
-        webhooks.forEach(webhook -> entries.addAll(WebhookEntries.create(webhook, scope)));
+        webhooks.forEach(webhook -> entries.addAll(
+                WebhookEntries.create(webhook, webhook.settings().mandatory() ? mandatoryScope : scope)));
         endpoints.forEach(endpoint -> entries.addAll(WebhookEntries.create(endpoint, scope)));
         if (properties.watchdog()) {
             entries.add(WebhookEntries.probeEntry(configurationName(), namespace()));

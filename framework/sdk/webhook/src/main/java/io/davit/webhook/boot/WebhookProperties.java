@@ -33,8 +33,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     the API server reaches the webhooks.
  * @param register Whether the application registers its webhooks. Disable it if an installer such as Operator Lifecycle
  *     Manager does, and set the certificates directory, which then needs no ca.crt.
- * @param unregisterOnShutdown Whether the last replica unregisters the admission webhooks when it stops. Disable it to
- *     keep rejecting the writes of webhooks with the failure policy Fail.
+ * @param unregisterOnShutdown Whether the last replica unregisters admission webhooks when it stops. In a cluster, those
+ *     with the failure policy Fail stay registered in any case. Disable it to keep them outside a cluster too.
  */
 @ConfigurationProperties("davit.webhook")
 public record WebhookProperties(

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ServiceReference;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceConversion;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -13,7 +14,9 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,6 +98,19 @@ final class ConversionRegistration {
                 removeFieldManager(crd, current);
             }
         }
+    }
+
+    /** Returns the Services that convert the CRDs. One without a CA bundle is only the chart's placeholder. */
+    Stream<ServiceReference> services() {
+        return crdNames.stream()
+                .map(name -> client.resources(CustomResourceDefinition.class)
+                        .withName(name)
+                        .get())
+                .filter(Objects::nonNull)
+                .map(crd -> mapper.<JsonNode>valueToTree(crd.getSpec().getConversion())
+                        .at("/webhook/clientConfig"))
+                .filter(config -> config.has("service") && config.has("caBundle"))
+                .map(config -> mapper.convertValue(config.get("service"), ServiceReference.class));
     }
 
     /** Returns whether every CRD uses the conversion webhook with exactly this CA bundle. */

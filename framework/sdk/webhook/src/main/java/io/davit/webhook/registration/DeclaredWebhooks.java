@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /** Describes the admission webhooks to an installer that registers them, such as Operator Lifecycle Manager. */
 public final class DeclaredWebhooks {
@@ -54,7 +54,7 @@ public final class DeclaredWebhooks {
             }
         }
         return declared.stream()
-                .flatMap(webhook -> WebhookEntries.create(webhook, scope).stream())
+                .flatMap(webhook -> WebhookEntries.essential(webhook, scope).stream())
                 .toList();
     }
 
@@ -62,9 +62,15 @@ public final class DeclaredWebhooks {
      * Selects the requests that the entries' namespace selector and match condition skip. Operator Lifecycle Manager registers
      * neither, so the server has to admit these requests itself.
      */
-    public static Predicate<JsonNode> exemptRequestPredicate(Set<String> excludedNamespaces) {
-        Set<String> namespaces = NamespaceScope.of(Set.of(), excludedNamespaces).excluded();
-        return request -> namespaces.contains(request.path("namespace").asText())
-                || request.at("/object/metadata").hasNonNull("deletionTimestamp");
+    public static BiPredicate<AdmissionWebhook, JsonNode> exemptRequestPredicate(Set<String> excludedNamespaces) {
+        Set<String> withSystem = NamespaceScope.of(Set.of(), excludedNamespaces).excluded();
+        return (webhook, request) -> {
+            String namespace = request.path("namespace").asText();
+            boolean terminating = request.at("/object/metadata").hasNonNull("deletionTimestamp");
+            return webhook.settings().mandatory()
+                    ? excludedNamespaces.contains(namespace)
+                            || (terminating && request.at("/object/spec").equals(request.at("/oldObject/spec")))
+                    : withSystem.contains(namespace) || terminating;
+        };
     }
 }

@@ -57,13 +57,11 @@ public record NamespaceScope(Set<String> included, Set<String> excluded, String 
                     .withValues(included.stream().sorted().toList())
                     .endMatchExpression();
         }
-        return expressions
-                .addNewMatchExpression()
-                .withKey(NAMESPACE_NAME_LABEL)
-                .withOperator("NotIn")
-                .withValues(excluded.stream().sorted().toList())
-                .endMatchExpression()
-                .build();
+        if (!excluded.isEmpty()) {
+            expressions.addToMatchExpressions(new LabelSelectorRequirement(
+                    NAMESPACE_NAME_LABEL, "NotIn", excluded.stream().sorted().toList()));
+        }
+        return expressions.build();
     }
 
     static LabelSelector selectorFor(String namespace) {

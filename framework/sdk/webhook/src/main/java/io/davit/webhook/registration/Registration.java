@@ -1,6 +1,7 @@
 package io.davit.webhook.registration;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.operator.runtime.boot.StartFailure;
 import io.davit.pki.Pem;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Registers the webhooks once the API server can reach them, keeps the registration up to date, and removes it.
@@ -93,6 +95,7 @@ public final class Registration {
     public void ensureRegistered(List<X509Certificate> caCertificates) throws InterruptedException {
         String caBundle = Base64.getEncoder()
                 .encodeToString(Pem.certificates(caCertificates).getBytes(StandardCharsets.US_ASCII));
+        requireNoInstalledReplica();
         List<WebhookEntry> entries = desiredEntries.get();
         WebhookConfigurations.LiveState existing = configurations.read();
         lastUnregisteredAt = existing.unregisteredAt();
@@ -128,6 +131,28 @@ public final class Registration {
         }
     }
 
+    /**
+     * Keeps a process outside the cluster from taking the webhooks away from the installed application.
+     *
+     * @throws StartFailure if a ready pod serves them
+     */
+    public void requireNoInstalledReplica() {
+        if (webhookLocation instanceof WebhookLocation.InCluster) {
+            return;
+        }
+        Stream.concat(configurations.read().services(), conversionRegistration.services())
+                .filter(service -> !Replicas.readyPods(service.getNamespace(), service.getName(), client)
+                        .isEmpty())
+                .findFirst()
+                .ifPresent(service -> {
+                    throw new StartFailure(
+                            "The installed operator serves these webhooks, behind the Service %s/%s."
+                                    .formatted(service.getNamespace(), service.getName()),
+                            "To take over, scale its Deployment in the namespace %s to zero. To leave them to it, set davit.webhook.enabled=false."
+                                    .formatted(service.getNamespace()));
+                });
+    }
+
     /** Returns when a {@link Watchdog} last unregistered the webhooks. */
     public Optional<Instant> lastUnregisteredAt() {
         return lastUnregisteredAt;
@@ -140,18 +165,27 @@ public final class Registration {
     }
 
     /**
-     * Unregisters the webhooks, even after a partial registration, unless other replicas still serve them.
+     * Unregisters the webhooks, even after a partial registration, unless other replicas still serve them. In a cluster,
+     * those that fail closed stay until the application is uninstalled. A process outside the cluster has no
+     * installation that could remove them later.
      *
-     * @return whether they are unregistered
+     * @return whether all of them are unregistered
      */
     public boolean unregister() {
         return switch (webhookLocation) {
             case WebhookLocation.OutOfCluster ignored -> {
-                configurations.delete();
+                if (configurations.read().services().findAny().isEmpty()) {
+                    configurations.delete();
+                }
                 yield true;
             }
             case WebhookLocation.InCluster inCluster -> {
                 if (!Replicas.otherReadyPods(inCluster, client).isEmpty()) {
+                    yield false;
+                }
+                if (configurations.read().failsClosed(probe)
+                        && !Uninstallation.isInProgress(inCluster, probe, client)) {
+                    configurations.removeEntriesThatFailOpen();
                     yield false;
                 }
                 configurations.removeAllEntries();

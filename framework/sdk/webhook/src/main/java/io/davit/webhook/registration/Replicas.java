@@ -11,17 +11,21 @@ final class Replicas {
 
     private Replicas() {}
 
-    /**
-     * Returns the names of the other pods that are ready and not terminating. An endpoint that is not a pod has the
-     * empty name.
-     */
+    /** Returns the {@linkplain #readyPods ready pods} other than this replica. */
     static Set<String> otherReadyPods(WebhookLocation.InCluster location, KubernetesClient client) {
+        return readyPods(location.namespace(), location.service(), client).stream()
+                .filter(pod -> !location.pod().equals(pod))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the names of the pods that are ready and not terminating. An endpoint that is not a pod has the empty name. */
+    static Set<String> readyPods(String namespace, String service, KubernetesClient client) {
         return client
                 .discovery()
                 .v1()
                 .endpointSlices()
-                .inNamespace(location.namespace())
-                .withLabel("kubernetes.io/service-name", location.service())
+                .inNamespace(namespace)
+                .withLabel("kubernetes.io/service-name", service)
                 .list()
                 .getItems()
                 .stream()
@@ -30,7 +34,6 @@ final class Replicas {
                 .map(endpoint -> endpoint.getTargetRef() == null
                         ? ""
                         : endpoint.getTargetRef().getName())
-                .filter(pod -> !location.pod().equals(pod))
                 .collect(Collectors.toSet());
     }
 

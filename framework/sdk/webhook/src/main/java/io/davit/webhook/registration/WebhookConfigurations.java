@@ -1,10 +1,12 @@
 package io.davit.webhook.registration;
 
+import io.davit.operator.Webhook.FailurePolicy;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfigurationBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ServiceReference;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,6 +52,20 @@ record WebhookConfigurations(KubernetesClient client, String name) {
 
         boolean isUnregistered() {
             return mutating.isEmpty() && validating.isEmpty();
+        }
+
+        /** Returns whether an outage rejects any request other than the watchdog's. */
+        boolean failsClosed(Probe watchdog) {
+            return Stream.concat(mutating.stream(), validating.stream())
+                    .anyMatch(entry -> !failsOpen(entry.getFailurePolicy())
+                            && !entry.getName().equals(watchdog.webhookName()));
+        }
+
+        /** Returns the Services that the entries call. Only an installed application has one. */
+        Stream<ServiceReference> services() {
+            return Stream.concat(mutating.stream(), validating.stream())
+                    .map(entry -> entry.getClientConfig().getService())
+                    .filter(Objects::nonNull);
         }
 
         boolean usesCaBundle(String caBundle) {
@@ -157,6 +174,24 @@ record WebhookConfigurations(KubernetesClient client, String name) {
     void removeAllEntries(Instant now) {
         patchConfigurations("{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}},\"webhooks\":null}"
                 .formatted(UNREGISTERED_ANNOTATION, now));
+    }
+
+    /** Removes the entries that would only delay requests while no replica runs. Fails on a concurrent change. */
+    void removeEntriesThatFailOpen() {
+        client.resource(client.resource(mutatingConfiguration(List.of())).require())
+                .edit(live -> {
+                    live.getWebhooks().removeIf(entry -> failsOpen(entry.getFailurePolicy()));
+                    return live;
+                });
+        client.resource(client.resource(validatingConfiguration(List.of())).require())
+                .edit(live -> {
+                    live.getWebhooks().removeIf(entry -> failsOpen(entry.getFailurePolicy()));
+                    return live;
+                });
+    }
+
+    private static boolean failsOpen(String failurePolicy) {
+        return FailurePolicy.Ignore.name().equals(failurePolicy);
     }
 
     private void patchConfigurations(String patch) {

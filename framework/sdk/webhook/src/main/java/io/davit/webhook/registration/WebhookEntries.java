@@ -1,13 +1,17 @@
 package io.davit.webhook.registration;
 
 import io.davit.operator.Admission;
+import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.operator.client.LabelSelectors;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.davit.webhook.review.ReviewEndpoint;
+import io.davit.webhook.review.ScaleSubresource;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -17,42 +21,61 @@ public final class WebhookEntries {
     /** The default webhook timeout. While the webhook is down, every write is delayed by this much. */
     private static final int TIMEOUT_SECONDS = 3;
 
-    /**
-     * Skips objects that are being deleted, so that their finalizers can be removed even if they are invalid or the
-     * webhook is down.
-     */
-    private static final String NOT_TERMINATING_CEL =
-            "object == null || !has(object.metadata) || !has(object.metadata.deletionTimestamp)";
-
-    /**
-     * Skips only those updates of a terminating object that change nothing but finalizers and other bookkeeping
-     * metadata. The object may exist for a long time, so any other change is reviewed.
-     */
-    private static final String NOT_FINALIZER_REMOVAL_CEL = "object == null || oldObject == null"
-            + " || !oldObject.?metadata.deletionTimestamp.hasValue()"
-            + " || object.metadata.?labels != oldObject.metadata.?labels"
-            + " || object.metadata.?annotations != oldObject.metadata.?annotations"
-            + " || size(object) != size(oldObject)"
-            + " || object.exists(f, f != 'metadata' && (!(f in oldObject) || object[f] != oldObject[f]))";
-
     private WebhookEntries() {}
 
     /** Returns the entries for {@code @Check} and {@code @Defaults} methods. */
     public static List<WebhookEntry> create(AdmissionWebhook webhook, NamespaceScope scope) {
-        WebhookEntry check = entryFor(webhook, false, scope);
-        return webhook.defaults().isEmpty() ? List.of(check) : List.of(entryFor(webhook, true, scope), check);
+        List<WebhookEntry> entries = new ArrayList<>(essential(webhook, scope));
+        if (webhook.settings().mandatory()) {
+            // The checks also see the other updates, but an outage must not block them.
+            entries.add(validating(
+                    webhook,
+                    withScope(
+                            webhookBuilder(webhook, false)
+                                    .withName("metadata." + webhook.name())
+                                    .withFailurePolicy(FailurePolicy.Ignore.name()),
+                            scope,
+                            MatchConditions.NOT_TERMINATING,
+                            MatchConditions.NOT_EDIT)));
+        }
+        return entries;
     }
 
-    private static WebhookEntry entryFor(AdmissionWebhook webhook, boolean mutates, NamespaceScope scope) {
-        List<String> operations = webhook.settings().operations().stream()
-                .filter(each -> !mutates || each != Admission.Operation.DELETE)
-                .map(Enum::name)
-                .toList();
-        String prefix = mutates ? WebhookPaths.MUTATE_PATH_PREFIX : WebhookPaths.VALIDATE_PATH_PREFIX;
-        return new WebhookEntry(
-                mutates,
-                prefix + webhook.name(),
-                withScope(webhookBuilder(webhook, operations), scope, NOT_TERMINATING_CEL));
+    /** Returns the entries that cover all requests between them if their match conditions are left out. */
+    static List<WebhookEntry> essential(AdmissionWebhook webhook, NamespaceScope scope) {
+        boolean mandatory = webhook.settings().mandatory();
+        List<WebhookEntry> entries = new ArrayList<>();
+        if (!webhook.defaults().isEmpty()) {
+            ValidatingWebhookBuilder defaults = webhookBuilder(webhook, true);
+            if (mandatory) {
+                // The checks and the operator apply the defaults themselves.
+                defaults.withFailurePolicy(FailurePolicy.Ignore.name());
+            }
+            entries.add(new WebhookEntry(
+                    true,
+                    WebhookPaths.MUTATE_PATH_PREFIX + webhook.name(),
+                    withScope(defaults, scope, MatchConditions.NOT_TERMINATING)));
+        }
+        MatchCondition reviewed = mandatory ? MatchConditions.EDIT : MatchConditions.NOT_TERMINATING;
+        entries.add(validating(webhook, withScope(webhookBuilder(webhook, false), scope, reviewed)));
+        if (mandatory && ScaleSubresource.of(webhook.kind().type()).isPresent()) {
+            entries.add(validating(webhook, withScope(scaleBuilder(webhook), scope, MatchConditions.EDIT)));
+        }
+        return entries;
+    }
+
+    private static WebhookEntry validating(AdmissionWebhook webhook, ValidatingWebhook entry) {
+        return new WebhookEntry(false, WebhookPaths.VALIDATE_PATH_PREFIX + webhook.name(), entry);
+    }
+
+    private static ValidatingWebhookBuilder scaleBuilder(AdmissionWebhook webhook) {
+        return webhookBuilder(webhook, false)
+                .withName("scale." + webhook.name())
+                .withObjectSelector(new LabelSelector())
+                .editFirstRule()
+                .withOperations(Admission.Operation.UPDATE.name())
+                .withResources(webhook.kind().plural() + "/scale")
+                .endRule();
     }
 
     public static List<WebhookEntry> create(ReviewEndpoint endpoint, NamespaceScope scope) {
@@ -60,12 +83,16 @@ public final class WebhookEntries {
                 .map(entry -> new WebhookEntry(
                         endpoint.mutates(),
                         WebhookPaths.pathFor(endpoint),
-                        withScope(new ValidatingWebhookBuilder(entry), scope, NOT_FINALIZER_REMOVAL_CEL),
+                        withScope(new ValidatingWebhookBuilder(entry), scope, MatchConditions.NOT_FINALIZER_REMOVAL),
                         endpoint.isReinvoked()))
                 .toList();
     }
 
-    private static ValidatingWebhookBuilder webhookBuilder(AdmissionWebhook webhook, List<String> operations) {
+    private static ValidatingWebhookBuilder webhookBuilder(AdmissionWebhook webhook, boolean mutates) {
+        List<String> operations = webhook.settings().operations().stream()
+                .filter(each -> !mutates || each != Admission.Operation.DELETE)
+                .map(Enum::name)
+                .toList();
         String apiVersion = webhook.kind().apiVersion();
         int slash = apiVersion.indexOf('/');
         return new ValidatingWebhookBuilder()
@@ -84,17 +111,14 @@ public final class WebhookEntries {
     }
 
     private static ValidatingWebhook withScope(
-            ValidatingWebhookBuilder entry, NamespaceScope scope, String matchExpression) {
+            ValidatingWebhookBuilder entry, NamespaceScope scope, MatchCondition... conditions) {
         LabelSelector namespaces = new LabelSelectorBuilder(
                         Objects.requireNonNullElseGet(entry.buildNamespaceSelector(), LabelSelector::new))
                 .addAllToMatchExpressions(scope.toLabelSelector().getMatchExpressions())
                 .build();
         return withDefaults(entry)
                 .withNamespaceSelector(namespaces)
-                .addNewMatchCondition()
-                .withName("is-not-deleted")
-                .withExpression(matchExpression)
-                .endMatchCondition()
+                .addToMatchConditions(conditions)
                 .build();
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.model.selector.LabelSelector;
 import io.davit.operator.Admission;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
@@ -13,11 +14,14 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,15 +46,25 @@ public final class AdmissionReviews {
 
     private final ObjectMapper mapper;
     private final ConstraintCheck constraints;
-    private final Predicate<JsonNode> isExempt;
+    private final BiPredicate<AdmissionWebhook, JsonNode> isExempt;
+    private final Function<String, @Nullable String> objectReader;
 
+    /** Creates a handler that cannot read objects, and therefore fails for the {@code scale} subresource. */
     public AdmissionReviews(ObjectMapper mapper, ConstraintCheck constraints) {
-        this(mapper, constraints, request -> false);
+        this(mapper, constraints, (webhook, request) -> false, path -> null);
     }
 
-    /** @param isExempt selects the requests that are admitted unchanged */
-    public AdmissionReviews(ObjectMapper mapper, ConstraintCheck constraints, Predicate<JsonNode> isExempt) {
+    /**
+     * @param isExempt selects the requests that are admitted unchanged
+     * @param objectReader returns the JSON of the object at an API path, or null if there is none
+     */
+    public AdmissionReviews(
+            ObjectMapper mapper,
+            ConstraintCheck constraints,
+            BiPredicate<AdmissionWebhook, JsonNode> isExempt,
+            Function<String, @Nullable String> objectReader) {
         this.isExempt = isExempt;
+        this.objectReader = objectReader;
         this.mapper = mapper;
         this.constraints = constraints;
     }
@@ -70,7 +84,7 @@ public final class AdmissionReviews {
      */
     public Answer mutate(AdmissionWebhook webhook, byte[] body) throws Exception {
         ObjectNode request = parseRequest(body);
-        if (isExempt.test(request)) {
+        if (isExempt.test(webhook, request)) {
             return respond(request, newResponse(true));
         }
         Update update = Update.of(request);
@@ -129,10 +143,14 @@ public final class AdmissionReviews {
      */
     public Answer check(AdmissionWebhook webhook, byte[] body) throws Exception {
         ObjectNode request = parseRequest(body);
-        if (isExempt.test(request)) {
+        if (isExempt.test(webhook, request)) {
             return respond(request, newResponse(true));
         }
-        Update update = Update.of(request);
+        boolean scales = request.path("subResource").asText().equals("scale");
+        Update update = scales ? scaleUpdate(webhook, request) : Update.of(request);
+        if (scales && !isSelected(webhook, update.stored())) {
+            return respond(request, newResponse(true));
+        }
         Admission.Operation operation = operationOf(request);
         HasMetadata old = update.stored().isObject() ? readOldObject(webhook, update.stored()) : null;
         UserInfo user = mapper.treeToValue(request.path("userInfo"), UserInfo.class);
@@ -171,6 +189,26 @@ public final class AdmissionReviews {
     public Answer reject(byte[] body, String message) {
         ObjectNode request = parseRequest(body);
         return respond(request, denialResponse(request, List.of(message)));
+    }
+
+    /** If the resource changes meanwhile, the API server rejects the request or sends another review. */
+    private Update scaleUpdate(AdmissionWebhook webhook, JsonNode request) throws JsonProcessingException {
+        String path = webhook.kind()
+                .path(request.path("namespace").asText(), request.path("name").asText());
+        String stored = objectReader.apply(path);
+        if (stored == null) {
+            throw new IllegalStateException("cannot read " + path);
+        }
+        return ScaleSubresource.of(webhook.kind().type())
+                .orElseThrow(() -> new MalformedReviewException("the kind has no scale subresource"))
+                .toUpdate(request, mapper.readTree(stored));
+    }
+
+    /** A Scale has no labels, so the API server cannot apply the selector to it. */
+    private static boolean isSelected(AdmissionWebhook webhook, JsonNode object) {
+        Map<String, String> labels = new HashMap<>();
+        object.at("/metadata/labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
+        return LabelSelector.parse(webhook.settings().objectSelector()).matches(labels);
     }
 
     private static Admission.Operation operationOf(JsonNode request) {
@@ -265,12 +303,18 @@ public final class AdmissionReviews {
     }
 
     /** An unreadable stored object must not block the update that corrects it. */
-    private @Nullable HasMetadata readOldObject(AdmissionWebhook webhook, JsonNode object)
-            throws JsonProcessingException {
+    private @Nullable HasMetadata readOldObject(AdmissionWebhook webhook, JsonNode json) throws Exception {
+        HasMetadata old;
         try {
-            return readObject(webhook, object);
+            old = readObject(webhook, json);
         } catch (UnreadableObjectException e) {
             return null;
+        }
+        try {
+            // The operator has run with the defaults, even if they were never stored.
+            return webhook.settings().mandatory() ? applyDefaults(webhook, old) : old;
+        } catch (RuntimeException e) {
+            return old;
         }
     }
 

@@ -12,6 +12,7 @@ import io.davit.operator.plan.WebhookPlan;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,18 +27,27 @@ import java.util.stream.Stream;
 public record AdmissionWebhook(
         String name, Kind<?> kind, Settings settings, List<BeanMethod> defaults, List<BeanMethod> checks) {
 
-    /** When the API server calls the webhook. An empty selector matches everything. */
+    /**
+     * When the API server calls the webhook. An empty selector matches everything.
+     *
+     * @param mandatory whether it belongs to the operator of a custom resource, and has a check that no reconciliation
+     *     can repeat. It then reviews every edit, in every namespace.
+     */
     public record Settings(
             List<Admission.Operation> operations,
             String objectSelector,
             String namespaceSelector,
-            FailurePolicy failurePolicy) {
+            FailurePolicy failurePolicy,
+            boolean mandatory) {
         static Settings of(OperatorPlan operator) {
+            boolean mandatory = CustomResource.class.isAssignableFrom(operator.resource())
+                    && operator.steps(Role.CHECK).anyMatch(Step::isForAdmissionOnly);
             return new Settings(
                     List.of(Admission.Operation.CREATE, Admission.Operation.UPDATE),
                     operator.selector(),
                     "",
-                    FailurePolicy.Ignore);
+                    mandatory ? FailurePolicy.Fail : FailurePolicy.Ignore,
+                    mandatory);
         }
 
         static Settings of(Webhook webhook) {
@@ -55,16 +65,12 @@ public record AdmissionWebhook(
                     Stream.of(webhook.operations()).distinct().sorted().toList(),
                     webhook.objectSelector(),
                     webhook.namespaceSelector(),
-                    webhook.failurePolicy());
+                    webhook.failurePolicy(),
+                    false);
         }
     }
 
-    /**
-     * Returns the webhooks of an application's beans.
-     *
-     * <p>An operator's webhooks fail open, because it repeats most checks before each reconciliation. A {@code
-     * @Webhook} can fail closed.
-     */
+    /** Returns the webhooks of an application's beans. */
     public static List<AdmissionWebhook> of(Map<OperatorPlan, Object> operators, Map<WebhookPlan, Object> webhooks) {
         Map<String, AdmissionWebhook> webhooksByName = new LinkedHashMap<>();
         operators.forEach((plan, bean) -> {

@@ -12,9 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the constraints and the checks of a webhook for one object, and collects what they report. */
 final class Validation {
+    private static final Logger LOG = LoggerFactory.getLogger(Validation.class);
+
     private final List<String> violations = new ArrayList<>();
     private final Set<String> violationsOfUser = new HashSet<>();
     private final List<String> warnings = new ArrayList<>();
@@ -29,8 +33,10 @@ final class Validation {
     void runChecks(AdmissionWebhook webhook, HasMetadata object, Supplier<Admission<HasMetadata>> admissions)
             throws Exception {
         boolean isMalformed = !violations.isEmpty();
+        boolean mandatory = webhook.settings().mandatory();
         for (BeanMethod check : webhook.checks()) {
             Admission<HasMetadata> admission = admissions.get();
+            boolean isRepeated = !check.step().isForAdmissionOnly();
             try {
                 check.check(object, admission);
             } catch (Stalled e) {
@@ -39,13 +45,22 @@ final class Validation {
                     violationsOfUser.add(violations.getLast());
                 }
             } catch (Waiting e) {
-                // A method that has to wait does not make the object invalid.
-                admission.warn(String.valueOf(e.getMessage()));
+                // A method that has to wait does not make the object invalid, unless this is its only call.
+                if (mandatory && !isRepeated) {
+                    violations.add(String.valueOf(e.getMessage()));
+                } else {
+                    admission.warn(String.valueOf(e.getMessage()));
+                }
             } catch (RuntimeException e) {
                 // A check may rely on the constraints and the defaults.
-                if (!isMalformed) {
+                if (isMalformed) {
+                    continue;
+                }
+                if (!mandatory || !isRepeated) {
                     throw e;
                 }
+                // Failing would reject the write, although the next reconciliation runs this check again.
+                LOG.error("The check {} of the webhook {} failed", check.step().name(), webhook.name(), e);
             }
             warnings.addAll(admission.warnings());
             auditAnnotations.putAll(admission.auditAnnotations());

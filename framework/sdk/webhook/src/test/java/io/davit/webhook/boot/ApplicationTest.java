@@ -16,6 +16,8 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhoo
 import io.fabric8.kubernetes.api.model.authentication.TokenReview;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -173,6 +175,49 @@ class ApplicationTest {
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("The Boat \"eve\" is invalid: spec.length: no berth is longer than 100, not 200\n");
         assertThat(process.waitFor()).isEqualTo(1);
+    }
+
+    @Test
+    void takesOverTheConversionOnlyWhenTheInstalledOperatorHasStopped() {
+        KubernetesClient client = server.client();
+        var crd = client.apiextensions().v1().customResourceDefinitions().withName("boats.harbour.example.com");
+        crd.patch(PatchContext.of(PatchType.JSON_MERGE), """
+                {"spec": {"conversion": {"strategy": "Webhook", "webhook": {"conversionReviewVersions": ["v1"],
+                 "clientConfig": {"url": null, "service": {"namespace": "default", "name": "installed"}, "caBundle": "%s"}}}}}
+                """.formatted(Base64.getEncoder()
+                .encodeToString(TestCertificate.ofKubebuilder().pem().getBytes(StandardCharsets.US_ASCII))));
+        var endpoints = client.resource("""
+                apiVersion: discovery.k8s.io/v1
+                kind: EndpointSlice
+                metadata: {name: installed, namespace: default, labels: {kubernetes.io/service-name: installed}}
+                addressType: IPv4
+                endpoints: [{addresses: [192.0.2.1], conditions: {ready: true}}]
+                """);
+        endpoints.create();
+
+        assertThatThrownBy(
+                        () -> startApplication(Boats.class, BoatVersions.class).close())
+                .rootCause()
+                .hasMessageContaining(
+                        "The installed operator serves these webhooks, behind the Service default/installed");
+        assertThat(crd.require()
+                        .getSpec()
+                        .getConversion()
+                        .getWebhook()
+                        .getClientConfig()
+                        .getUrl())
+                .isNull();
+
+        endpoints.delete();
+        try (ConfigurableApplicationContext ignored = startApplication(Boats.class, BoatVersions.class)) {
+            assertThat(crd.require()
+                            .getSpec()
+                            .getConversion()
+                            .getWebhook()
+                            .getClientConfig()
+                            .getUrl())
+                    .isNotNull();
+        }
     }
 
     @Test

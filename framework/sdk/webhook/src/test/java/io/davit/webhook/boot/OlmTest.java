@@ -129,14 +129,14 @@ class OlmTest {
             client.resource("""
                     {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration",
                      "metadata": {"name": "olm"}, "webhooks": [%s]}""".formatted(webhook)).create();
-            server.createNamespaceIfAbsent("kube-system");
+            server.createNamespaceIfAbsent("exempt");
 
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThatThrownBy(() -> client.resource(invalidBoat("default"))
                                     .dryRun()
                                     .create())
                             .hasMessageContaining("no berth is longer than 100"));
-            assertThat(client.resource(invalidBoat("kube-system")).create()).isNotNull();
+            assertThat(client.resource(invalidBoat("exempt")).create()).isNotNull();
         }
     }
 
@@ -146,6 +146,7 @@ class OlmTest {
                 .web(WebApplicationType.NONE)
                 .properties(
                         "davit.webhook.register=false",
+                        "davit.webhook.excluded-namespaces=exempt",
                         "davit.webhook.start-timeout=60s",
                         "davit.webhook.port=" + port,
                         "davit.webhook.certificates=file:" + directory)

@@ -1,55 +1,62 @@
 package io.davit.webhook.registration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.operator.Admission;
 import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.webhook.ApiServer;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointConditions;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointConditionsBuilder;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two replicas behind a Service. The last replica unregisters the webhooks on shutdown. */
+/** Two replicas behind a Service. The last one to stop unregisters the webhooks that fail open. */
 @Timeout(60)
-@Tag("e2e")
 class ReplicasTest {
 
     private static ApiServer server;
     private static KubernetesClient client;
-    private static final WebhookLocation SERVICE_LOCATION =
-            new WebhookLocation.InCluster("default", "pages-webhook", 443, "pages-1");
     private static final NamespaceScope SCOPE = NamespaceScope.of(Set.of(), List.of("default"));
-    private static final List<WebhookEntry> ENTRIES = WebhookEntries.create(
-            new AdmissionWebhook(
-                    "pages.pods.core",
-                    Kind.of(Pod.class),
-                    new AdmissionWebhook.Settings(List.of(Admission.Operation.CREATE), "", "", FailurePolicy.Fail),
-                    List.of(),
-                    List.of()),
-            SCOPE);
+    private static final List<WebhookEntry> FAIL_OPEN_ENTRIES =
+            List.of(entry("pages.pods.core", FailurePolicy.Ignore), WebhookEntries.probeEntry("pages", "default"));
+    private static final List<WebhookEntry> MIXED_ENTRIES =
+            List.of(entry("open.pods.core", FailurePolicy.Ignore), entry("closed.pods.core", FailurePolicy.Fail));
 
-    private Registration registration;
+    private static WebhookEntry entry(String name, FailurePolicy failurePolicy) {
+        var settings = new AdmissionWebhook.Settings(List.of(Admission.Operation.CREATE), "", "", failurePolicy, false);
+        return WebhookEntries.create(
+                        new AdmissionWebhook(name, Kind.of(Pod.class), settings, List.of(), List.of()), SCOPE)
+                .getFirst();
+    }
 
-    @BeforeEach
-    void register() {
-        registration = new Registration(
-                client, server.json().mapper(), "pages", "default", SERVICE_LOCATION, ENTRIES, Set.of());
+    /** Installs the Service and registers the entries. */
+    private static Registration register(String namespace, List<WebhookEntry> entries) {
+        server.createNamespaceIfAbsent(namespace);
+        client.resource("""
+                apiVersion: v1
+                kind: Service
+                metadata: {name: pages-webhook, namespace: %s}
+                spec: {type: ExternalName, externalName: localhost}
+                """.formatted(namespace)).serverSideApply();
+        WebhookLocation location = new WebhookLocation.InCluster(namespace, "pages-webhook", 443, "pages-1");
         WebhookConfigurations configurations = new WebhookConfigurations(client, "pages");
-        configurations.createIfAbsent(SERVICE_LOCATION);
-        configurations.write(ENTRIES, SERVICE_LOCATION, "bm9uZQ==");
+        configurations.createIfAbsent(location);
+        configurations.write(entries, location, "bm9uZQ==");
+        return new Registration(client, server.json().mapper(), "pages", namespace, location, entries, Set.of());
     }
 
     @BeforeAll
@@ -91,21 +98,24 @@ class ReplicasTest {
         client.resource(slice).forceConflicts().serverSideApply();
     }
 
-    private static int registeredWebhookCount() {
-        return client.admissionRegistration()
+    private static List<String> registeredWebhooks() {
+        return client
+                .admissionRegistration()
                 .v1()
                 .validatingWebhookConfigurations()
                 .withName("pages")
                 .get()
                 .getWebhooks()
-                .size();
+                .stream()
+                .map(ValidatingWebhook::getName)
+                .toList();
     }
 
     @Test
     void keepsTheRegistrationWhileAnotherReplicaRuns() {
         publishBothEndpoints(new EndpointConditionsBuilder().withReady(true).build());
-        assertThat(registration.unregister()).isFalse();
-        assertThat(registeredWebhookCount()).isEqualTo(1);
+        assertThat(register("default", FAIL_OPEN_ENTRIES).unregister()).isFalse();
+        assertThat(registeredWebhooks()).hasSize(2);
     }
 
     @Test
@@ -114,8 +124,8 @@ class ReplicasTest {
                 .withReady(false)
                 .withTerminating(true)
                 .build());
-        assertThat(registration.unregister()).isTrue();
-        assertThat(registeredWebhookCount()).isZero();
+        assertThat(register("default", FAIL_OPEN_ENTRIES).unregister()).isTrue();
+        assertThat(registeredWebhooks()).isEmpty();
     }
 
     @Test
@@ -124,7 +134,49 @@ class ReplicasTest {
                 .withReady(true)
                 .withTerminating(true)
                 .build());
+        assertThat(register("default", FAIL_OPEN_ENTRIES).unregister()).isTrue();
+        assertThat(registeredWebhooks()).isEmpty();
+    }
+
+    @Test
+    void keepsWebhooksThatFailClosedUntilTheServiceIsDeleted() {
+        Registration registration = register("drained", MIXED_ENTRIES);
+
+        assertThat(registration.unregister()).isFalse();
+        assertThat(registeredWebhooks()).containsExactly("closed.pods.core");
+
+        client.services().inNamespace("drained").withName("pages-webhook").delete();
         assertThat(registration.unregister()).isTrue();
-        assertThat(registeredWebhookCount()).isZero();
+        assertThat(registeredWebhooks()).isEmpty();
+    }
+
+    /** The namespace controller deletes the pods before the Service. */
+    @Test
+    void unregistersAllWebhooksIfTheNamespaceIsDeleted() {
+        Registration registration = register("deleted", MIXED_ENTRIES);
+        client.namespaces().withName("deleted").delete();
+
+        Await.atMost(Duration.ofSeconds(30)).until(registration::unregister);
+
+        assertThat(client.services()
+                        .inNamespace("deleted")
+                        .withName("pages-webhook")
+                        .get())
+                .isNotNull();
+        assertThat(registeredWebhooks()).isEmpty();
+    }
+
+    @Test
+    void aLocalProcessLeavesTheConfigurationsOfTheInstalledReplicasAlone() {
+        register("default", MIXED_ENTRIES);
+        publishBothEndpoints(new EndpointConditionsBuilder().withReady(true).build());
+        WebhookLocation laptop = new WebhookLocation.OutOfCluster("127.0.0.1", 1);
+        Registration local =
+                new Registration(client, server.json().mapper(), "pages", "default", laptop, List.of(), Set.of());
+
+        assertThatThrownBy(() -> local.ensureRegistered(List.of())).hasMessageContaining("default/pages-webhook");
+        local.unregister();
+
+        assertThat(registeredWebhooks()).containsExactly("open.pods.core", "closed.pods.core");
     }
 }

@@ -1,7 +1,6 @@
 package io.davit.operator.runtime.boot;
 
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

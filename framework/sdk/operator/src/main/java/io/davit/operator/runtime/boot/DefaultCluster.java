@@ -1,11 +1,10 @@
 package io.davit.operator.runtime.boot;
 
-import io.davit.operator.runtime.Operators;
 import io.davit.operator.Events;
-import org.springframework.core.env.Environment;
-import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.client.ClusterClient;
+import io.davit.operator.runtime.Operators;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 

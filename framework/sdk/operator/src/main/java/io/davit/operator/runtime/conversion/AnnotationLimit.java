@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.conversion;
 
-import java.util.function.BooleanSupplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.Digest;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps the annotations of a converted resource within the API server's limit, because one that exceeds it fails every
@@ -83,7 +83,8 @@ final class AnnotationLimit {
         if (packs.isEmpty()) {
             return;
         }
-        boolean pruned = merging && (!resource.path("metadata").has("managedFields") || lacksAppliedFields.getAsBoolean());
+        boolean pruned =
+                merging && (!resource.path("metadata").has("managedFields") || lacksAppliedFields.getAsBoolean());
         ObjectNode labels = resource.withObjectProperty("metadata").withObjectProperty("labels");
         labels.remove(packs.keySet()); // what remains of damaged packs gives way to the values that were written since
         annotations.remove(packs.keySet());

@@ -31,7 +31,8 @@ record AppliedFields(String apiVersion, JsonNode fields) {
     /** Returns whether a resource in this version has all the fields. Its metadata, which a conversion changes, is ignored. */
     boolean areAllIn(JsonNode resource) {
         return fields.propertyStream()
-                .filter(field -> field.getKey().startsWith("f:") && !field.getKey().equals("f:metadata"))
+                .filter(field ->
+                        field.getKey().startsWith("f:") && !field.getKey().equals("f:metadata"))
                 .allMatch(field -> has(resource.path(field.getKey().substring(2)), field.getValue()));
     }
 
@@ -40,9 +41,8 @@ record AppliedFields(String apiVersion, JsonNode fields) {
             return false;
         }
         Map<List<String>, Map<List<String>, JsonNode>> indexes = new HashMap<>();
-        Set<String> elements = value.isArray()
-                ? value.valueStream().map(JsonNode::asText).collect(Collectors.toSet())
-                : Set.of();
+        Set<String> elements =
+                value.isArray() ? value.valueStream().map(JsonNode::asText).collect(Collectors.toSet()) : Set.of();
         for (var field : fields.properties()) {
             String name = field.getKey();
             boolean present = switch (name.substring(0, Math.min(2, name.length()))) {

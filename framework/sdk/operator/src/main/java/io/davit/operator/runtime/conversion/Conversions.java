@@ -1,7 +1,5 @@
 package io.davit.operator.runtime.conversion;
 
-import java.util.Map;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Conversion;
@@ -16,7 +14,9 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -141,11 +141,13 @@ public final class Conversions implements VersionConverter {
         String kind = resource.path("kind").asText();
         String from = resource.path("apiVersion").asText();
         Map<String, Optional<ObjectNode>> versions = new HashMap<>();
-        return AppliedFields.of(resource).anyMatch(applied -> versions.computeIfAbsent(
-                        applied.apiVersion(),
-                        to -> findRoute(kind, from, to, "").map(route -> follow(route, resource, (field, cause) -> {})))
-                .filter(view -> !applied.areAllIn(view))
-                .isPresent());
+        return AppliedFields.of(resource)
+                .anyMatch(applied -> versions.computeIfAbsent(
+                                applied.apiVersion(),
+                                to -> findRoute(kind, from, to, "")
+                                        .map(route -> follow(route, resource, (field, cause) -> {})))
+                        .filter(view -> !applied.areAllIn(view))
+                        .isPresent());
     }
 
     /** Removes the annotations with the values of a version, and returns whether there were any. */

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,6 +37,16 @@ public final class StateAnnotation {
 
     static final String ANNOTATION_SUFFIX = "/external-state";
     private static final String UNRECORDED_SUFFIX = "/unrecorded-calls";
+
+    /** The endings of the annotations that the runtime writes for itself. */
+    public static final List<String> BOOKKEEPING_SUFFIXES = List.of(
+            ANNOTATION_SUFFIX,
+            UNRECORDED_SUFFIX,
+            MEMBER_STATE_SUFFIX,
+            ROLLOUT_STATE_SUFFIX,
+            OwnershipMetadata.OWNER_DIGEST_SUFFIX,
+            InstallationMark.ANNOTATION_SUFFIX);
+
     private static final Pattern VALUE_PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
     private static final int NONCE_BYTES = 12;
     private static final int GCM_TAG_BITS = 128;
@@ -61,12 +72,7 @@ public final class StateAnnotation {
 
     /** Returns whether the runtime writes this annotation for itself. */
     public static boolean isBookkeeping(String name) {
-        return name.endsWith(ANNOTATION_SUFFIX)
-                || name.endsWith(UNRECORDED_SUFFIX)
-                || name.endsWith(MEMBER_STATE_SUFFIX)
-                || name.endsWith(ROLLOUT_STATE_SUFFIX)
-                || name.endsWith(OwnershipMetadata.OWNER_DIGEST_SUFFIX)
-                || name.endsWith(InstallationMark.ANNOTATION_SUFFIX);
+        return BOOKKEEPING_SUFFIXES.stream().anyMatch(name::endsWith);
     }
 
     public StateKeys keys() {
