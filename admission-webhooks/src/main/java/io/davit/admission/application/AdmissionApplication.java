@@ -24,7 +24,7 @@ import io.davit.admission.verdict.WorkloadOwnerResolver;
 import io.davit.admission.webhook.PolicyWebhook;
 import io.davit.admission.webhook.PolicyWebhook.Phase;
 import io.davit.admission.webhook.ViolationRecorder;
-import io.davit.operator.runtime.boot.DefaultCluster;
+import io.davit.operator.client.OperatorCluster;
 import io.davit.webhook.WebhookStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -92,7 +92,7 @@ public class AdmissionApplication {
     }
 
     @Bean
-    ImageVerifier imageVerifier(ImageVerificationProperties properties, DefaultCluster cluster) {
+    ImageVerifier imageVerifier(ImageVerificationProperties properties, OperatorCluster cluster) {
         if (properties.registries().isEmpty()) {
             return ImageVerifier.failing(image -> AllowedRegistries.rejectionMessage(image.registry()));
         }
@@ -139,7 +139,7 @@ public class AdmissionApplication {
     /** Syncs the caches before any review is served, because a missing parameter would change the results. */
     @Bean
     WatchedObjects watchedObjects(
-            DefaultCluster cluster, ActivePolicies policies, AdmissionProperties properties, MeterRegistry meters) {
+            OperatorCluster cluster, ActivePolicies policies, AdmissionProperties properties, MeterRegistry meters) {
         WatchedObjects watched =
                 new WatchedObjects(cluster.clusterClient(), properties.cacheBytes(), Clock.systemUTC());
         Gauge.builder("davit.admission.cache", watched::estimatedBytes)
@@ -219,7 +219,7 @@ public class AdmissionApplication {
 
     @Bean
     PolicyDiagnostics policyDiagnostics(
-            DefaultCluster cluster, WatchedObjects watched, AdmissionScope scope, ActivePolicies configured) {
+            OperatorCluster cluster, WatchedObjects watched, AdmissionScope scope, ActivePolicies configured) {
         PolicyDiagnostics diagnostics = new PolicyDiagnostics(
                 WatchedObjects.createReader(cluster.clusterClient()), watched, scope, Clock.systemUTC());
         diagnostics
@@ -233,7 +233,7 @@ public class AdmissionApplication {
     @ConditionalOnBooleanProperty(name = "davit.admission.resources", matchIfMissing = true)
     PolicyController policyController(
             ImageVerifier images,
-            DefaultCluster cluster,
+            OperatorCluster cluster,
             ActivePolicies policies,
             WatchedObjects watched,
             AdmissionProperties properties,
@@ -270,7 +270,7 @@ public class AdmissionApplication {
     }
 
     @Bean
-    PolicyWebhook.ClusterAccess lookups(DefaultCluster cluster, WatchedObjects watched) {
+    PolicyWebhook.ClusterAccess lookups(OperatorCluster cluster, WatchedObjects watched) {
         return new PolicyWebhook.ClusterAccess(
                 watched.knownObjects(),
                 watched::getNamespace,
@@ -296,7 +296,7 @@ public class AdmissionApplication {
     }
 
     @Bean
-    ViolationRecorder violationRecorder(DefaultCluster cluster) {
+    ViolationRecorder violationRecorder(OperatorCluster cluster) {
         return new ViolationRecorder(
                 cluster.clusterClient().eventRecorder("davit-admission-webhooks", Clock.systemUTC()));
     }
@@ -322,7 +322,7 @@ public class AdmissionApplication {
             ActivePolicies policies,
             AdmissionScope scope,
             WatchedObjects watched,
-            DefaultCluster cluster,
+            OperatorCluster cluster,
             AdmissionProperties properties,
             MeterRegistry meters,
             @Value("${davit.webhook.name:${spring.application.name:davit}}") String name) {

@@ -1,7 +1,7 @@
 package io.davit.admission.application;
 
 import io.davit.operator.Events;
-import io.davit.operator.runtime.boot.DefaultCluster;
+import io.davit.operator.client.OperatorCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.time.Clock;
@@ -15,7 +15,7 @@ final class ServiceEventRecorder {
     private final HasMetadata service;
 
     ServiceEventRecorder(
-            DefaultCluster cluster,
+            OperatorCluster cluster,
             @Value("${davit.webhook.service:${davit.webhook.name:davit-admission-webhooks}}") String name) {
         this.events = cluster.clusterClient().eventRecorder("davit-admission-webhooks", Clock.systemUTC());
         this.service = new ServiceBuilder()

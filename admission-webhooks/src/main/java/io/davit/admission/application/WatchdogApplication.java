@@ -1,6 +1,6 @@
 package io.davit.admission.application;
 
-import io.davit.operator.runtime.boot.DefaultCluster;
+import io.davit.operator.client.OperatorCluster;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
 import io.davit.webhook.registration.Watchdog;
 import java.time.Clock;
@@ -28,7 +28,7 @@ final class WatchdogApplication {
 
     @Bean
     PeriodicTask watchdog(
-            DefaultCluster cluster,
+            OperatorCluster cluster,
             @Value("${davit.webhook.name:}") String name,
             AdmissionProperties properties,
             ServiceEventRecorder events) {

@@ -1,7 +1,7 @@
 package io.davit.standalone;
 
-import io.davit.apiserver.files.DataDirectory;
 import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.files.DataDirectory;
 import io.davit.assembly.LocalClients;
 import io.davit.operator.Operator;
 import io.davit.operator.plan.OperatorPlan;

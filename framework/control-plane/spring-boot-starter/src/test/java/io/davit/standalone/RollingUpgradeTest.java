@@ -1,11 +1,11 @@
 package io.davit.standalone;
 
-import io.davit.operator.runtime.boot.OwnServer;
 import static io.davit.standalone.RunningShop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.json.Json;
+import io.davit.operator.client.OperatorCluster;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.storage.ForwardingStore;
@@ -109,7 +109,8 @@ class RollingUpgradeTest {
     @Test
     void theOperatorsKeepNoFilesOnTheDiskOfOneReplica() throws IOException {
         try (RunningShop replica = first.start(shared)) {
-            assertThat(replica.context.getBean(OwnServer.class).storeHome()).isNull();
+            assertThat(replica.context.getBean(OperatorCluster.class).dataDirectory())
+                    .isEmpty();
         }
     }
 

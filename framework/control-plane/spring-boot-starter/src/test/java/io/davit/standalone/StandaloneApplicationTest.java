@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.apiserver.DavitServer;
+import io.davit.operator.client.OperatorCluster;
 import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -107,6 +108,16 @@ class StandaloneApplicationTest {
                 .hasMessageContaining("system:serviceaccount:davit-system:application");
         assertThatThrownBy(() -> client.raw("/davit/application/explain/resources/uid/default/a"))
                 .hasMessageContaining("forbidden");
+    }
+
+    @Test
+    void operatorsMayKeepFilesBesideTheEmbeddedStore() {
+        assertThat(shop.context
+                        .getBean(OperatorCluster.class)
+                        .dataDirectory()
+                        .orElseThrow()
+                        .resolve("store"))
+                .isDirectory();
     }
 
     @Test

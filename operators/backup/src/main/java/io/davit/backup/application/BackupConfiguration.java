@@ -1,7 +1,5 @@
 package io.davit.backup.application;
 
-import io.davit.operator.runtime.boot.OwnServer;
-import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.backup.BackupController;
 import io.davit.backup.BackupLocationController;
 import io.davit.backup.BackupOperators;
@@ -10,9 +8,7 @@ import io.davit.backup.BackupRunDeletionController;
 import io.davit.backup.OrphanedPodCleaner;
 import io.davit.backup.RestoreController;
 import io.davit.locations.location.DefaultLocation;
-import io.davit.operator.Events;
-import io.davit.operator.client.ClusterClient;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import io.davit.operator.client.OperatorCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
@@ -28,8 +24,7 @@ class BackupConfiguration {
 
     @Bean
     BackupOperators backupOperators(
-            DefaultCluster cluster,
-            ObjectProvider<OwnServer> server,
+            OperatorCluster cluster,
             BackupProperties properties,
             DataMoverProperties mover,
             Clock clock,
@@ -39,7 +34,7 @@ class BackupConfiguration {
                 cluster.clusterClient(),
                 cluster.events(),
                 new DefaultLocation(properties.directory(), properties.keyFile())
-                        .orIn(server.getIfAvailable() instanceof OwnServer standalone ? standalone.storeHome() : null),
+                        .orIn(cluster.dataDirectory().orElse(null)),
                 mover.toDataMover(),
                 properties.maxConcurrentRuns(),
                 clock,
@@ -47,7 +42,7 @@ class BackupConfiguration {
     }
 
     @Bean(initMethod = "start")
-    OrphanedPodCleaner leftoverPods(DefaultCluster cluster) {
+    OrphanedPodCleaner leftoverPods(OperatorCluster cluster) {
         return new OrphanedPodCleaner(cluster.client(), cluster.clusterClient());
     }
 

@@ -1,7 +1,5 @@
 package io.davit.etcd.application;
 
-import io.davit.operator.runtime.boot.OwnServer;
-import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.etcd.EtcdMaintenanceController;
 import io.davit.etcd.EtcdOperators;
 import io.davit.etcd.EtcdRestoreController;
@@ -10,11 +8,9 @@ import io.davit.etcd.EtcdSnapshotScheduleController;
 import io.davit.etcd.LocationStatusController;
 import io.davit.etcd.repository.EmbeddedStoreSnapshotter;
 import io.davit.locations.location.DefaultLocation;
-import io.davit.operator.Events;
-import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.OperatorCluster;
 import io.davit.storage.CheckpointStore;
 import io.davit.storage.Store;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
@@ -30,8 +26,7 @@ class EtcdSnapshotConfiguration {
 
     @Bean
     EtcdOperators etcdOperators(
-            DefaultCluster cluster,
-            ObjectProvider<OwnServer> server,
+            OperatorCluster cluster,
             EtcdSnapshotProperties properties,
             DataMoverProperties mover,
             ObjectProvider<Store> store,
@@ -42,7 +37,7 @@ class EtcdSnapshotConfiguration {
                 cluster.clusterClient(),
                 cluster.events(),
                 new DefaultLocation(properties.directory(), properties.keyFile())
-                        .orIn(server.getIfAvailable() instanceof OwnServer standalone ? standalone.storeHome() : null),
+                        .orIn(cluster.dataDirectory().orElse(null)),
                 mover.toDataMover(),
                 store.getIfUnique() instanceof CheckpointStore own ? new EmbeddedStoreSnapshotter(own) : null,
                 properties.scratchDirectoryOrDefault(),

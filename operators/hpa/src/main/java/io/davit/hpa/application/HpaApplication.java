@@ -1,14 +1,12 @@
 package io.davit.hpa.application;
 
-import io.davit.operator.runtime.boot.DefaultCluster;
 import io.davit.hpa.HpaController;
 import io.davit.hpa.prometheus.DirectMetricsSource;
 import io.davit.hpa.trigger.TriggerSource;
 import io.davit.operator.cache.Key;
 import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.OperatorCluster;
 import io.davit.operator.controller.Controller;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +46,7 @@ public class HpaApplication {
     Controller autoscaling(
             HpaProperties properties,
             Environment environment,
-            DefaultCluster cluster,
+            OperatorCluster cluster,
             Clock clock,
             @Value("${spring.application.name}") String name) {
         String lease = environment.getProperty("davit.operator.leader-election.lease-name", name);
@@ -74,7 +72,8 @@ public class HpaApplication {
 
     @Bean
     @ConditionalOnAvailableEndpoint
-    AutoscalersEndpoint autoscalersEndpoint(DefaultCluster cluster, HpaProperties properties, Clock clock) {
-        return new AutoscalersEndpoint(ClusterClient.of(cluster.client(), TIMEOUT), properties.settings(), clock::instant);
+    AutoscalersEndpoint autoscalersEndpoint(OperatorCluster cluster, HpaProperties properties, Clock clock) {
+        return new AutoscalersEndpoint(
+                ClusterClient.of(cluster.client(), TIMEOUT), properties.settings(), clock::instant);
     }
 }

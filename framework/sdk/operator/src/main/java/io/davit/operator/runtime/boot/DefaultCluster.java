@@ -2,6 +2,7 @@ package io.davit.operator.runtime.boot;
 
 import io.davit.operator.Events;
 import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.OperatorCluster;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
@@ -22,7 +23,7 @@ import org.springframework.util.function.SingletonSupplier;
  * <p>Other libraries, such as Spring Cloud Kubernetes, register {@link Config} and {@link KubernetesClient} beans for
  * the cluster of the environment. Such beans apply only if no property, test or standalone server selects a cluster.
  */
-public final class DefaultCluster implements AutoCloseable {
+public final class DefaultCluster implements OperatorCluster, AutoCloseable {
 
     /** The beans of {@code @OperatorTest}, of a standalone application's preview, and of its server. */
     private static final List<String> SELECTING_BEAN_NAMES =
@@ -43,24 +44,26 @@ public final class DefaultCluster implements AutoCloseable {
         this.mode = mode;
     }
 
-    /**
-     * Returns the one client that Davit creates for this cluster, which {@link #close} closes. Davit's own beans use it
-     * instead of injecting a client, because the application's bean may be for another cluster.
-     */
+    @Override
     public KubernetesClient client() {
         return ownClient.obtain();
     }
 
-    /** Returns a client that uses the connections of {@link #client}. */
+    @Override
     public ClusterClient clusterClient() {
         return clusterClientOf(client());
     }
 
-    /** Returns a recorder that writes Events with the operators' connection. */
+    @Override
     public Events events() {
         return new ApplicationEvents(
                 () -> beans.getBean(Operators.class),
                 beans.getBean(Environment.class).getProperty("spring.application.name", "operator"));
+    }
+
+    @Override
+    public Optional<Path> dataDirectory() {
+        return beans.getBeanProvider(OwnServer.class).stream().findFirst().map(OwnServer::storeHome);
     }
 
     /** Returns the client for the application's beans, which follows their own client unless a cluster is selected. */
