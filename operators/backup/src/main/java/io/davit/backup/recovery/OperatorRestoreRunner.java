@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuild
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -66,14 +67,21 @@ public final class OperatorRestoreRunner implements RestoreRunner {
      * already let it read all Secrets.
      */
     public static List<Deployment> findOperators(KubernetesClient client) {
-        return client
-                .apps()
-                .deployments()
-                .inAnyNamespace()
-                .withLabelIn("app.kubernetes.io/name", "backup", "davit-backup")
-                .list()
-                .getItems()
-                .stream()
+        List<Deployment> labeled;
+        try {
+            labeled = client.apps()
+                    .deployments()
+                    .inAnyNamespace()
+                    .withLabelIn("app.kubernetes.io/name", "backup", "davit-backup")
+                    .list()
+                    .getItems();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 404) {
+                throw e;
+            }
+            return List.of(); // A standalone application serves no Deployments.
+        }
+        return labeled.stream()
                 .filter(each -> each.getSpec().getTemplate().getSpec().getContainers().stream()
                         .flatMap(container -> container.getEnv().stream())
                         .anyMatch(variable -> variable.getName().startsWith("DAVIT_BACKUP_")))

@@ -12,6 +12,7 @@ import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -106,7 +107,20 @@ public final class Databases {
 
     /** Returns the live Deployments and StatefulSets of a namespace. */
     public static Stream<HasMetadata> liveWorkloads(ClusterClient api, String namespace) {
-        return Stream.concat(api.list(StatefulSet.class, namespace), api.list(Deployment.class, namespace));
+        return Stream.concat(
+                listIfServed(api, StatefulSet.class, namespace), listIfServed(api, Deployment.class, namespace));
+    }
+
+    /** A standalone application serves no workloads. */
+    private static <T extends HasMetadata> Stream<T> listIfServed(ClusterClient api, Class<T> kind, String namespace) {
+        try {
+            return api.list(kind, namespace).toList().stream();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 404) {
+                throw e;
+            }
+            return Stream.empty();
+        }
     }
 
     /**
