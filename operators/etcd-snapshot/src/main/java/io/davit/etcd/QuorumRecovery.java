@@ -4,15 +4,16 @@ import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
+import io.davit.etcd.repository.RecordedRevisions;
 import io.davit.etcd.repository.RecoveryPoint;
 import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.RecoveryTarget;
-import io.davit.etcd.repository.RevisionBump;
 import io.davit.etcd.repository.SnapshotSeries;
 import io.davit.locations.command.DataMover;
 import io.davit.locations.location.LocationResolver;
 import io.davit.repository.Repository;
 import io.davit.repository.run.RunId;
+import io.davit.storage.RestoredRevisions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * subsequent changes. After a crash, it resumes with the same snapshot and the remaining members.
  */
 final class QuorumRecovery {
+
+    /** What the members of a restore got whose status has no continued revision. */
+    private static final long EARLIER_RELEASE_BUMP = 1_000_000_000;
 
     private final KubernetesClient client;
     private final DataMover dataMover;
@@ -99,7 +103,7 @@ final class QuorumRecovery {
             String state) {
 
         long continuedRevision() {
-            return recordedRevision == null ? point.revision() + RevisionBump.DEFAULT : recordedRevision;
+            return recordedRevision == null ? point.revision() + EARLIER_RELEASE_BUMP : recordedRevision;
         }
     }
 
@@ -109,8 +113,8 @@ final class QuorumRecovery {
         EtcdRestore.Status before = restore.getStatus();
         RecoveryPoint point = resolveRecoveryPoint(repository, restore);
         if (before == null || before.revision() == null) {
-            long continued = RevisionBump.continuedRevision(
-                    point.revision(), RevisionBump.highestRecordedRevision(repository), RevisionBump.DEFAULT);
+            long continued = RestoredRevisions.continueEtcdAfter(
+                    Math.max(point.revision(), RecordedRevisions.highest(repository)), 1, clock.instant());
             String warning = point.warningFor(restore.getSpec().toTime())
                     .map(". Warning: "::concat)
                     .orElse("");

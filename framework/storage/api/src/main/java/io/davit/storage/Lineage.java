@@ -3,7 +3,6 @@ package io.davit.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.model.json.Json;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -27,11 +26,15 @@ public enum Lineage {
 
     /** Records that a store, which no server uses yet, was restored from a snapshot or copied from another store. */
     public static void recordRestore(Store store) {
-        for (Lineage event : List.of(REWIND, COPY)) {
-            long expected = store.get(event.key).map(Entry::modRevision).orElse(0L);
-            if (!(store.compareAndSet(event.key, expected, newValue()) instanceof Outcome.Committed)) {
-                throw new StoreException("another process is writing to the restored store: stop all servers");
-            }
+        REWIND.recordIn(store);
+        COPY.recordIn(store);
+    }
+
+    /** Records this event in a store that no server uses yet. */
+    public void recordIn(Store store) {
+        long expected = store.get(key).map(Entry::modRevision).orElse(0L);
+        if (!(store.compareAndSet(key, expected, newValue()) instanceof Outcome.Committed)) {
+            throw new StoreException("another process is writing to the restored store: stop all servers");
         }
     }
 

@@ -4,11 +4,12 @@ import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.backup.RepositoryOption;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
+import io.davit.app.snapshot.RevisionBumpOption;
 import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.repository.EmbeddedSnapshotRepository;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
+import io.davit.etcd.repository.RecordedRevisions;
 import io.davit.etcd.repository.RecoveryPoint;
-import io.davit.etcd.repository.RevisionBump;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "For example: davit etcd restore --data-dir /var/lib/etcd",
-            "On each member of a multi-member cluster, with that member's name:",
+            "For the first member of several, which prints the arguments to add for the others:",
             "             davit etcd restore --data-dir /var/lib/etcd --name m1 \\",
             "               --initial-cluster m1=https://10.0.0.1:2380,m2=https://10.0.0.2:2380,m3=https://10.0.0.3:2380"
         },
@@ -93,18 +94,14 @@ final class EtcdRestoreCommand implements Runnable {
                     "Restores the state at this time, such as 2026-03-01T12:00:00Z, or fails if that was not recorded.")
     private @Nullable String toTime;
 
-    @Option(
-            names = "--bump-revision",
-            paramLabel = "NUMBER",
-            description =
-                    "About how far to continue above the highest recorded revision, so that clients never see a revision twice (default: ${DEFAULT-VALUE}).")
-    private long revisionBump = RevisionBump.DEFAULT;
+    @Mixin
+    private RevisionBumpOption bump = new RevisionBumpOption();
 
     @Option(
             names = "--continue-from",
             paramLabel = "NUMBER",
             description =
-                    "The revision at which the cluster continues, as printed for its first member. Overrides --bump-revision.")
+                    "The revision at which the cluster continues, as printed for the first member of --initial-cluster. Required for the other members.")
     private @Nullable Long continueFrom;
 
     @Spec
@@ -113,16 +110,10 @@ final class EtcdRestoreCommand implements Runnable {
     @Override
     public void run() {
         Logging.setVerbosity(0);
-        if (revisionBump < 1 || revisionBump > RevisionBump.MAX) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--bump-revision must be at least 1, so that revisions are not reused, and at most "
-                            + RevisionBump.MAX);
-        }
         Instant instant = targetTime();
         try (Repository repository = repositoryOption.open()) {
             RecoveryPoint point = snapshotOption.findRecoveryPoint(repository, toRevision, instant);
-            long highest = RevisionBump.highestRecordedRevision(repository);
+            long highest = Math.max(point.revision(), RecordedRevisions.highest(repository));
             long continued = continuedRevision(point, highest);
             PrintWriter out = spec.commandLine().getOut();
             if (SnapshotMetadata.of(point.run()).isFromEmbeddedStore()) {
@@ -144,13 +135,15 @@ final class EtcdRestoreCommand implements Runnable {
 
     private long continuedRevision(RecoveryPoint point, long highest) {
         if (continueFrom == null) {
-            return RevisionBump.continuedRevision(point.revision(), highest, revisionBump);
+            return SnapshotMetadata.of(point.run()).isFromEmbeddedStore()
+                    ? bump.continueAfter(highest)
+                    : bump.continueEtcdAfter(highest);
         }
-        if (continueFrom <= point.revision() || continueFrom > RevisionBump.MAX) {
+        if (continueFrom <= point.revision() || continueFrom > RevisionBumpOption.MAX_REVISION) {
             throw new ParameterException(
                     spec.commandLine(),
                     "--continue-from must be higher than the restored revision %d, and at most %d"
-                            .formatted(point.revision(), RevisionBump.MAX));
+                            .formatted(point.revision(), RevisionBumpOption.MAX_REVISION));
         }
         return continueFrom;
     }
@@ -161,6 +154,7 @@ final class EtcdRestoreCommand implements Runnable {
         InitialCluster cluster = InitialCluster.parse(
                 initialCluster == null ? memberName + "=http://localhost:2380" : initialCluster,
                 point.clusterToken(Objects.requireNonNullElse(initialClusterToken, "restored"), continued));
+        requireSameRevisionAsFirstMember(cluster);
         new EtcdSnapshotRepository(repository, dataDirectory.toAbsolutePath(), InstantSource.system())
                 .restore(
                         run,
@@ -176,6 +170,17 @@ final class EtcdRestoreCommand implements Runnable {
             out.printf(
                     "Restore the other members to the same point: %s %s --to-revision %d --continue-from %d%n",
                     EtcdSnapshotOption.scheduleName(run), run.id().name(), point.revision(), continued);
+        }
+    }
+
+    /** Each command would read the clock at another time, and the members would then reject each other. */
+    private void requireSameRevisionAsFirstMember(InitialCluster cluster) {
+        String first = initialCluster == null ? memberName : initialCluster.substring(0, initialCluster.indexOf('='));
+        if (continueFrom == null && !first.equals(memberName) && cluster.peers().containsKey(memberName)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "all members must continue at the same revision: restore %s first, and add the arguments that it prints, including --continue-from"
+                            .formatted(first));
         }
     }
 
@@ -218,8 +223,8 @@ final class EtcdRestoreCommand implements Runnable {
             try (RunReader reader = repository.openRun(run.id());
                     InputStream content = EmbeddedSnapshotRepository.openArchive(reader)) {
                 Archive.read(content, saved);
-                EmbeddedStore.Restored restored =
-                        EmbeddedStore.restore(saved, data.storeDirectory(), continued - point.revision());
+                EmbeddedStore.Restored restored = EmbeddedStore.restore(
+                        saved, data.storeDirectory(), used -> Math.max(continued, bump.continueAfter(used)));
                 printRestored(point, out);
                 if (restored.replaced() != null) {
                     out.println("The previous data was moved to " + restored.replaced());

@@ -8,7 +8,6 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.etcd.repository.RevisionBump;
 import io.davit.model.file.PortableFiles;
 import io.davit.storage.Archive;
 import io.davit.storage.embedded.EmbeddedStore;
@@ -78,7 +77,8 @@ public final class SnapshotCommand implements Runnable {
             Path etcdSnapshot = directory.resolve(EtcdStore.SNAPSHOT);
             if (Files.exists(etcdSnapshot)) {
                 print("Saved a snapshot of the etcd behind " + clientConfig.server() + " as " + etcdSnapshot
-                        + ": restore it with etcdutl snapshot restore --bump-revision 1000000000 --mark-compacted");
+                        + ": restore it with etcdutl snapshot restore --mark-compacted --bump-revision $(($(date +%s) * 1000000 + 1000000000 - "
+                        + readRevision(etcdSnapshot) + "))");
                 saved = true;
                 return;
             }
@@ -107,21 +107,12 @@ public final class SnapshotCommand implements Runnable {
             @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
                     @Nullable
                     Path data,
-            @Option(
-                            names = "--bump-revision",
-                            paramLabel = "NUMBER",
-                            defaultValue = "" + RevisionBump.DEFAULT,
-                            description =
-                                    "How far to continue above the highest revision of the snapshot and the data directory, so that clients never see a revision twice (default: ${DEFAULT-VALUE}).")
-                    long revisionBump) {
+            @Mixin RevisionBumpOption bump) {
         Logging.setVerbosity(0);
-        if (revisionBump < 1 || revisionBump > RevisionBump.MAX) {
-            throw new ParameterException(
-                    spec.commandLine(), "--bump-revision must be between 1 and " + RevisionBump.MAX);
-        }
         try (DataDirectory directory =
                 DataDirectory.open(data == null ? DefaultPaths.DATA_DIRECTORY : data, "--data")) {
-            EmbeddedStore.Restored restored = EmbeddedStore.restore(snapshot, directory.storeDirectory(), revisionBump);
+            EmbeddedStore.Restored restored =
+                    EmbeddedStore.restore(snapshot, directory.storeDirectory(), bump::continueAfter);
             print("Restored revision " + restored.revision() + " from " + snapshot);
             if (restored.replaced() != null) {
                 print("The previous store was moved to " + restored.replaced());

@@ -56,6 +56,8 @@ class EtcdCommandTest {
     private static final Path RECORDED_SNAPSHOT =
             Path.of("../../framework/storage/etcd-file/src/test/resources/io/davit/etcdfile/etcd-3.6.db.gz");
 
+    private static final long AHEAD_OF_THE_CLOCK = 9_000_000_000_000_000L;
+
     private final StringWriter output = new StringWriter();
     private long revision;
 
@@ -129,9 +131,7 @@ class EtcdCommandTest {
 
         String data = temp.resolve("data").toString();
         assertThat(run("restore", "--data-dir", data)).as(output.toString()).isZero();
-        assertThat(output.toString())
-                .contains("Restored revision " + revision + " from shop/main first into " + data)
-                .contains("continues from revision " + (revision + 1_000_000_000));
+        assertThat(output.toString()).contains("Restored revision " + revision + " from shop/main first into " + data);
         assertThat(temp.resolve("data/member/snap/db")).isNotEmptyFile();
         assertThat(run("restore", "--data-dir", data)).isEqualTo(1);
         assertThat(output.toString()).contains("already exists: stop etcd and move it aside");
@@ -296,19 +296,36 @@ class EtcdCommandTest {
     }
 
     @Test
+    void continuesAboveARestoreThatWasNeverRecorded() throws IOException {
+        long first = continuedRevision(restore());
+
+        assertThat(first).isGreaterThan(revision + 1_000_000_000);
+        assertThat(continuedRevision(restore())).isGreaterThan(first);
+    }
+
+    private static long continuedRevision(Path data) throws IOException {
+        try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
+            return restored.compactedRevision();
+        }
+    }
+
+    @Test
     void continuesAboveTheRevisionsOfALaterTimeline() throws IOException {
         storeSnapshotOf(
-                "restored", new RunId("shop/etcd/snapshot/manual", "manual"), "2026-03-02T00:00:00Z", 1_000_004_711);
+                "restored",
+                new RunId("shop/etcd/snapshot/manual", "manual"),
+                "2026-03-02T00:00:00Z",
+                AHEAD_OF_THE_CLOCK);
 
         Path data = restore("shop/main");
 
-        assertThat(output.toString()).contains("continues from revision " + (revision + 2_000_000_000));
+        assertThat(output.toString()).contains("continues from revision " + (AHEAD_OF_THE_CLOCK + 1_000_000_000));
         try (EtcdDatabase restored = EtcdDatabase.open(data.resolve("member/snap/db"))) {
-            assertThat(restored.compactedRevision()).isEqualTo(revision + 2_000_000_000);
+            assertThat(restored.compactedRevision()).isEqualTo(AHEAD_OF_THE_CLOCK + 1_000_000_000);
             assertThat(restored.verify()).extracting(Finding::kind).containsExactly(Finding.Kind.NO_CHECKSUM);
         }
         restore("shop/main", "--continue-from", "1000000000");
-        assertThat(output.toString()).contains("Warning: the location has recorded revision 1000004711");
+        assertThat(output.toString()).contains("Warning: the location has recorded revision " + AHEAD_OF_THE_CLOCK);
         assertThat(run("restore", "shop/main", "--data-dir", temp.resolve("low").toString(), "--continue-from", "1"))
                 .isEqualTo(2);
     }
@@ -330,16 +347,28 @@ class EtcdCommandTest {
         installRepositoryWithoutSamples();
 
         List<String> first = restoreMember("m1", "--to-time 2026-03-01T12:00:18Z");
-        String same = "shop/main first --to-revision 5 --continue-from 1000000005";
-        assertThat(output.toString()).contains("Restore the other members to the same point: " + same);
+        String same = output.toString()
+                .strip()
+                .replaceFirst("(?s).*Restore the other members to the same point: (\\V+).*", "$1");
+        assertThat(same).startsWith("shop/main first --to-revision 5 --continue-from ");
+        String later = same.replace("--to-revision 5", "--to-revision 6");
 
         assertThat(restoreMember("m2", same)).isEqualTo(first);
-        assertThat(restoreMember("m2", "--to-revision 5")).isEqualTo(first);
-        assertThat(restoreMember("m2", "--to-revision 6 --continue-from 1000000005"))
-                .doesNotContainAnyElementsOf(first);
-        assertThat(restoreMember("m2", "--to-revision 5 --bump-revision 7")).doesNotContainAnyElementsOf(first);
-        assertThat(restoreMember("m2", "--to-revision 5 --initial-cluster-token mine"))
-                .doesNotContainAnyElementsOf(restoreMember("m1", "--to-revision 6 --initial-cluster-token mine"));
+        assertThat(restoreMember("m2", later)).doesNotContainAnyElementsOf(first);
+        assertThat(restoreMember("m1", "--to-revision 5")).doesNotContainAnyElementsOf(first);
+        assertThat(restoreMember("m2", same + " --initial-cluster-token mine"))
+                .doesNotContainAnyElementsOf(restoreMember("m1", later + " --initial-cluster-token mine"));
+    }
+
+    @Test
+    void requiresTheFirstMembersRevisionForTheOthers() {
+        String data = temp.resolve("data").toString();
+        String cluster = "m1=http://127.0.0.1:1,m2=http://127.0.0.1:2";
+
+        assertThat(run("restore", "--data-dir", data, "--name", "m2", "--initial-cluster", cluster))
+                .isEqualTo(2);
+        assertThat(output.toString()).contains("restore m1 first", "--continue-from");
+        assertThat(temp.resolve("data")).doesNotExist();
     }
 
     @Test

@@ -18,6 +18,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +74,7 @@ class ScheduledSnapshotTest {
                             TimeUnit.SECONDS);
             assertThat(schedule).isNotNull();
         }
+        long start = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
         Path fresh = temp.resolve("fresh");
         assertThat(run("etcd", "restore", "--data-dir", fresh.toString(), "--to-revision", "1"))
                 .as(output.toString())
@@ -84,7 +87,7 @@ class ScheduledSnapshotTest {
                 .as(output.toString())
                 .isZero();
         try (EmbeddedStore store = EmbeddedStore.open(fresh.resolve("store"))) {
-            assertThat(store.revision()).isBetween(4_000_000_000L, 4_000_100_000L);
+            assertThat(store.revision()).isGreaterThan(start + 3_000_000_000L);
             assertThat(store.get("/registry/configmaps/default/kept")).isPresent();
         }
     }

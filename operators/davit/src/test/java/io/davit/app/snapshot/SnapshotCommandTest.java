@@ -61,11 +61,11 @@ class SnapshotCommandTest {
                         "--data",
                         fresh.toString(),
                         "--bump-revision",
-                        "2000000000"))
+                        "9000000000000000"))
                 .as(output.toString())
                 .isZero();
         try (EmbeddedStore store = EmbeddedStore.open(fresh.resolve("store"))) {
-            assertThat(store.revision()).isBetween(2_000_000_000L, 2_000_100_000L);
+            assertThat(store.revision()).isBetween(9_000_000_000_000_000L, 9_000_000_000_100_000L);
             assertThat(store.get(KEY)).isPresent();
         }
     }

@@ -108,8 +108,8 @@ class EtcdRestoreTest {
             assertThat(etcd.runEtcdctl("get", "ship", "--print-value-only")).isEqualTo("sound\n");
             assertThatThrownBy(() -> etcd.runEtcdctl("get", "ship", "--rev=2")).hasMessageContaining("compacted");
             assertThat(etcd.runEtcdctl("get", "ship", "-w", "fields"))
-                    .as("the revision goes on a billion later")
-                    .containsPattern("\"Revision\" : 1000000\\d{3}");
+                    .as("the revision continues at the time in microseconds")
+                    .containsPattern("\"Revision\" : \\d{16}");
             cluster.awaitReady(cluster.<EtcdSnapshot>apply("""
                     apiVersion: davit.io/v1
                     kind: EtcdSnapshot

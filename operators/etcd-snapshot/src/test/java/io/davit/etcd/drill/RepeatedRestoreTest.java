@@ -12,10 +12,10 @@ import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.MemberClient;
 import io.davit.etcd.member.MemberConnector;
 import io.davit.etcd.repository.EtcdSnapshotRepository;
+import io.davit.etcd.repository.RecordedRevisions;
 import io.davit.etcd.repository.RecoveryPoint;
 import io.davit.etcd.repository.RecoveryPointResolver;
 import io.davit.etcd.repository.RecoveryTarget;
-import io.davit.etcd.repository.RevisionBump;
 import io.davit.etcd.repository.SnapshotMetadata;
 import io.davit.port.FreePort;
 import io.davit.repository.Repository;
@@ -24,6 +24,7 @@ import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
+import io.davit.storage.RestoredRevisions;
 import io.davit.storage.etcd.LocalEtcd;
 import io.davit.storage.etcd.NeedsEtcd;
 import io.davit.storage.etcd.TcpProxy;
@@ -357,9 +358,8 @@ class RepeatedRestoreTest {
 
     private void restore(RecoveryPoint point, int timeline) throws IOException {
         Instant start = Instant.now();
+        long continued = RestoredRevisions.continueEtcdAfter(RecordedRevisions.highest(repository), 1, start);
         for (int member = 0; member < MEMBERS; member++) {
-            long continued = RevisionBump.continuedRevision(
-                    point.revision(), RevisionBump.highestRecordedRevision(repository), RevisionBump.DEFAULT);
             snapshots()
                     .restore(
                             point.run(),

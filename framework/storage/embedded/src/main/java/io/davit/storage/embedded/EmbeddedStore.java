@@ -5,8 +5,10 @@ import io.davit.storage.CheckpointStore;
 import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
 import io.davit.storage.FutureRevisionException;
+import io.davit.storage.Lineage;
 import io.davit.storage.Outcome;
 import io.davit.storage.Page;
+import io.davit.storage.RestoredRevisions;
 import io.davit.storage.Scan;
 import io.davit.storage.Store;
 import io.davit.storage.StoreException;
@@ -17,9 +19,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -104,7 +108,11 @@ public final class EmbeddedStore implements Store, CheckpointStore {
         try {
             return open(directory);
         } catch (DamagedException e) {
-            reporter.accept(StoreRecovery.recover(directory));
+            String summary = StoreRecovery.recover(directory);
+            try (EmbeddedStore store = open(directory)) {
+                Lineage.REWIND.recordIn(store);
+            }
+            reporter.accept(summary);
             return open(directory);
         }
     }
@@ -115,11 +123,11 @@ public final class EmbeddedStore implements Store, CheckpointStore {
      * @throws StoreException if the snapshot is invalid or corrupt, in which case nothing is changed
      */
     public static Restored restore(Path checkpointDirectory, Path directory) {
-        return restore(checkpointDirectory, directory, StoreRecovery.REVISION_BUMP);
+        return restore(checkpointDirectory, directory, 1);
     }
 
     /**
-     * Like {@link #restore(Path, Path)}, with another increase of the revision than one billion.
+     * Like {@link #restore(Path, Path)}, but advances the revision by a minimum even if the clock is not that far ahead.
      *
      * @param revisionBump added to the highest revision of the snapshot and of the stores in the directory
      */
@@ -127,7 +135,20 @@ public final class EmbeddedStore implements Store, CheckpointStore {
         if (revisionBump < 1) {
             throw new IllegalArgumentException("the revision bump must be at least 1, but is " + revisionBump);
         }
-        return SnapshotRestorer.restore(checkpointDirectory, directory, revisionBump);
+        return restore(
+                checkpointDirectory,
+                directory,
+                highest -> RestoredRevisions.continueAfter(highest, revisionBump, Instant.now()));
+    }
+
+    /**
+     * Like {@link #restore(Path, Path)}, for a caller that knows of other revisions.
+     *
+     * @param continuation returns the revision to continue from, which must exceed its argument: the highest revision
+     *     of the snapshot and of the stores in the directory
+     */
+    public static Restored restore(Path checkpointDirectory, Path directory, LongUnaryOperator continuation) {
+        return SnapshotRestorer.restore(checkpointDirectory, directory, continuation);
     }
 
     /**

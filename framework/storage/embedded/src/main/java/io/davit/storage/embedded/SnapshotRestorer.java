@@ -1,6 +1,8 @@
 package io.davit.storage.embedded;
 
 import io.davit.storage.Archive;
+import io.davit.storage.Lineage;
+import io.davit.storage.RestoredRevisions;
 import io.davit.storage.StoreCopier;
 import io.davit.storage.StoreException;
 import io.davit.storage.memory.MemoryStore;
@@ -8,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -15,22 +18,21 @@ import org.rocksdb.RocksDBException;
  * Replaces a store with a snapshot. The snapshot is opened first to verify it; the previous database is moved to {@code
  * replaced-N}.
  *
- * <p>The revision is {@linkplain StoreRecovery#REVISION_BUMP advanced} far beyond those of the snapshot and of the
- * stores that the directory has held, so that no client sees a known revision reused for a different object.
+ * <p>The revision is {@linkplain RestoredRevisions advanced} beyond those of every earlier store, so that no client sees a known revision reused for a different object.
  */
 final class SnapshotRestorer {
 
     private final Path checkpoint;
     private final DataDirectory directory;
-    private final long revisionBump;
+    private final LongUnaryOperator continuation;
 
-    private SnapshotRestorer(Path checkpoint, DataDirectory directory, long revisionBump) {
-        this.revisionBump = revisionBump;
+    private SnapshotRestorer(Path checkpoint, DataDirectory directory, LongUnaryOperator continuation) {
+        this.continuation = continuation;
         this.checkpoint = checkpoint;
         this.directory = directory;
     }
 
-    static EmbeddedStore.Restored restore(Path snapshotDirectory, Path dataDirectory, long revisionBump) {
+    static EmbeddedStore.Restored restore(Path snapshotDirectory, Path dataDirectory, LongUnaryOperator continuation) {
         if (!MemoryStore.isCheckpoint(snapshotDirectory)
                 && (!Files.isRegularFile(snapshotDirectory.resolve("format"))
                         || !Files.isDirectory(snapshotDirectory.resolve("db")))) {
@@ -38,7 +40,7 @@ final class SnapshotRestorer {
                     + " is not a snapshot of the embedded store; specify a directory that contains one");
         }
         try (DataDirectory directory = DataDirectory.acquire(dataDirectory)) {
-            return new SnapshotRestorer(snapshotDirectory, directory, revisionBump).run();
+            return new SnapshotRestorer(snapshotDirectory, directory, continuation).run();
         } catch (IOException e) {
             throw new StoreException("cannot restore " + snapshotDirectory + " into " + dataDirectory + ": " + e, e);
         }
@@ -48,6 +50,9 @@ final class SnapshotRestorer {
         Path prepared = directory.path().resolve(DataDirectory.TEMP_PREFIX);
         try {
             long revision = prepareDirectory(prepared);
+            try (EmbeddedStore store = EmbeddedStore.open(prepared)) {
+                Lineage.recordRestore(store);
+            }
             Path replaced = Files.exists(directory.databaseDirectory()) ? moveOldStoreAside() : null;
             // A crash in between leaves a marker without a database, which is reported as corruption and never opened
             // as an empty store.
@@ -78,7 +83,7 @@ final class SnapshotRestorer {
         try (EmbeddedStore store = EmbeddedStore.open(prepared)) {
             revision = store.revision();
         }
-        long continued = Math.addExact(Math.max(highestUsed, revision), revisionBump);
+        long continued = continuation.applyAsLong(Math.max(highestUsed, revision));
         try (RocksDatabase rocks = RocksDatabase.open(prepared.resolve("db"), false)) {
             StoreRecovery.continueFrom(rocks, continued);
         } catch (RocksDBException e) {
@@ -92,7 +97,7 @@ final class SnapshotRestorer {
     private long importObjects(Path prepared, long highestUsed) {
         try (MemoryStore snapshot = MemoryStore.open(checkpoint);
                 EmbeddedStore store = EmbeddedStore.createAfter(
-                        prepared, Math.addExact(Math.max(highestUsed, snapshot.revision()), revisionBump))) {
+                        prepared, continuation.applyAsLong(Math.max(highestUsed, snapshot.revision())))) {
             StoreCopier.copy(snapshot, store);
             return snapshot.revision();
         }

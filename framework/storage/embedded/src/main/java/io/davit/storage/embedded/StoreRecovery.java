@@ -1,10 +1,12 @@
 package io.davit.storage.embedded;
 
 import io.davit.storage.Archive;
+import io.davit.storage.RestoredRevisions;
 import io.davit.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -13,13 +15,10 @@ import org.rocksdb.WriteBatch;
  * Recovers a corrupt store up to the last revision with complete data.
  *
  * <p>The original database is preserved in {@code damaged-N}; its SST files are hard-linked and take no extra space.
- * The revision is {@linkplain #REVISION_BUMP advanced} far beyond the lost ones, so that no client sees a known revision reused
+ * The revision is {@linkplain RestoredRevisions advanced} far beyond the lost ones, so that no client sees a known revision reused
  * for a different object.
  */
 final class StoreRecovery {
-
-    /** The revision increment, chosen to exceed any number of lost revisions that clients may have seen. */
-    static final long REVISION_BUMP = 1_000_000_000;
 
     private static final int BATCH_SIZE = 10_000;
 
@@ -49,7 +48,8 @@ final class StoreRecovery {
                 throw new DamagedException("nothing in " + directory.path() + " can be read");
             }
             truncateAfter(rocks, last);
-            continued = Math.max(highestUsedRevision(directory), last) + REVISION_BUMP;
+            continued =
+                    RestoredRevisions.continueAfter(Math.max(highestUsedRevision(directory), last), 1, Instant.now());
             continueFrom(rocks, continued);
         } catch (RocksDBException | StoreException e) {
             restoreFiles(backupDirectory);
@@ -70,7 +70,7 @@ final class StoreRecovery {
         rocks.putDurably(RowFormat.COMPACTED_REVISION_KEY, RowFormat.encodeLong(revision));
     }
 
-    /** Returns the highest revision that the directory's store, or one that was moved aside in it, may have used. */
+    /** Returns the highest revision that the directory's store, or one that was moved aside in it, has acknowledged. */
     static long highestUsedRevision(DataDirectory directory) throws IOException {
         long earlier;
         try (Stream<Path> children = Files.list(directory.path())) {
@@ -78,12 +78,7 @@ final class StoreRecovery {
                     .max()
                     .orElse(0);
         }
-        long acknowledged = readAcknowledgedRevision(directory.markerFile());
-        // A store that has lost its marker started one bump after the store that it replaced.
-        long current = acknowledged == 0 && Files.exists(directory.databaseDirectory()) && earlier > 0
-                ? earlier + REVISION_BUMP
-                : acknowledged;
-        return Math.max(earlier, current);
+        return Math.max(earlier, readAcknowledgedRevision(directory.markerFile()));
     }
 
     /** Returns the last revision that a store acknowledged, or 0 if its marker is missing or corrupt. */

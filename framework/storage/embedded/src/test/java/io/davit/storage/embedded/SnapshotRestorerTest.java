@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.davit.storage.Entry;
+import io.davit.storage.Lineage;
 import io.davit.storage.Page;
 import io.davit.storage.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,32 +63,52 @@ class SnapshotRestorerTest {
     }
 
     @Test
-    void reusesNoRevisionWhenTheStoreWasNotStartedBetweenTwoRestores() {
+    void reusesNoRevisionOfARestoreThatLeftNoTrace() {
         EmbeddedStore.restore(snapshotDirectory, dataDirectory);
-        assertThat(readRevision(dataDirectory)).isEqualTo(1_000_000_003);
+        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+        long lastRevision;
+        try (EmbeddedStore store = EmbeddedStore.open(dataDirectory)) {
+            store.compareAndSet("/c", 0, new byte[] {3});
+            lastRevision = store.revision();
+        }
 
-        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
-        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+        EmbeddedStore.restore(snapshotDirectory, tempDir.resolve("fresh"));
 
-        assertThat(readRevision(dataDirectory)).isEqualTo(3_000_000_003L);
+        assertThat(readRevision(tempDir.resolve("fresh"))).isGreaterThan(lastRevision);
     }
 
     @Test
     void reusesNoRevisionOfARestoredStoreThatHasLostItsMarker() throws IOException {
         EmbeddedStore.restore(snapshotDirectory, dataDirectory);
-        assertThat(readRevision(dataDirectory)).isEqualTo(1_000_000_003);
+        long lastRevision = readRevision(dataDirectory);
         Files.delete(dataDirectory.resolve("newest"));
 
         EmbeddedStore.restore(snapshotDirectory, dataDirectory);
 
-        assertThat(readRevision(dataDirectory)).isEqualTo(2_000_000_003);
+        assertThat(readRevision(dataDirectory)).isGreaterThan(lastRevision);
     }
 
     @Test
-    void advancesTheRevisionByTheGivenBump() {
-        EmbeddedStore.restore(snapshotDirectory, tempDir.resolve("fresh"), 5_000_000_000L);
+    void continuesAboveAStoreThatIsAheadOfTheClock() {
+        EmbeddedStore.restore(snapshotDirectory, dataDirectory, 9_000_000_000_000_000L);
+        assertThat(readRevision(dataDirectory)).isEqualTo(9_000_000_000_000_005L);
 
-        assertThat(readRevision(tempDir.resolve("fresh"))).isEqualTo(5_000_000_002L);
+        EmbeddedStore.restore(snapshotDirectory, dataDirectory);
+
+        assertThat(readRevision(dataDirectory)).isEqualTo(9_000_001_000_000_007L);
+    }
+
+    @Test
+    void recordsEachRestoreAsAnotherCopy() {
+        Set<String> ids = new HashSet<>();
+        for (String directory : List.of("first", "second")) {
+            EmbeddedStore.restore(snapshotDirectory, tempDir.resolve(directory));
+            try (EmbeddedStore store = EmbeddedStore.open(tempDir.resolve(directory))) {
+                ids.addAll(List.of(Lineage.COPY.lastIn(store), Lineage.REWIND.lastIn(store)));
+            }
+        }
+
+        assertThat(ids).hasSize(4).doesNotContain("");
     }
 
     @Test
@@ -135,7 +159,10 @@ class SnapshotRestorerTest {
     private static Iterable<String> readKeys(Path directory) {
         try (EmbeddedStore store = EmbeddedStore.open(directory)) {
             Page all = store.list("", null, 0, 0);
-            return all.entries().stream().map(Entry::key).toList();
+            return all.entries().stream()
+                    .map(Entry::key)
+                    .filter(key -> !key.startsWith("/registry/davit/"))
+                    .toList();
         }
     }
 

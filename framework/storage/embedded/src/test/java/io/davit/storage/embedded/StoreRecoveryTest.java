@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
+import io.davit.storage.Lineage;
 import io.davit.storage.Outcome;
 import io.davit.storage.RecordingWatchListener;
 import io.davit.storage.StoreException;
@@ -113,9 +114,11 @@ class StoreRecoveryTest {
                     .isEqualTo(IntStream.range(0, keys.size())
                             .mapToObj(StoreRecoveryTest::key)
                             .toList());
-            assertThat(store.revision()).isGreaterThan(StoreRecovery.REVISION_BUMP);
+            assertThat(store.revision()).isGreaterThan(KEY_COUNT + 1_000_000_000L);
             assertThatExceptionOfType(CompactedException.class)
                     .isThrownBy(() -> store.watch("", KEY_COUNT + 1, new RecordingWatchListener()));
+            assertThat(Lineage.REWIND.lastIn(store)).isNotEmpty();
+            assertThat(Lineage.COPY.lastIn(store)).isEmpty();
             next = store.revision() + 1;
             assertThat(store.compareAndSet("/next", 0, new byte[1])).isEqualTo(new Outcome.Committed(next));
         }
