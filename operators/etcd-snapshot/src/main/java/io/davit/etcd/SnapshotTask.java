@@ -301,7 +301,8 @@ final class SnapshotTask {
             if (e.reason() != Reason.Exists || snapshot.getSpec().scheduleRef() == null) {
                 throw e;
             }
-            // The store has gone back to before the EtcdSnapshot that took this run, and no user can choose another name.
+            // The store has gone back to before the EtcdSnapshot that took this run, and no user can choose another
+            // name.
             RunId qualified = id.withClusterSuffix(snapshot.getMetadata().getUid());
             return take(snapshot, qualified, repository, snapshotRepository, progress);
         }
@@ -320,7 +321,8 @@ final class SnapshotTask {
                     .takeSnapshot(
                             id, snapshot.getMetadata().getUid(), action -> progress.accept(SnapshotStatus.of(action)));
         }
-        try (MemberClient member = clientFactory.connectToFirstHealthyMember(snapshot.getMetadata().getNamespace(), etcd)) {
+        try (MemberClient member =
+                clientFactory.connectToFirstHealthyMember(snapshot.getMetadata().getNamespace(), etcd)) {
             return snapshotRepository.takeSnapshot(
                     member, id, snapshot.getMetadata().getUid(), action -> progress.accept(SnapshotStatus.of(action)));
         }

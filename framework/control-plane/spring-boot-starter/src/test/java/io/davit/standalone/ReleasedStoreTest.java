@@ -37,7 +37,9 @@ class ReleasedStoreTest {
             var database = shop.get("/apis/example.com/v2/namespaces/team/databases/orders");
             assertThat(database.at("/metadata/uid").asString()).isEqualTo("2918b3e6-83fc-40f2-9bc4-2eb26f93d793");
             assertThat(database.at("/spec/gigabytes").asInt()).isEqualTo(7);
-            assertThat(shop.get("/api/v1/namespaces/team/configmaps/orders").at("/metadata/uid").asString())
+            assertThat(shop.get("/api/v1/namespaces/team/configmaps/orders")
+                            .at("/metadata/uid")
+                            .asString())
                     .isEqualTo("9f125b94-ff36-4419-874b-a4d374852674");
             assertThatThrownBy(() -> shop.createDatabase("v1", "team", "large", Map.of("size", 60)))
                     .hasMessageContaining("the second release");

@@ -1,12 +1,12 @@
 package io.davit.storage.etcd;
 
-import io.davit.storage.etcd.membership.Belonging;
-import io.davit.storage.etcd.membership.Membership;
-import io.davit.storage.StoreException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.await.Await;
 import io.davit.port.FreePort;
+import io.davit.storage.StoreException;
+import io.davit.storage.etcd.membership.Belonging;
+import io.davit.storage.etcd.membership.Membership;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

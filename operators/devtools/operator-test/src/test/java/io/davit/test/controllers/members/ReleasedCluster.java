@@ -1,13 +1,8 @@
 package io.davit.test.controllers.members;
 
-import java.util.zip.GZIPInputStream;
-import java.util.Objects;
-import java.io.InputStream;
-import java.io.IOException;
-import io.davit.storage.memory.MemoryStore;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.security.StaticToken;
@@ -18,6 +13,7 @@ import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
 import io.davit.registry.request.Caller;
 import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
 import io.davit.test.TestControllers;
 import io.davit.test.TestNodes;
 import io.davit.test.controllers.ControlPlaneOfTests;
@@ -25,10 +21,14 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Clock;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.zip.GZIPInputStream;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

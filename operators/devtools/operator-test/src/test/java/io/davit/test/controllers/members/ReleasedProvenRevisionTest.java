@@ -25,14 +25,18 @@ class ReleasedProvenRevisionTest {
         try (Store store = ReleasedCluster.loadStore("ae011381/proven");
                 ReleasedCluster cluster = new ReleasedCluster(store)) {
             KubernetesClient client = cluster.client;
-            String proven = memberState(client, operator).requiredAt("/last/provenRevision").asText();
+            String proven = memberState(client, operator)
+                    .requiredAt("/last/provenRevision")
+                    .asText();
             List<String> updated = updatedPods(client, operator);
             assertThat(updated).hasSize(1);
 
             try (var operators = cluster.startOperators(new QuorumOperators.Database())) {
-                Await.atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(memberState(client, operator).path("settled"))
-                        .map(JsonNode::asText)
-                        .containsExactly(proven));
+                Await.atMost(Duration.ofMinutes(2))
+                        .untilAsserted(
+                                () -> assertThat(memberState(client, operator).path("settled"))
+                                        .map(JsonNode::asText)
+                                        .containsExactly(proven));
             }
 
             assertThat(updatedPods(client, operator)).hasSize(2).containsAll(updated);
@@ -40,7 +44,8 @@ class ReleasedProvenRevisionTest {
     }
 
     private static JsonNode memberState(KubernetesClient client, String operator) throws IOException {
-        Quorum quorum = client.resources(Quorum.class).withName(operator + "-proven").require();
+        Quorum quorum =
+                client.resources(Quorum.class).withName(operator + "-proven").require();
         return new ObjectMapper().readTree(quorum.getMetadata().getAnnotations().get(operator + "/member-state"));
     }
 
