@@ -14,7 +14,7 @@ import java.util.Optional;
 @Operator(standardConditions = false, selector = "!former", formerFieldManagers = "routereconciler")
 class Routes {
 
-    @Related
+    @Related(required = false)
     Ref<Proxy> proxy(Route route) {
         return Ref.to(route.getSpec().proxy());
     }

@@ -57,7 +57,7 @@ class PostgresServers {
                 """).with("labels", labels(server)).as(Service.class);
     }
 
-    @Related
+    @Related(required = false)
     Ref<StatefulSet> running(PostgresServer server) {
         return Ref.to(name(server, "", StatefulSet.class));
     }

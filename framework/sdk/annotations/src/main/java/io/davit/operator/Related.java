@@ -25,10 +25,11 @@ public @interface Related {
     String selector() default "";
 
     /**
-     * Whether a referenced object must exist even for methods that take it as an {@code Optional}. They then wait while
-     * it is missing, and an empty argument means that no reference was given.
+     * Whether methods that take a referenced object as an {@code Optional} wait while it is missing, so that an empty
+     * argument means that no reference was given. Set it to {@code false} to run them without the object, as {@code
+     * optional: true} does for the Secret of a pod.
      */
-    boolean required() default false;
+    boolean required() default true;
 
     /** Whether the objects may be in namespaces other than the resource's. */
     boolean anyNamespace() default false;

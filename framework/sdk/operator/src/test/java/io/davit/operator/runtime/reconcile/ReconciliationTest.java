@@ -113,7 +113,7 @@ class ReconciliationTest {
                     .toList();
         }
 
-        @Related
+        @Related(required = false)
         Ref<Service> route(Site site) {
             return Ref.to("route");
         }

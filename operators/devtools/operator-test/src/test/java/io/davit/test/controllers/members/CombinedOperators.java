@@ -243,7 +243,7 @@ final class CombinedOperators {
             return "issuer";
         }
 
-        @Related
+        @Related(required = false)
         Ref<ConfigMap> trust(Quorum quorum, Optional<String> issuer) {
             return Ref.to(issuer.orElse("default-issuer"));
         }

@@ -155,7 +155,7 @@ final class ModelOperators {
 
     @Operator(name = "required", selector = "for=required")
     static class RequiredReference {
-        @Related(required = true)
+        @Related
         Optional<Ref<Secret>> tls(Thing thing) {
             return thing.value().equals("none") ? Optional.empty() : Optional.of(Ref.to(thing.value()));
         }

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.reconcile.related;
 import io.davit.operator.Ref;
 import io.davit.operator.Selection;
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Input;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -98,10 +99,12 @@ public final class RelatedObjects {
 
     private final Map<String, Source> sourcesByMethod = new LinkedHashMap<>();
 
+    private final OperatorPlan plan;
     private final DeletionLog deletions;
 
     public RelatedObjects(
             OperatorPlan plan, InformerFactory informerFactory, Set<String> namespaces, DeletionLog deletions) {
+        this.plan = plan;
         this.deletions = deletions;
         plan.steps(Role.RELATED).forEach(step -> {
             Class<? extends HasMetadata> type = step.resultShape().type().asSubclass(HasMetadata.class);
@@ -143,9 +146,18 @@ public final class RelatedObjects {
             case StepResult.Absent absent ->
                 new StepOutcome(
                         new StepResult.Absent(absent.cause(), absent.others(), absent.missing(), arguments.permit()),
-                        step.relatedAnnotation().required() ? Report.of(absent.cause()) : Report.EMPTY);
+                        reportsMissing(step) ? Report.of(absent.cause()) : Report.EMPTY);
             default -> StepOutcome.of(result);
         };
+    }
+
+    /** A method that takes an {@code Outcome} learns what is missing, and decides whether that is a problem. */
+    private boolean reportsMissing(Step related) {
+        return related.relatedAnnotation().required()
+                && plan.steps().stream()
+                        .flatMap(step -> step.inputs().stream())
+                        .noneMatch(input -> input instanceof Input.OutcomeInput(Input.Result result)
+                                && result.stepName().equals(related.name()));
     }
 
     private StepResult resolveReferences(Key resource, Step step, Object result, String method) {

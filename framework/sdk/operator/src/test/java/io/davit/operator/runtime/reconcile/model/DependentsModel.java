@@ -56,7 +56,7 @@ final class DependentsModel extends Model<DependentsModel.Event> {
 
     @Operator(name = "sites")
     interface Sites {
-        @Related
+        @Related(required = false)
         Ref<Secret> login(Item item);
 
         @External(keep = true)

@@ -36,12 +36,12 @@ class RelatedObjectsTest {
         boolean selects;
         final Map<String, List<String>> received = new ConcurrentHashMap<>();
 
-        @Related(required = true)
+        @Related
         List<Ref<Service>> named(Site site) {
             return names;
         }
 
-        @Related(selector = "tier")
+        @Related(selector = "tier", required = false)
         Optional<Ref<Pod>> optional(Site site) {
             return Optional.of(Ref.<Pod>to("pod")).filter(any -> selects);
         }

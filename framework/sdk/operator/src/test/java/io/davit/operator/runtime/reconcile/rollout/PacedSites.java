@@ -40,12 +40,12 @@ final class PacedSites {
     Runnable beforeSettings = () -> {};
     Runnable beforeWorkers = () -> {};
 
-    @Related
+    @Related(required = false)
     Ref<Secret> shared(Site site) {
         return Ref.to("shared");
     }
 
-    @Related
+    @Related(required = false)
     Ref<Secret> own(Site site) {
         return Ref.to(Resources.name(site));
     }

@@ -384,7 +384,7 @@ class RolloutGateTest extends PacedTests {
             return site.workload(Deployment.class, "schedulerName: " + scheduler);
         }
 
-        @Related
+        @Related(required = false)
         Ref<Secret> token(Site site) {
             if (fails) {
                 throw new Waiting("Broken", "the method fails");

@@ -59,10 +59,10 @@ class ArgumentResolverTest {
     @Operator(name = "sites")
     interface Sites {
 
-        @Related
+        @Related(required = false)
         Ref<Secret> login(Item item);
 
-        @Related(required = true)
+        @Related
         Optional<Ref<Secret>> tls(Item item);
 
         @Related
