@@ -271,9 +271,10 @@ public final class ArgumentResolver {
         return new Input.Result(input.stepName(), input.cardinality(), false);
     }
 
-    private Argument resolveItems(Step step, Input.Result input, StepScope scope, List<?> items, Permit permit)
+    private Argument resolveItems(Step step, Input.Result input, StepScope scope, List<?> all, Permit permit)
             throws Exception {
-        UnreadableObjects.requireReadable(items);
+        UnreadableObjects.requireReadable(all);
+        List<?> items = input.requiresReady() ? ReplacedPods.removeFrom(all) : all;
         if (input.requiresReady() && step.role() != Role.CLEANUP) {
             for (Object each : items) {
                 Optional<Problem> unready =
