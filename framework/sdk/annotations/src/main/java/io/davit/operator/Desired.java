@@ -52,8 +52,8 @@ public @interface Desired {
     boolean partial() default false;
 
     /**
-     * Whether a Job runs once per pod template. It is ready only when it is complete. A changed template replaces the
-     * Job after its pods have terminated.
+     * Whether a Job runs once per pod template. It is ready only when it is complete. A change that would replace or
+     * prune the Job waits until it has completed or failed, or someone deletes it.
      */
     boolean once() default false;
 
@@ -71,7 +71,7 @@ public @interface Desired {
 
     /**
      * Whether to delete and recreate an object if a change affects an immutable field and the replacement passes a dry
-     * run.
+     * run. A PVC is never recreated, and neither is a StatefulSet whose deletion would delete its PVCs.
      *
      * <p>The old object still exists during the dry run, so an exhausted quota or a fixed node port prevents the
      * recreation. A Pod with {@code restartPolicy: Always} is also recreated when the kubelet has evicted it.

@@ -19,6 +19,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which changes replace the pods of a workload. */
 class WorkloadUpdatesTest {
@@ -61,25 +63,17 @@ class WorkloadUpdatesTest {
         }
     }
 
-    @Operator(name = "impatient", selector = "for=impatient")
-    static class Impatient {
+    /** The value is the Job's image. Two values also give it another name, or remove it. */
+    @Operator(name = "migrations", selector = "for=migrations")
+    static class Migrations {
         @Desired(once = true)
-        Job migration(Item item) {
-            return migrationTo(item);
-        }
-    }
-
-    @Operator(name = "patient", selector = "for=patient")
-    static class Patient {
-        @Desired(once = true)
-        Job migration(Item item, Optional<Job> migration) {
-            return migration.filter(job -> !hasEnded(job)).orElseGet(() -> migrationTo(item));
-        }
-
-        static boolean hasEnded(Job job) {
-            return job.getStatus().getConditions().stream()
-                    .anyMatch(each -> List.of("Complete", "Failed").contains(each.getType())
-                            && each.getStatus().equals("True"));
+        Optional<Job> migration(Item item) {
+            Job job = migrationTo(item);
+            if (item.value().startsWith("renamed")) {
+                job.setMetadata(
+                        Items.metadataBuilder(Resources.name(item) + "-renamed").build());
+            }
+            return Optional.of(job).filter(any -> !item.value().equals("none"));
         }
     }
 
@@ -119,42 +113,55 @@ class WorkloadUpdatesTest {
         return items.get(Deployment.class, "server");
     }
 
-    @Test
-    void anEditDeletesARunningJobWithItsPods() {
-        try (var application = server.startApplication(List.of(Impatient.class))) {
-            items.awaitReadyReason(items.apply("impatient", "impatient", "db:1"), "Progressing");
-            items.patchStatus(items.get(Job.class, "impatient"), "{'startTime':'2026-01-01T00:00:00Z','active':1}");
+    @ParameterizedTest
+    @ValueSource(strings = {"newer", "renamed", "none"})
+    void anEditWaitsForARunningJob(String edit) {
+        try (var application = server.startApplication(List.of(Migrations.class))) {
+            Job running = startJob(edit);
 
-            items.apply("impatient", "impatient", "db:2");
+            assertThat(items.awaitReadyReason(items.apply("migrations", edit, edit), "JobRunning"))
+                    .contains("kubectl delete job " + edit);
+            assertThat(items.get(Job.class, edit).isMarkedForDeletion()).isFalse();
+            assertThat(items.find(Job.class, edit + "-renamed")).isEmpty();
 
-            assertThat(server.awaitObject(Job.class, "impatient", Job::isMarkedForDeletion)
-                            .getFinalizers())
-                    .containsExactly("foregroundDeletion");
+            items.patchStatus(running, """
+                    {'active':0,'succeeded':1,'completionTime':'2026-01-01T00:01:00Z','conditions':[
+                      {'type':'SuccessCriteriaMet','status':'True'},{'type':'Complete','status':'True'}]}""");
+
+            TestServer.await(
+                    "it is deleted",
+                    () -> items.find(Job.class, edit)
+                            .filter(job -> !job.isMarkedForDeletion())
+                            .isEmpty());
         }
     }
 
     @Test
-    void aMethodThatReturnsItsRunningJobLetsItEnd() {
-        try (var application = server.startApplication(List.of(Patient.class))) {
-            items.awaitReadyReason(items.apply("patient", "patient", "db:1"), "Progressing");
-            items.patchStatus(items.get(Job.class, "patient"), "{'startTime':'2026-01-01T00:00:00Z','active':1}");
+    void deletingARunningJobLetsTheEditTakeEffect() {
+        try (var application = server.startApplication(List.of(Migrations.class))) {
+            Job running = startJob("hung");
+            items.awaitReadyReason(items.apply("migrations", "hung", "db:2"), "JobRunning");
 
-            items.awaitReadyReason(items.apply("patient", "patient", "db:2"), "Progressing");
-            assertThat(items.get(Job.class, "patient").isMarkedForDeletion()).isFalse();
+            server.client().resource(running).delete();
 
-            items.patchStatus(items.get(Job.class, "patient"), """
-                    {'active':0,'succeeded':1,'completionTime':'2026-01-01T00:01:00Z','conditions':[
-                      {'type':'SuccessCriteriaMet','status':'True'},{'type':'Complete','status':'True'}]}""");
-            Job ended = server.awaitObject(Job.class, "patient", Job::isMarkedForDeletion);
-            items.mergePatch(ended, "{'metadata':{'finalizers':null}}");
-            Job next = server.awaitObject(Job.class, "patient", job -> !job.isMarkedForDeletion());
-            assertThat(next.getSpec()
-                            .getTemplate()
-                            .getSpec()
-                            .getContainers()
-                            .getFirst()
-                            .getImage())
-                    .isEqualTo("db:2");
+            server.awaitObject(
+                    Job.class,
+                    "hung",
+                    job -> job != null
+                            && job.getSpec()
+                                    .getTemplate()
+                                    .getSpec()
+                                    .getContainers()
+                                    .getFirst()
+                                    .getImage()
+                                    .equals("db:2"));
         }
+    }
+
+    private static Job startJob(String name) {
+        items.awaitReadyReason(items.apply("migrations", name, "db:1"), "Progressing");
+        Job job = items.get(Job.class, name);
+        items.patchStatus(job, "{'startTime':'2026-01-01T00:00:00Z','active':1}");
+        return job;
     }
 }

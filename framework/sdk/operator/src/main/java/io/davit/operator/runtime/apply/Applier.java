@@ -126,7 +126,7 @@ public final class Applier {
                 UpdateStrategyPatcher.patchStrategy(
                         api, live, strategy.get(), manifest, ownershipMetadata.operatorName());
                 response = update(kind, manifest.withUidPrecondition(live), live, informerCache);
-            } else if (desired.settings().recreate() && Recreation.isImmutableFieldError(e)) {
+            } else if (callsForRecreation(e, manifest, live, desired.settings())) {
                 Manifest replacement = buildManifest(desired, null);
                 T created = recreate(kind, replacement, live, desired);
                 recordApply(cacheKey, replacement, created, true);
@@ -172,7 +172,7 @@ public final class Applier {
             return new ApplyForecast(
                     appliedDigestOf(response) == appliedDigestOf(live) ? Effect.NONE : Effect.CHANGES, response);
         } catch (KubernetesClientException e) {
-            boolean recreated = desired.settings().recreate() && Recreation.isImmutableFieldError(e);
+            boolean recreated = callsForRecreation(e, plan.manifest, live, desired.settings());
             return new ApplyForecast(
                     recreated ? Effect.DISRUPTS : Effect.REJECTED, api.value(plan.manifest.tree(), live.getClass()));
         }
@@ -273,6 +273,12 @@ public final class Applier {
         }
     }
 
+    private boolean callsForRecreation(
+            KubernetesClientException rejection, Manifest manifest, HasMetadata live, ComponentSettings settings) {
+        return Recreation.isCalledFor(
+                rejection, settings, live, Recreation.deletionPropagation(settings, manifest.tree(), api.tree(live)));
+    }
+
     /**
      * Deletes the object and, if possible, creates its replacement immediately, because the next reconciliation could
      * not read values from the old object.
@@ -280,6 +286,9 @@ public final class Applier {
     private <T extends HasMetadata> T recreate(Kind<T> kind, Manifest replacement, T live, DesiredObject<T> desired) {
         HasMetadata resource = desired.resource();
         Recreation.dryRunCreate(api, kind, replacement);
+        if (desired.settings().once()) {
+            RunningJobs.awaitEnd(live);
+        }
         ownership.requireOwnerUnchanged(resource);
         ownership.delete(
                 live,

@@ -16,7 +16,13 @@ import java.util.function.Predicate;
  * @param isOwned whether the objects have an owner reference to the resource
  */
 public record ComponentSettings(
-        String name, boolean isOwned, boolean anyNamespace, boolean keep, boolean recreate, Desired.Cascade cascade) {
+        String name,
+        boolean isOwned,
+        boolean anyNamespace,
+        boolean keep,
+        boolean recreate,
+        boolean once,
+        Desired.Cascade cascade) {
 
     public static ComponentSettings of(OperatorPlan plan, Step step) {
         Desired desired = step.desiredAnnotation();
@@ -26,6 +32,7 @@ public record ComponentSettings(
                 desired.anyNamespace() || !plan.namespaced(),
                 desired.keep(),
                 desired.recreate() || desired.once(),
+                desired.once(),
                 desired.once() && desired.cascade() == Desired.Cascade.AUTO
                         ? Desired.Cascade.FOREGROUND
                         : desired.cascade());
@@ -52,6 +59,6 @@ public record ComponentSettings(
     }
 
     public ComponentSettings withRecreation(boolean enabled, Desired.Cascade propagation) {
-        return new ComponentSettings(name, isOwned, anyNamespace, keep, enabled, propagation);
+        return new ComponentSettings(name, isOwned, anyNamespace, keep, enabled, once, propagation);
     }
 }

@@ -21,6 +21,14 @@ public final class DeletionLog {
         recordEvent(resource, object, "Deleted", cause);
     }
 
+    public void spared(HasMetadata resource, HasMetadata object) {
+        recordEvent(
+                resource,
+                object,
+                "Retained",
+                "this release of the operator does not know it, and deleting it may lose data; delete it if you no longer need it");
+    }
+
     /** Each object has its own rate limit, so that neither a long procedure nor other Events displace these. */
     public void recordEvent(HasMetadata resource, HasMetadata object, String reason, String cause) {
         events.rateLimitedBy(resource.getMetadata().getUid() + "/"

@@ -5,6 +5,9 @@ import io.davit.operator.Desired;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,6 +24,18 @@ final class Recreation {
             Pattern.CASE_INSENSITIVE);
 
     private Recreation() {}
+
+    /** Returns whether a rejected update calls for a recreation. That never replaces a volume, even indirectly. */
+    static boolean isCalledFor(
+            KubernetesClientException rejection,
+            ComponentSettings settings,
+            HasMetadata live,
+            DeletionPropagation propagation) {
+        return settings.recreate()
+                && isImmutableFieldError(rejection)
+                && !(live instanceof PersistentVolumeClaim || live instanceof PersistentVolume)
+                && !(ObjectData.ownsClaims(live) && propagation != DeletionPropagation.ORPHAN);
+    }
 
     /** Returns the field errors of an Invalid response; empty for any other error. */
     static List<StatusCause> invalidFieldCauses(KubernetesClientException rejection) {

@@ -196,7 +196,9 @@ class ProgrammingModelTest {
         cluster.awaitIdle();
         assertThat(configMapValue(cluster, "once")).isEqualTo("db:1");
 
-        cluster.awaitReady(cluster.apply(Thing.of("once", "db:2")));
+        cluster.awaitReason(cluster.apply(Thing.of("once", "db:2")), "JobRunning");
+        cluster.delete(cluster.get(Job.class, "once"));
+        cluster.awaitReady(cluster.get(Thing.class, "once"));
         assertThat(configMapValue(cluster, "once")).isEqualTo("db:2");
     }
 

@@ -5,6 +5,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.ComponentSettings;
+import io.davit.operator.runtime.apply.ObjectData;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which dependents to delete. Each needs proof that it belongs to the resource, and that it is unwanted. */
@@ -83,15 +85,34 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
                 .toList();
     }
 
-    /** A method that has not returned may still want the name of an object whose component was renamed. */
     private List<Deletion> leftByEarlierReleases(StepScope scope, List<? extends HasMetadata> dependents) {
+        return ofUnknownComponents(scope, dependents)
+                .filter(object -> !outlivesItsComponent(object))
+                .map(object -> new Deletion("retired", object, "only an earlier release of the operator returned it"))
+                .toList();
+    }
+
+    /** Returns the objects that only another release has returned, and that stay because they cannot be created again. */
+    public List<HasMetadata> spared(HasMetadata owner, StepScope scope, List<? extends HasMetadata> dependents) {
+        return ofUnknownComponents(scope, dependents)
+                .filter(object -> outlivesItsComponent(object) && isDeletable(object, owner))
+                .toList();
+    }
+
+    /** A rollback or a new name in the code is no request to delete data. Retiring the kind is one. */
+    private boolean outlivesItsComponent(HasMetadata object) {
+        return (ObjectData.holdsData(object) && !plan.retired().contains(object.getClass()))
+                || ObjectData.isUnfinishedJob(object);
+    }
+
+    /** A method that has not returned may still want the name of an object whose component was renamed. */
+    private Stream<HasMetadata> ofUnknownComponents(StepScope scope, List<? extends HasMetadata> dependents) {
         return dependents.stream()
                 .filter(object -> findStep(object).isEmpty())
                 .filter(object -> plan.steps(Role.DESIRED)
                         .filter(step -> returnsKindOf(step, object))
                         .allMatch(step -> scope.permitOf(step).allows(Permit.DELETE)))
-                .map(object -> new Deletion("retired", object, "only an earlier release of the operator returned it"))
-                .toList();
+                .map(HasMetadata.class::cast);
     }
 
     /**

@@ -1,11 +1,13 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.apply.RunningJobs;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Report;
@@ -19,6 +21,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Runs {@code @Desired} methods: each call yields a list of changes, which is then carried out. */
 public record DesiredObjects(
@@ -91,8 +95,16 @@ public record DesiredObjects(
 
     private List<Change> planChanges(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round)
             throws Exception {
-        return planner.call(arguments, scope, owner, round).stream()
-                .map(desired -> planChange(desired, arguments, scope.now()))
+        List<DesiredObject<?>> desired = planner.call(arguments, scope, owner, round);
+        if (arguments.step().desiredAnnotation().once()) {
+            // Pruning would stop a Job that is no longer returned, and one with another name would run beside it.
+            Set<Key> returned = desired.stream().map(DesiredObject::key).collect(Collectors.toSet());
+            liveObjects(owner, arguments.step()).stream()
+                    .filter(job -> !returned.contains(Key.of(job)))
+                    .forEach(RunningJobs::awaitEnd);
+        }
+        return desired.stream()
+                .map(each -> planChange(each, arguments, scope.now()))
                 .toList();
     }
 

@@ -45,6 +45,7 @@ public record Pruner(
             StepScope scope,
             Function<List<? extends HasMetadata>, Predicate<HasMetadata>> retention) {
         List<? extends HasMetadata> dependents = dependentsOf(Key.of(owner));
+        planner.spared(owner, scope, dependents).forEach(object -> log.spared(owner, object));
         List<Deletion> undesired = planner.prune(owner, scope, dependents);
         if (undesired.isEmpty()) {
             return Report.EMPTY;
