@@ -37,20 +37,21 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** An operator that watches several namespaces through a RoleBinding in each. */
 class ForbiddenNamespaceTest {
 
+    private static final String USER = "system:serviceaccount:default:operator";
     private static final String OTHER_NAMESPACE = "kube-public";
 
     static class ImpersonatingInterceptor implements Interceptor {
 
         @Override
         public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-            builder.setHeader("Impersonate-User", "operator");
+            builder.setHeader("Impersonate-User", USER);
         }
     }
 
     @Operator(selector = "for=notes")
     static class Notes {
 
-        @Related
+        @Related(required = false)
         Ref<Secret> secret(Item item) {
             return Ref.to("secret");
         }
@@ -133,7 +134,7 @@ class ForbiddenNamespaceTest {
                         .withNewRoleRef("rbac.authorization.k8s.io", "Role", "operator")
                         .addNewSubject()
                         .withKind("User")
-                        .withName("operator")
+                        .withName(USER)
                         .endSubject()
                         .build())
                 .serverSideApply();

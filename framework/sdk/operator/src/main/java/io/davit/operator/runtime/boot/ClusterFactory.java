@@ -117,19 +117,30 @@ record ClusterFactory(
 
     private Optional<Settings.Lease> leaseSettings(KubernetesClient client) {
         OperatorProperties.LeaderElection election = properties.leaderElection();
-        boolean inPod = System.getenv("KUBERNETES_SERVICE_HOST") != null;
-        boolean sharded = properties.sharding().enabled();
-        if (!Objects.requireNonNullElse(
-                election.enabled(), ownServer.map(OwnServer::sharedStore).orElse(inPod) || sharded)) {
-            return Optional.empty();
-        }
         String host = Objects.requireNonNullElse(System.getenv("HOSTNAME"), applicationName);
-        return Optional.of(new Settings.Lease(
-                Objects.requireNonNullElse(
-                        election.leaseNamespace(), Objects.requireNonNullElse(client.getNamespace(), "default")),
-                Objects.requireNonNullElse(election.leaseName(), applicationName),
-                host + "_" + clock.platform().randomUuid(),
-                new LeaseTimes(election.leaseDuration(), election.renewDeadline(), election.retryPeriod()),
-                sharded));
+        return leaseUse()
+                .map(use -> new Settings.Lease(
+                        Objects.requireNonNullElse(
+                                election.leaseNamespace(),
+                                Objects.requireNonNullElse(client.getNamespace(), "default")),
+                        Objects.requireNonNullElse(election.leaseName(), applicationName),
+                        host + "_" + clock.platform().randomUuid(),
+                        new LeaseTimes(election.leaseDuration(), election.renewDeadline(), election.retryPeriod()),
+                        use));
+    }
+
+    private Optional<Settings.LeaseUse> leaseUse() {
+        Settings.LeaseUse held =
+                properties.sharding().enabled() ? Settings.LeaseUse.SHARDING : Settings.LeaseUse.ELECTION;
+        if (properties.leaderElection().enabled() instanceof Boolean enabled) {
+            return enabled ? Optional.of(held) : Optional.empty();
+        }
+        if (ownServer.isPresent()) {
+            return ownServer.get().sharedStore() || properties.sharding().enabled()
+                    ? Optional.of(held)
+                    : Optional.empty();
+        }
+        boolean inPod = System.getenv("KUBERNETES_SERVICE_HOST") != null;
+        return Optional.of(inPod || properties.sharding().enabled() ? held : Settings.LeaseUse.STANDBY);
     }
 }

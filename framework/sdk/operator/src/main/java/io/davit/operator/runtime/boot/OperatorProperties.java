@@ -145,6 +145,7 @@ public record OperatorProperties(
      * Leader election among replicas.
      *
      * @param enabled Whether to elect a leader. Enabled by default in a pod or, for a standalone application, on a shared store.
+     *     If this is not set, a process outside a pod stands by while an installation of its operators is running.
      * @param leaseName Name of the Lease. Defaults to the application name.
      * @param leaseNamespace Namespace of the Lease. Defaults to that of the pod or the kubeconfig.
      * @param leaseDuration Time that other replicas wait before they take over a Lease that is not renewed.

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.cluster;
 
+import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.KubernetesJson;
@@ -8,11 +9,13 @@ import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.informer.SelectedNamespaces;
+import io.davit.operator.runtime.leaderelection.InstalledLeases;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.leaderelection.LeaderElection;
 import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
 import io.davit.operator.runtime.leaderelection.Leadership;
 import io.davit.operator.runtime.leaderelection.LeaseHolder;
+import io.davit.operator.runtime.leaderelection.OutOfClusterLeadership;
 import io.davit.operator.runtime.metrics.Gauges;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.reconcile.RunningOperator;
@@ -27,7 +30,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +53,7 @@ public final class OperatorCluster implements AutoCloseable {
     private final Settings settings;
     private final OperatorClock clock;
     private final Platform platform;
+    private final Set<String> operatorNames;
     private final Leadership leadership;
     private final @Nullable Sharding sharding;
     private final LeaderCallGuard leaderGuard;
@@ -94,16 +100,17 @@ public final class OperatorCluster implements AutoCloseable {
         this.settings = settings;
         this.clock = clock;
         this.platform = clock.platform();
+        this.operatorNames =
+                beans.operators().keySet().stream().map(OperatorPlan::name).collect(Collectors.toSet());
         this.workerPool = new WorkerPool(settings.maxConcurrentReconciles(), platform);
         this.sharding = settings.lease()
-                .filter(Settings.Lease::sharded)
+                .filter(lease -> lease.use() == Settings.LeaseUse.SHARDING)
                 .map(this::newSharding)
                 .orElse(null);
         this.leadership = sharding != null
                 ? sharding
                 : settings.lease()
-                        .<Leadership>map(lease ->
-                                newLeaderElection(lease, lease::identity, this::startLeading, this::stopLeading))
+                        .map(this::newLeadership)
                         .orElseGet(() -> Leadership.withoutElection(this::startLeading));
         LocalShards shards = sharding == null ? LocalShards.unsharded() : sharding.shards();
         this.leaderGuard = new LeaderCallGuard(leadership::isLeading);
@@ -168,10 +175,23 @@ public final class OperatorCluster implements AutoCloseable {
         }
     }
 
+    private Leadership newLeadership(Settings.Lease lease) {
+        return lease.use() == Settings.LeaseUse.STANDBY
+                ? new OutOfClusterLeadership(
+                        client,
+                        new InstalledLeases(
+                                lease.name(), operatorNames, lease.times().leaseDuration()),
+                        lease.times().retryPeriod(),
+                        platform,
+                        this::startLeading,
+                        this::stopLeading)
+                : newLeaderElection(lease, lease::identity, this::startLeading, this::stopLeading);
+    }
+
     private LeaderElection newLeaderElection(
             Settings.Lease lease, LeaseHolder holder, Runnable onStart, Runnable onStop) {
         return new LeaderElection(
-                client, lease.namespace(), lease.name(), holder, lease.times(), clock, onStart, onStop);
+                client, lease.namespace(), lease.name(), operatorNames, holder, lease.times(), clock, onStart, onStop);
     }
 
     private Sharding newSharding(Settings.Lease lease) {

@@ -59,15 +59,20 @@ public record Settings(
     /** The retry backoff. */
     public record Retry(Duration initialInterval, Duration maxInterval, double multiplier) {}
 
-    /**
-     * The leader election Lease.
-     *
-     * @param sharded whether the replicas hold it together and divide the resources, instead of electing one of them
-     */
-    public record Lease(String namespace, String name, String identity, LeaseTimes times, boolean sharded) {
-
+    /** The leader election Lease. */
+    public record Lease(String namespace, String name, String identity, LeaseTimes times, LeaseUse use) {
         public Lease(String namespace, String name, String identity, LeaseTimes times) {
-            this(namespace, name, identity, times, false);
+            this(namespace, name, identity, times, LeaseUse.ELECTION);
         }
+    }
+
+    /** What a process does with its Lease. */
+    public enum LeaseUse {
+        /** The replicas elect one of them. */
+        ELECTION,
+        /** The replicas hold it together, and divide the resources. */
+        SHARDING,
+        /** It holds none, and stands by while an installation of its operators holds one in any namespace. */
+        STANDBY
     }
 }

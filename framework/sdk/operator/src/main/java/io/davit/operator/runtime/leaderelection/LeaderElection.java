@@ -14,7 +14,10 @@ import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +41,7 @@ public final class LeaderElection implements Leadership {
     private final KubernetesClient client;
     private final String namespace;
     private final String name;
+    private final Map<String, String> annotations;
     private final LeaseHolder holder;
     private final LeaseTimes leaseTimes;
     private final OperatorClock clock;
@@ -70,14 +74,19 @@ public final class LeaderElection implements Leadership {
             OperatorClock clock,
             Runnable onStartedLeading,
             Runnable onStoppedLeading) {
-        this(client, namespace, name, () -> identity, leaseTimes, clock, onStartedLeading, onStoppedLeading);
+        this(client, namespace, name, Set.of(), () -> identity, leaseTimes, clock, onStartedLeading, onStoppedLeading);
     }
 
-    /** Creates an election in which this replica acts for the given holder. */
+    /**
+     * Creates an election in which this replica acts for the given holder.
+     *
+     * @param operatorNames recorded in the Lease, where an {@link OutOfClusterLeadership} finds them
+     */
     public LeaderElection(
             KubernetesClient client,
             String namespace,
             String name,
+            Set<String> operatorNames,
             LeaseHolder holder,
             LeaseTimes leaseTimes,
             OperatorClock clock,
@@ -86,6 +95,9 @@ public final class LeaderElection implements Leadership {
         this.client = withShortTimeout(client, leaseTimes);
         this.namespace = namespace;
         this.name = name;
+        this.annotations = operatorNames.isEmpty()
+                ? Map.of()
+                : Map.of(InstalledLeases.OPERATORS_ANNOTATION, String.join(",", new TreeSet<>(operatorNames)));
         this.holder = holder;
         this.leaseTimes = leaseTimes;
         this.clock = clock;
@@ -260,6 +272,9 @@ public final class LeaderElection implements Leadership {
                                 .withName(name)
                                 .endMetadata()
                         : new LeaseBuilder(before))
+                .editMetadata()
+                .addToAnnotations(annotations)
+                .endMetadata()
                 .withNewSpec()
                 .withHolderIdentity(holder.identity())
                 .withLeaseDurationSeconds(

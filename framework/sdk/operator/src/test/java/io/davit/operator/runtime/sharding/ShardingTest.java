@@ -84,6 +84,7 @@ class ShardingTest {
                             server.client(),
                             "default",
                             "operator",
+                            Set.of(),
                             holder,
                             LEASE_TIMES,
                             time.clock(),

@@ -29,7 +29,7 @@ class PodCauseWithoutPermissionTest {
             kind: ClusterRoleBinding
             metadata: {name: operator}
             roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: operator}
-            subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: operator}]
+            subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: "system:serviceaccount:default:operator"}]
             """;
 
     @Test
@@ -39,8 +39,9 @@ class PodCauseWithoutPermissionTest {
             CrdGenerator.of(List.of(ProblemCausesTest.Plain.class))
                     .forEach(crd -> cluster.client.resource(crd).create());
             cluster.client.resourceList(RBAC).create();
-            try (ConfigurableApplicationContext operator =
-                    cluster.startAs("operator", beans -> beans.registerBean(ProblemCausesTest.Plain.class))) {
+            try (ConfigurableApplicationContext operator = cluster.startAs(
+                    "system:serviceaccount:default:operator",
+                    beans -> beans.registerBean(ProblemCausesTest.Plain.class))) {
                 Quorum quorum = Quorum.of("plain", "a", 1, QuorumTests.BAD_IMAGE);
                 Await.atMost(Duration.ofSeconds(60))
                         .ignoreExceptions()
