@@ -16,9 +16,7 @@ public final class Checkout {
     public static final String VERSION = System.getProperty("davit.version");
 
     /** The {@code davit} command, without the launcher's own build. */
-    public static final String DAVIT_COMMAND =
-            "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -jar "
-                    + quote(ROOT.resolve("operators/davit/target/davit/davit.jar"));
+    public static final String DAVIT_COMMAND = davitCommandOf(ROOT);
 
     private Checkout() {}
 
@@ -39,10 +37,23 @@ public final class Checkout {
 
     /** A terminal in a directory that has only {@code ./davit}. Maven resolves Davit's artifacts from this build. */
     public static Terminal newProjectTerminal(Path temp) throws IOException {
+        return newProjectTerminal(temp, ROOT);
+    }
+
+    /** Like {@link #newProjectTerminal(Path)}, but with the newest release, which is built if necessary. */
+    public static Terminal newProjectTerminalOfLastRelease(Path temp) throws IOException, InterruptedException {
+        String release = newTerminal()
+                .run(
+                        ".ci/upgrades --prepare >/dev/null 2>&1 && echo \"${XDG_CACHE_HOME:-$HOME/.cache}/davit-ci/releases/$(tail -n 1 .ci/releases)\"");
+        return newProjectTerminal(temp, Path.of(release.strip()));
+    }
+
+    private static Terminal newProjectTerminal(Path temp, Path build) throws IOException {
         Path packages = temp.resolve("packages");
-        new BuiltArtifacts(ROOT, VERSION).installInto(packages);
+        new BuiltArtifacts(build, VERSION).installInto(packages);
         Path checkout = Files.createDirectory(temp.resolve("checkout"));
-        Path davit = Files.writeString(checkout.resolve("davit"), "#!/bin/sh\nexec " + DAVIT_COMMAND + " \"$@\"\n");
+        Path davit =
+                Files.writeString(checkout.resolve("davit"), "#!/bin/sh\nexec " + davitCommandOf(build) + " \"$@\"\n");
         Files.setPosixFilePermissions(davit, PosixFilePermissions.fromString("rwx------"));
         Map<String, String> variables = environment();
         variables.put(
@@ -54,6 +65,11 @@ public final class Checkout {
                                 System.getProperty("maven.repository.tail"),
                                 BuiltArtifacts.INSTALLED_VERSION));
         return new Terminal(checkout, variables);
+    }
+
+    private static String davitCommandOf(Path build) {
+        return "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -jar "
+                + quote(build.resolve("operators/davit/target/davit/davit.jar"));
     }
 
     private static Map<String, String> environment() {

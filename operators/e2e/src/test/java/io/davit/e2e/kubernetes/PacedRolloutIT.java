@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,18 +53,18 @@ class PacedRolloutIT {
         node = new Node(cluster);
         project = WebPagesProject.create(temp);
         project.terminal().run("rm -r src/test");
-        edit(SOURCES + "WebPage.java", "String html", "String html, int replicas");
-        edit(
+        project.edit(SOURCES + "WebPage.java", "String html", "String html, int replicas");
+        project.edit(
                 OPERATOR,
                 "class WebPages \\{",
                 "$0 @io.davit.operator.Related io.davit.operator.Ref<%s> tls(WebPage page) { return io.davit.operator.Ref.to(name(page)); }"
                         .formatted(SECRET));
-        edit(OPERATOR, ", ConfigMap html", "$0, @io.davit.operator.RestartOnChange " + SECRET + " tls");
-        edit(
+        project.edit(OPERATOR, ", ConfigMap html", "$0, @io.davit.operator.RestartOnChange " + SECRET + " tls");
+        project.edit(
                 OPERATOR,
                 "(new DeploymentBuilder\\(\\))(.withNewSpec\\(\\))",
                 "$1.withNewMetadata().withLabels(page.getMetadata().getLabels()).endMetadata()$2.withReplicas(page.getSpec().replicas())");
-        edit(OPERATOR, "\\.addNewContainer", ".withTerminationGracePeriodSeconds(1L)$0");
+        project.edit(OPERATOR, "\\.addNewContainer", ".withTerminationGracePeriodSeconds(1L)$0");
         node.start(System.getProperty("kubernetes.newest"));
 
         upgrade("1", GOOD_IMAGE);
@@ -151,20 +149,13 @@ class PacedRolloutIT {
                 .collect(Collectors.joining("\n---\n")));
     }
 
-    private void edit(String file, String regex, String replacement) throws IOException {
-        Path path = project.directory().resolve(file);
-        String text = Files.readString(path);
-        assertThat(text).containsPattern(regex);
-        Files.writeString(path, text.replaceFirst(regex, replacement));
-    }
-
     private void upgrade(String release, String image) throws Exception {
-        edit(
+        project.edit(
                 OPERATOR,
                 "withImage.*",
                 "withImage(\"%s\").addNewEnv().withName(\"RELEASE\").withValue(\"%s\").endEnv()"
                         .formatted(image, release));
-        edit("pom.xml", "(?m)^  <version>.*", "  <version>%s.0.0</version>".formatted(release));
+        project.edit("pom.xml", "(?m)^  <version>.*", "  <version>%s.0.0</version>".formatted(release));
         project.terminal().run("rm -rf target");
         project.buildFor(node);
         project.install(node, """

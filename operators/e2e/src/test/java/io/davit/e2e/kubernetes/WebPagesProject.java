@@ -1,17 +1,22 @@
 package io.davit.e2e.kubernetes;
 
 import static io.davit.e2e.Terminal.quote;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Terminal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The project of {@code davit new}, which a test builds and installs as its author would. */
 record WebPagesProject(Terminal terminal) {
 
     static WebPagesProject create(Path temp) throws IOException, InterruptedException {
-        Terminal terminal = Checkout.newProjectTerminal(temp);
+        return create(Checkout.newProjectTerminal(temp));
+    }
+
+    static WebPagesProject create(Terminal terminal) throws IOException, InterruptedException {
         terminal.run("export MAVEN_OPTS=-XX:TieredStopAtLevel=1");
         terminal.run("./davit new ../web-pages");
         terminal.run("cd ../web-pages");
@@ -20,6 +25,14 @@ record WebPagesProject(Terminal terminal) {
 
     Path directory() {
         return terminal.directory();
+    }
+
+    /** Replaces the first match in one of the project's files. */
+    void edit(String file, String regex, String replacement) throws IOException {
+        Path path = directory().resolve(file);
+        String text = Files.readString(path);
+        assertThat(text).containsPattern(regex);
+        Files.writeString(path, text.replaceFirst(regex, replacement));
     }
 
     /** Builds the chart and the image, and imports the image. The project's default base image would have to be pulled. */
