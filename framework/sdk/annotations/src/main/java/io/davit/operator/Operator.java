@@ -47,22 +47,25 @@ public @interface Operator {
     /**
      * A label selector such as {@code example.com/share=yes}. Only matching resources are reconciled.
      *
+     * <p>A custom resource that stops matching keeps its objects, its state and its finalizer, and reports the reason
+     * {@code NotManaged} until it matches again or is deleted. A resource of a built-in kind is cleaned up instead.
+     *
      * <p>An installation adds its selector to the annotation {@code <operator>/managed-by-selector} of each resource
-     * that matches. It cleans up a resource that stops matching only if the annotation has its selector, and no other
-     * selector that still matches. To clean up a resource that a changed selector excludes, set the annotation to the
-     * new selector, and restart the operator.
+     * that matches. It acts on a resource that stops matching only if the annotation has its selector, and no other
+     * selector that still matches.
      */
     String selector() default "";
 
     /**
-     * Whether a resource that stops matching the selector is released: no {@link Cleanup} method runs, and its objects
-     * remain. This always holds with {@code formerFieldManagers} or {@code formerFinalizers}, because the former
-     * implementation may manage such a resource.
+     * Whether a resource that stops matching the selector is released: its objects remain, and its finalizer is
+     * removed, so that no {@link Cleanup} method runs even if it is deleted. This always holds with {@code
+     * formerFieldManagers} or {@code formerFinalizers}, because the former implementation may manage such a resource.
      */
     boolean releaseUnselected() default false;
 
     /**
-     * Kinds that an earlier release of this operator created and this one does not. Their leftover objects are deleted.
+     * Kinds that an earlier release of this operator created and this one does not. Their leftover objects are deleted,
+     * even those that hold data.
      */
     Class<?>[] retired() default {};
 

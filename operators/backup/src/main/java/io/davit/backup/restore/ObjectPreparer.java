@@ -175,7 +175,7 @@ final class ObjectPreparer {
     private void sanitize(String resource, ObjectNode object) {
         ServerPopulatedFields.removeCommonFields(object);
         ServerPopulatedFields.removeResourceSpecific(resource, object);
-        if (!restoreFilter.statusResources().contains(resource)) {
+        if (!restoreFilter.includesStatus(resource, object)) {
             object.remove(ServerPopulatedFields.STATUS_FIELD);
         }
     }

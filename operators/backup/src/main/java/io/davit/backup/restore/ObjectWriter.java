@@ -373,7 +373,7 @@ final class ObjectWriter {
     private Result resultAfterWrite(PlannedAction planned, Outcome outcome, String detail, ObjectNode response) {
         String uid = ClusterObjectClient.uid(response);
         JsonNode ownerReferences = response.path("metadata").path("ownerReferences");
-        if (restoreFilter.statusResources().contains(planned.sourcePath().resource())) {
+        if (restoreFilter.includesStatus(planned.sourcePath().resource(), response)) {
             restoreStatus(planned);
         }
         String version = response.path("apiVersion").asText();

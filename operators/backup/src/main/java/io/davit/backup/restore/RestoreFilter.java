@@ -8,6 +8,7 @@ import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.locations.BackupException;
 import io.davit.operator.client.LabelSelectors;
+import io.davit.operator.runtime.reconcile.task.FinishedTasks;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.HashMap;
 import java.util.List;
@@ -89,6 +90,11 @@ record RestoreFilter(
                 statusResources,
                 reusedPvs,
                 stages);
+    }
+
+    /** Returns whether an object's status is restored. An operator cannot compute the result of a finished task again. */
+    boolean includesStatus(String resource, JsonNode object) {
+        return statusResources.contains(resource) || FinishedTasks.needsStatus(object);
     }
 
     /** Returns whether any policy allows the loss of something that exists. */

@@ -63,6 +63,9 @@ final class OperatorPermissions {
         } else if (new ExternalPlan(plan).marksResources()) {
             add(Permission.forKind(resource, "", operatorName() + ", selector", "patch"));
         }
+        if (plan.has(Role.TASK)) {
+            add(Permission.forKind(resource, "", operatorName() + ", finished tasks", "patch"));
+        }
         if (plan.storesAcceptedSpec()) {
             Permission revisions = Permission.forKind(
                     ControllerRevision.class, "", operatorName() + FOR_ACCEPTED_SPECS, "list", "create", "delete");

@@ -284,10 +284,6 @@ class DeletionTest {
                 "the owned one is deleted",
                 () -> items.find(ConfigMap.class, "owned").isEmpty());
 
-        items.apply("nobody", "upgraded", "current");
-        TestServer.await(
-                "the resource's objects are deleted",
-                () -> items.find(Secret.class, "current").isEmpty());
         awaitIdle();
 
         assertThat(items.find(ConfigMap.class, "unrecorded")).isPresent();

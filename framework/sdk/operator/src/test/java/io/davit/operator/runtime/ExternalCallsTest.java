@@ -177,7 +177,7 @@ class ExternalCallsTest {
                 .filteredOn(call -> call.startsWith("resize"))
                 .containsExactly("resize small", "resize huge", "resize small");
         assertThat(items.get(Item.class, "sizes").getMetadata().getAnnotations())
-                .isEmpty();
+                .containsOnlyKeys("sizes/managed-by-selector");
         assertThat(items.find(Secret.class, "sizes-state-key")).isEmpty();
     }
 

@@ -296,14 +296,13 @@ class ExternalWorkTest {
     }
 
     @Test
-    void usesNewIdempotencyKeyAfterLeavingSelector() {
+    void keepsItsAccountWhileOutsideTheSelector() {
         Item item = items.applyAndAwaitReconciled("keyed", "returning", "1");
         List<String> first = accountsOf(item);
-        removeFromSelector(item);
-        assertThat(accountsOf(item)).isEmpty();
+        items.awaitReadyReason(items.apply("nobody", "returning", "1"), "NotManaged");
 
         items.applyAndAwaitReconciled("keyed", "returning", "2");
-        assertThat(accountsOf(item)).hasSize(1).doesNotContainAnyElementsOf(first);
+        assertThat(accountsOf(item)).hasSize(1).isEqualTo(first);
         deleteAndAwait(item);
         assertThat(accountsOf(item)).isEmpty();
     }
@@ -398,8 +397,9 @@ class ExternalWorkTest {
                     Item.class, "unmigrated", it -> !it.getFinalizers().isEmpty());
         }
         Item stray = items.applyAndAwaitReconciled("successor", "stray", "1");
-        runWhileOperatorsStopped(() -> items.apply("nobody", "stray", "1"));
-        server.awaitObject(Item.class, "stray", it -> it.getFinalizers().isEmpty());
+        runWhileOperatorsStopped(() ->
+                server.client().resource(items.apply("nobody", "stray", "1")).delete());
+        TestServer.await("the deletion", () -> items.find(Item.class, "stray").isEmpty());
         TestServer.await("quiet", application.getBean(Operators.class)::isIdle);
 
         assertThat(callsOf(stray)).containsExactly("drop");

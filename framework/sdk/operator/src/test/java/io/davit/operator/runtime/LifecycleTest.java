@@ -341,7 +341,7 @@ class LifecycleTest {
     }
 
     @Test
-    void finalizesResourceThatNoLongerMatchesSelector() throws Exception {
+    void finalizesResourceOutsideTheSelectorOnlyWhenItIsDeleted() throws Exception {
         apply(newTool("file", "rough", "a"));
         server.awaitObject(
                 Tool.class, "file", each -> readyStatusAndReason(each).equals("True Reconciled"));
@@ -349,17 +349,13 @@ class LifecycleTest {
         apply(newTool("file", "rough", "b"));
 
         Tool left = server.awaitObject(
-                Tool.class, "file", each -> each.getMetadata().getFinalizers().isEmpty());
-        assertThat(left.getMetadata().getDeletionTimestamp()).isNull();
+                Tool.class, "file", each -> readyStatusAndReason(each).equals("False NotManaged"));
+        assertThat(REGISTERED_TOOL_NAMES).contains("file");
+
+        server.client().resource(left).delete();
+
+        TestServer.await("it is gone", () -> server.client().resource(left).get() == null);
         assertThat(REGISTERED_TOOL_NAMES).doesNotContain("file");
-        TestServer.await(
-                "its objects are gone",
-                () -> server.client()
-                                .configMaps()
-                                .inNamespace("default")
-                                .withName("file")
-                                .get()
-                        == null);
     }
 
     @Test

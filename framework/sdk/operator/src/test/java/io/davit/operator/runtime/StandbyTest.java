@@ -181,7 +181,7 @@ class StandbyTest {
     }
 
     @Test
-    void finalizesResourcesThatLeftTheSelectorDuringDowntime() throws Exception {
+    void reportsResourcesThatLeftTheSelectorDuringDowntime() throws Exception {
         try (ConfigurableApplicationContext first = server.startApplication(List.of(Lamps.class))) {
             applyLamp("blue", "blue", "yes");
             server.awaitObject(ConfigMap.class, "blue", any -> true);
@@ -191,18 +191,19 @@ class StandbyTest {
         applyLamp("blue", "blue", "no");
 
         try (ConfigurableApplicationContext second = server.startApplication(List.of(Lamps.class))) {
-            server.awaitObject(
-                    Lamp.class,
-                    "blue",
-                    lamp -> lamp.getMetadata().getFinalizers().isEmpty());
             TestServer.await(
-                    "its light is out",
-                    () -> server.client()
-                                    .configMaps()
-                                    .inNamespace("default")
-                                    .withName("blue")
-                                    .get()
-                            == null);
+                    "the Event",
+                    () -> server.client().v1().events().inNamespace("default").list().getItems().stream()
+                            .anyMatch(event -> event.getReason().equals("NotManaged")
+                                    && event.getInvolvedObject().getName().equals("blue")));
+            assertThat(server.awaitObject(Lamp.class, "blue", any -> true).getFinalizers())
+                    .isNotEmpty();
+            assertThat(server.client()
+                            .configMaps()
+                            .inNamespace("default")
+                            .withName("blue")
+                            .get())
+                    .isNotNull();
             assertThat(second.isActive()).isTrue();
         }
     }

@@ -253,6 +253,37 @@ class StateLifecycleTest {
     }
 
     @Test
+    void anotherInstallationWithTheSameKeyContinuesTheWork() {
+        String id = createAccount();
+        ITEMS.awaitReadyReason(ITEMS.apply("other", name, "1"), "NotManaged");
+
+        run(First.class, "for=other");
+        ITEMS.applyAndAwaitReconciled("other", name, "2");
+
+        assertThat(ACCOUNTS).containsExactly(id);
+        assertThat(item().getMetadata().getAnnotations()).containsEntry("shop/managed-by-selector", "for=other");
+        delete();
+        assertThat(ACCOUNTS).isEmpty();
+    }
+
+    @Test
+    void aPausedResourceIsCleanedUpOnlyAfterThePause() {
+        String id = createAccount();
+        ITEMS.mergePatch(item(), "{'metadata':{'annotations':{'davit.io/paused':'true'}}}");
+
+        SERVER.client().resource(item()).delete();
+
+        ITEMS.awaitReadyReason(item(), "Paused");
+        assertThat(CALLS).doesNotContain("close");
+        assertThat(ACCOUNTS).containsExactly(id);
+
+        ITEMS.mergePatch(item(), "{'metadata':{'annotations':{'davit.io/paused':null}}}");
+
+        TestServer.await("the deletion", () -> ITEMS.find(Item.class, name).isEmpty());
+        assertThat(ACCOUNTS).isEmpty();
+    }
+
+    @Test
     void anInstallationLeavesTheResourcesOfAnotherAlone() {
         run(Topics.class);
         Item item = reconcile("1");
@@ -272,9 +303,11 @@ class StateLifecycleTest {
         run(Topics.class);
         reconcile("2");
         stop();
-        ITEMS.apply("nobody", name, "2");
+        Item unselected = ITEMS.apply("nobody", name, "2");
         run(Topics.class);
-        SERVER.awaitObject(Item.class, name, it -> it.getFinalizers().isEmpty());
+        ITEMS.awaitReadyReason(unselected, "NotManaged");
+        assertThat(CALLS).doesNotContain("drop " + name);
+        delete();
         assertThat(CALLS).contains("drop " + name);
     }
 
@@ -466,8 +499,16 @@ class StateLifecycleTest {
     @ValueSource(strings = {"outage", "lost-response"})
     void anInterruptedCleanupIsConfirmedOrVerified(String fault) {
         String id = createAccount();
-        ITEMS.apply("nobody", name, fault);
+        SERVER.client().resource(reconcile(fault)).delete();
         TestServer.await("the cleanup", () -> CALLS.contains("close"));
+        stop();
+        Item saved = item();
+        ITEMS.mergePatch(saved, "{'metadata':{'finalizers':null}}");
+        ITEMS.mergePatch(
+                ITEMS.apply(name, name, fault),
+                "{'metadata':{'annotations':{'shop/external-state':'%s'}}}"
+                        .formatted(saved.getMetadata().getAnnotations().get("shop/external-state")));
+        run(First.class);
         assertThat(stall(fault, "CleanupInterrupted")).contains("davit state confirm");
 
         if (fault.equals("outage")) {

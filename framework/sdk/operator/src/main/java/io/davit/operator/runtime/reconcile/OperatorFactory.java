@@ -65,8 +65,10 @@ import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.ReadinessRules;
 import io.davit.operator.runtime.reconcile.step.SpecChecks;
+import io.davit.operator.runtime.reconcile.task.FinishedTasks;
 import io.davit.operator.runtime.reconcile.task.TaskCalls;
 import io.davit.operator.runtime.reconcile.task.TaskCondition;
+import io.davit.operator.runtime.reconcile.task.TaskCopies;
 import io.davit.operator.runtime.reconcile.task.TaskMethod;
 import io.davit.operator.runtime.reconcile.task.TaskTransitions;
 import io.davit.operator.runtime.state.StateAnnotation;
@@ -235,7 +237,10 @@ final class OperatorFactory {
                 readiness,
                 new Diagnosis(plan, new PodCauses(plan, dependents, api, events), statusWriter),
                 calls,
+                newTaskCopies(),
                 statusWriter);
+        Finalization finalization = newFinalization(objects.pruner());
+        Installation installation = new Installation(plan, api);
         ResourceReconciler reconciler = new ResourceReconciler(
                 plan,
                 api,
@@ -243,8 +248,9 @@ final class OperatorFactory {
                 states,
                 newMethodStates(shared.backoffFactory().get()),
                 reconciliation,
-                newFinalization(objects.pruner()),
-                new Installation(plan, api),
+                finalization,
+                installation,
+                new UnselectedResources(plan, finalization, installation, statusWriter, newTaskCopies(), reporter),
                 objects,
                 calls,
                 statusWriter,
@@ -263,7 +269,8 @@ final class OperatorFactory {
                 reporter.explanations(),
                 related,
                 stateAnnotation,
-                new TaskShutdown(api, caches.resources().scope().kind(), states, statusWriter, shared.clock()));
+                new TaskShutdown(
+                        api, caches.resources().scope().kind(), states, statusWriter, newTaskCopies(), shared.clock()));
     }
 
     OperatorPreview newPreview(DryRunWrites writes, InformerFactory informers, InstantSource clock) {
@@ -341,6 +348,10 @@ final class OperatorFactory {
                 guarded,
                 (memory, store) -> new Membership(plan, guarded, resolver, rosters, pruner.planner(), memory, store),
                 pruner);
+    }
+
+    private TaskCopies newTaskCopies() {
+        return new TaskCopies(new FinishedTasks(plan), api, statusWriter);
     }
 
     private Observer newObserver() {

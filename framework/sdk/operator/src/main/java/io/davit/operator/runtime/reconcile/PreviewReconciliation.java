@@ -107,8 +107,15 @@ record PreviewReconciliation(
             return List.of(Finding.unknown(
                     "left as it is, because it is outside the selector and may belong to another installation"));
         }
+        if (resource.isMarkedForDeletion() || Annotations.isPaused(resource)) {
+            return preview(resource);
+        }
+        FinalizationStage.Cause cause = FinalizationStage.Cause.forUnselected(plan, resource);
+        if (cause == FinalizationStage.Cause.SUSPENDED) {
+            return List.of(Finding.unknown(installation.describeUnselected().message()));
+        }
         List<Finding> findings = new ArrayList<>();
-        for (FinalizationStage stage : finalization.plan(resource, FinalizationStage.Cause.forUnselected(plan))) {
+        for (FinalizationStage stage : finalization.plan(resource, cause)) {
             switch (stage) {
                 case DELETE_DEPENDENTS, TEAR_DOWN ->
                     findings.addAll(toFindings(objects.pruner().deleteAll(resource, true)));

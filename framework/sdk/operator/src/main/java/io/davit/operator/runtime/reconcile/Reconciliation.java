@@ -28,6 +28,7 @@ import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.reconcile.step.Waits;
+import io.davit.operator.runtime.reconcile.task.TaskCopies;
 import io.davit.operator.runtime.reconcile.task.Tasks;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
@@ -62,6 +63,7 @@ record Reconciliation(
         ReadinessRules readiness,
         Diagnosis diagnosis,
         BackgroundWork backgroundWork,
+        TaskCopies taskCopies,
         StatusWriter<HasMetadata> statusWriter) {
 
     /** @param updated the response to the status write, if there was one */
@@ -69,6 +71,7 @@ record Reconciliation(
 
     /** @param reportConflicts whether a conflict is reported as a failure instead of restarting the reconciliation */
     Result run(CurrentResource resource, MethodStates states, Instant now, boolean reportConflicts) {
+        taskCopies.restore(resource, now);
         procedures.storePendingDeferral(resource, states.members());
         return new Run(resource, states, now, reportConflicts).run();
     }
@@ -100,11 +103,7 @@ record Reconciliation(
             add(tasks.advance(now).and(backgroundWork.enforceTimeouts(key, now)));
             if (Annotations.isPaused(resource.get())) {
                 backgroundWork.interruptLongRunningCalls(key);
-                add(Report.of(new Problem(
-                        null,
-                        Severity.WAITING,
-                        "Paused",
-                        "reconciliation is paused; remove the annotation " + Annotations.PAUSED)));
+                add(Report.of(Annotations.PAUSE));
                 return writeStatus(begin(resource.get(), false), UnaryOperator.identity());
             }
             Preparation.Result prepared = preparation.run(resource, states, now);
@@ -268,6 +267,7 @@ record Reconciliation(
             if (!presumedReady || reported.complete()) {
                 add(tasks.validateStatus(reported.status()));
             }
+            attempt("tasks", () -> taskCopies.save(resource, tasks));
             attempt("rollout", () -> rollout.finish(presumedReady ? Optional.empty() : Optional.of(report.problems())));
             if (presumedReady && !reported.complete() && !report.hasProblems()) {
                 Optional<HasMetadata> updated = rollout.condition()

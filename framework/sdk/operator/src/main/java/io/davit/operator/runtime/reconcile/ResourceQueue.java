@@ -196,7 +196,13 @@ public final class ResourceQueue {
         BackgroundWork calls = reconciler.backgroundWork();
         calls.interruptLongRunningCalls(key);
         if (calls.activeCallsFor(key).findAny().isEmpty()) {
-            new TaskShutdown(shared.api(), resources.scope().kind(), states, reconciler.statusWriter(), shared.clock())
+            new TaskShutdown(
+                            shared.api(),
+                            resources.scope().kind(),
+                            states,
+                            reconciler.statusWriter(),
+                            reconciler.reconciliation().taskCopies(),
+                            shared.clock())
                     .storeOutcomesOfUnserved(key);
             discard(key);
         }

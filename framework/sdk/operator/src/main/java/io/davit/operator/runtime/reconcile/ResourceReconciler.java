@@ -3,7 +3,6 @@ package io.davit.operator.runtime.reconcile;
 import io.davit.model.selector.LabelSelector;
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.ObjectChange;
-import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Causes;
@@ -19,7 +18,6 @@ import io.davit.operator.runtime.reconcile.finalization.Installation;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
-import io.davit.operator.runtime.state.InstallationMark;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.status.StatusWrite;
@@ -47,6 +45,7 @@ record ResourceReconciler(
         Reconciliation reconciliation,
         Finalization finalization,
         Installation installation,
+        UnselectedResources unselected,
         ObjectSteps objects,
         BackgroundWork backgroundWork,
         StatusWriter<HasMetadata> statusWriter,
@@ -178,32 +177,16 @@ record ResourceReconciler(
         if (methods == null) {
             return RETRY_WITH_BACKOFF;
         }
-        Report report = finalizeUnselected(resource, methods, now);
-        report.problems().forEach(problem -> reporter.warn(resource, problem));
-        reporter.count(resource, report.problems());
-        // No watch reports a change that would solve a problem.
-        return report.hasProblems() ? RETRY_WITH_BACKOFF : new ReconcileResult.Gone();
-    }
-
-    private Report finalizeUnselected(HasMetadata resource, MethodStates methods, Instant now) {
-        Cause cause = Cause.forUnselected(plan);
-        boolean watched = states.getOrCreate(Key.of(resource)).wasWatched();
-        InstallationMark.Owner owner = installation.ownerOfUnselected(resource, watched);
-        if (owner != InstallationMark.Owner.THIS_INSTALLATION) {
-            if (watched || (owner == InstallationMark.Owner.UNKNOWN && finalization.hasOwnFinalizer(resource, cause))) {
-                reporter.warn(resource, installation.describeUnowned(resource));
+        boolean watched = states.getOrCreate(key).wasWatched();
+        // No watch reports a change to this resource, so it is polled.
+        return switch (unselected.run(track(resource, methods), methods, watched, now)) {
+            case NOTHING -> new ReconcileResult.Gone();
+            case RETRY -> RETRY_WITH_BACKOFF;
+            case AWAIT_DELETION -> {
+                forget(key); // another installation may work on it before it returns
+                yield RETRY_WITH_BACKOFF;
             }
-            return finalization.leave(resource, methods.external(), now);
-        }
-        CurrentResource current = track(resource, methods);
-        Report report = finalization.run(current, cause, methods.external(), methods.tasks(), now);
-        if (!report.hasProblems()) {
-            statusWriter
-                    .withdraw(current.get(), new ExternalPlan(plan).withdrawsConditions())
-                    .ifPresent(current::wrote);
-            installation.release(current);
-        }
-        return report;
+        };
     }
 
     /** Discards the state of an earlier resource with this name. Returns null while its calls are still running. */

@@ -6,6 +6,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.UncachedMetadataReader;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.task.TaskCopies;
 import io.davit.operator.runtime.reconcile.task.TaskMethod;
 import io.davit.operator.runtime.reconcile.task.Tasks;
 import io.davit.operator.runtime.status.Problem;
@@ -26,6 +27,7 @@ record TaskShutdown(
         Kind<HasMetadata> kind,
         ResourceStates states,
         StatusWriter<HasMetadata> statusWriter,
+        TaskCopies copies,
         InstantSource clock) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TaskShutdown.class);
@@ -85,6 +87,9 @@ record TaskShutdown(
         Instant now = clock.instant();
         Tasks tasks = new Tasks(methods.tasks(), resource, methods.external().guard()::requireNewWorkPermitted);
         Report report = tasks.advance(now).and(Report.of(cause));
-        statusWriter.write(resource, tasks.reportedStatus().orElse(null), tasks.conditions(), report.problems(), now);
+        statusWriter
+                .write(resource, tasks.reportedStatus().orElse(null), tasks.conditions(), report.problems(), now)
+                .updated()
+                .ifPresent(stored -> copies.save(stored, tasks));
     }
 }

@@ -35,6 +35,9 @@ public final class StateAnnotation {
     /** The suffix of the annotation with a resource's place in a paced rollout. */
     public static final String ROLLOUT_STATE_SUFFIX = "/rollout-state";
 
+    /** The suffix of the annotation with the outcomes of a resource's tasks. */
+    public static final String FINISHED_TASKS_SUFFIX = "/finished-tasks";
+
     static final String ANNOTATION_SUFFIX = "/external-state";
     private static final String UNRECORDED_SUFFIX = "/unrecorded-calls";
 
@@ -44,6 +47,7 @@ public final class StateAnnotation {
             UNRECORDED_SUFFIX,
             MEMBER_STATE_SUFFIX,
             ROLLOUT_STATE_SUFFIX,
+            FINISHED_TASKS_SUFFIX,
             OwnershipMetadata.OWNER_DIGEST_SUFFIX,
             InstallationMark.ANNOTATION_SUFFIX);
 

@@ -10,11 +10,20 @@ import org.jspecify.annotations.Nullable;
  * @param status null to keep the stored one
  * @param conditions those other than the standard ones
  * @param exhaustive whether every method that reports something has returned, so that other conditions are obsolete
+ * @param conditional whether it holds only for the version of the resource that was read
  */
 public record StatusContent(
-        @Nullable Object status, List<Condition> conditions, boolean exhaustive, List<Problem> problems) {
+        @Nullable Object status,
+        List<Condition> conditions,
+        boolean exhaustive,
+        List<Problem> problems,
+        boolean conditional) {
+    public StatusContent(
+            @Nullable Object status, List<Condition> conditions, boolean exhaustive, List<Problem> problems) {
+        this(status, conditions, exhaustive, problems, false);
+    }
 
     StatusContent with(List<Condition> otherConditions, List<Problem> otherProblems) {
-        return new StatusContent(status, otherConditions, exhaustive, otherProblems);
+        return new StatusContent(status, otherConditions, exhaustive, otherProblems, conditional);
     }
 }

@@ -201,7 +201,8 @@ public final class StatusWriter<P extends HasMetadata> {
                 List<Condition> kept = withPreservedConditions(resource, stored, conditions);
                 boolean exhaustive =
                         content.exhaustive() && all.size() == content.problems().size();
-                return applyWithOtherOperators(resource, stored, new StatusContent(values, kept, exhaustive, all), now);
+                return applyWithOtherOperators(
+                        resource, stored, new StatusContent(values, kept, exhaustive, all, content.conditional()), now);
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
                     Optional<Problem> missing = findMissingSubresourceProblem(resource);
@@ -213,7 +214,7 @@ public final class StatusWriter<P extends HasMetadata> {
                 }
                 if (e instanceof KubernetesClientException conflict
                         && conflict.getCode() == 409
-                        && needsPrecondition(resource)) {
+                        && needsPrecondition(resource, content)) {
                     throw new StaleObjectException(Kind.describe(resource));
                 }
                 boolean isInvalid = !(e instanceof KubernetesClientException rejected) || ApiClient.isInvalid(rejected);
@@ -260,8 +261,13 @@ public final class StatusWriter<P extends HasMetadata> {
                         .formatted(kind.plural())));
     }
 
-    private boolean needsPrecondition(P resource) {
-        return !preservedConditionTypes.isEmpty() || policy.sharesReadiness(StatusManagers.of(resource));
+    /** Returns whether another operator also reports on the readiness of the resource. */
+    public boolean sharesReadiness(P resource) {
+        return policy.sharesReadiness(StatusManagers.of(resource));
+    }
+
+    private boolean needsPrecondition(P resource, StatusContent content) {
+        return content.conditional() || !preservedConditionTypes.isEmpty() || sharesReadiness(resource);
     }
 
     /**
@@ -420,7 +426,7 @@ public final class StatusWriter<P extends HasMetadata> {
             current = withoutObsoleteConditions(current, desired);
             beforeWrite.accept(resource);
             try {
-                P response = api.applyStatus(kind, buildApplyBody(current, desired), fieldManager);
+                P response = api.applyStatus(kind, buildApplyBody(current, desired, content), fieldManager);
                 boolean hasConditions = !storedConditions(response).isEmpty();
                 storesConditions = writesReady && hasConditions;
                 if (!hasConditions
@@ -437,7 +443,7 @@ public final class StatusWriter<P extends HasMetadata> {
         }
     }
 
-    private ObjectNode buildApplyBody(P resource, ObjectNode status) {
+    private ObjectNode buildApplyBody(P resource, ObjectNode status, StatusContent content) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("apiVersion", kind.apiVersion()).put("kind", kind.name());
         ObjectNode metadata =
@@ -448,7 +454,7 @@ public final class StatusWriter<P extends HasMetadata> {
         // Built-in kinds reject the write if the resource was replaced. Custom resources accept it, until the new
         // resource is reconciled.
         metadata.put("uid", resource.getMetadata().getUid());
-        if (needsPrecondition(resource)) {
+        if (needsPrecondition(resource, content)) {
             metadata.put("resourceVersion", resource.getMetadata().getResourceVersion());
         }
         body.set("status", status);

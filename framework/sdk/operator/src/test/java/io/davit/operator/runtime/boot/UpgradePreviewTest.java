@@ -209,14 +209,14 @@ class UpgradePreviewTest {
     }
 
     @Test
-    void reportsCreationsReplacementsRestartsAndDeletions() {
+    void reportsCreationsReplacementsAndRestartsButKeepsTheFormerSecret() {
         assertThat(runPreview(Harmful.class, 3))
                 .contains(
                         "create  Secret default/a-login",
                         "replace ConfigMap default/a",
                         "restart Deployment default/a",
-                        "spec.template.spec.containers[0].image: shop:1 -> shop:2",
-                        "delete  Secret default/a");
+                        "spec.template.spec.containers[0].image: shop:1 -> shop:2")
+                .doesNotContain("delete");
     }
 
     @Test
@@ -246,13 +246,13 @@ class UpgradePreviewTest {
     }
 
     @Test
-    void reportsDeletionsOutsideTheSelectorOnlyForMarkedResources() {
+    void reportsNoDeletionsOutsideTheSelector() {
         assertThat(runPreview(Narrowed.class, 4)).contains("may belong to another installation");
         SERVER.client().resources(Item.class).withName("a").edit(item -> {
             item.getMetadata().setAnnotations(Map.of("items.example.com/managed-by-selector", "tier=gold"));
             return item;
         });
-        assertThat(runPreview(Narrowed.class, 3)).endsWith("Delete 3.");
+        assertThat(runPreview(Narrowed.class, 4)).contains("not managed").doesNotContain("Delete");
     }
 
     @Test

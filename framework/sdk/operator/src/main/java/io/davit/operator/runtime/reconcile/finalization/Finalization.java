@@ -7,6 +7,7 @@ import io.davit.operator.runtime.reconcile.call.Call;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
 import io.davit.operator.runtime.reconcile.external.ExternalState;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
+import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Report;
 import io.davit.operator.runtime.reconcile.step.Requeue;
@@ -43,6 +44,9 @@ public record Finalization(
             CurrentResource resource, Cause cause, ExternalState state, Map<String, TaskMethod> tasks, Instant now) {
         Report report = Report.EMPTY;
         for (FinalizationStage stage : plan(resource.get(), cause)) {
+            if (stage.waitsForPause() && Annotations.isPaused(resource.get())) {
+                return report.and(Report.of(Annotations.PAUSE));
+            }
             Report next = switch (stage) {
                 case AWAIT_CALLS -> stopCalls(Key.of(resource.get()), now);
                 case RELEASE -> release(resource, state);
@@ -97,6 +101,11 @@ public record Finalization(
                                 ? finalizer.removeUnlessLegacyFinalizer(current)
                                 : current));
         return Report.EMPTY;
+    }
+
+    /** Returns whether a deletion of the resource would wait for this operator. */
+    public boolean holdsUp(HasMetadata resource) {
+        return finalizer.isPresentOn(resource) || finalizer.teardownFinalizer().isPresentOn(resource);
     }
 
     public boolean hasOwnFinalizer(HasMetadata resource, Cause cause) {

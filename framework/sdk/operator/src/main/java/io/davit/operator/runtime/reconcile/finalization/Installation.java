@@ -25,6 +25,8 @@ public final class Installation {
 
     private static final Logger LOG = LoggerFactory.getLogger(Installation.class);
 
+    private static final String NOT_MANAGED = "NotManaged";
+
     private final ApiClient api;
     private final String operatorName;
     private final InstallationMark mark;
@@ -38,7 +40,7 @@ public final class Installation {
         this.marksResources = new ExternalPlan(plan).marksResources();
     }
 
-    /** Marks a resource that matches the selector. */
+    /** Marks a resource for which this installation is responsible. */
     public void adopt(CurrentResource resource) {
         if (marksResources) {
             write(resource, mark.adopt(markOf(resource.get()), labelsOf(resource.get())));
@@ -61,13 +63,23 @@ public final class Installation {
         return ownerOfUnselected(resource, false) == InstallationMark.Owner.THIS_INSTALLATION;
     }
 
+    /** Explains why nothing happens for a resource that has left this installation's selector. */
+    public Problem describeUnselected() {
+        return new Problem(
+                null,
+                Problem.Severity.STALLED,
+                NOT_MANAGED,
+                "the resource is not managed, because its labels do not match the operator's selector '%s'; its objects are left as they are"
+                        .formatted(mark.selector()));
+    }
+
     /** Explains why a resource outside the selector is left as it is. */
     public Problem describeUnowned(HasMetadata resource) {
         return new Problem(
                 null,
                 Problem.Severity.STALLED,
-                "NotManaged",
-                "not cleaned up, because it is outside the selector '%s' and may belong to another installation; otherwise restart the operator after: %s '%s=%s'"
+                NOT_MANAGED,
+                "left as it is, because it is outside the selector '%s' and may belong to another installation; otherwise restart the operator after: %s '%s=%s'"
                         .formatted(
                                 mark.selector(), Commands.annotate(resource), mark.annotationKey(), mark.selector()));
     }
@@ -94,7 +106,7 @@ public final class Installation {
             }
             if (!warned.getAndSet(true)) {
                 LOG.warn(
-                        "Could not mark {}, so it is not cleaned up if it leaves the selector while the operator is down: {}",
+                        "Could not mark {}, so the operator does not notice if it leaves the selector while the operator is down: {}",
                         Kind.describe(current),
                         e.getMessage());
             }

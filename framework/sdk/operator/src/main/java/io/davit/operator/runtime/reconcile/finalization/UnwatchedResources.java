@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.finalization;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.ApiGroups;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
@@ -27,7 +28,8 @@ public record UnwatchedResources(
     public void forEachKey(Consumer<Key> action) {
         dependents.ownerKeys().forEach(action);
         // Only resources that do not match the selector can be missing from the cache.
-        if (plan.selector().isEmpty() || !(plan.needsFinalizer() || new ExternalPlan(plan).withdrawsConditions())) {
+        if (!new ExternalPlan(plan).marksResources()
+                || !(plan.needsFinalizer() || ApiGroups.isCustom(plan.resource()))) {
             return;
         }
         Set<String> namespaces = resources.scope().namespaces();

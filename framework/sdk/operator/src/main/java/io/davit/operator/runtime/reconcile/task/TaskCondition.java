@@ -149,6 +149,17 @@ public final class TaskCondition {
         return conditions;
     }
 
+    /** Returns the conditions of a finished task with another outcome. They keep the run that was requested. */
+    static List<Condition> asFailure(String name, List<Condition> finished, String reason, String message) {
+        List<String> types = conditionTypes(name);
+        return Stream.concat(
+                        Stream.of(
+                                condition(types.get(0), "False", reason, message),
+                                condition(types.get(1), "False", "Error:0", "No attempt has failed")),
+                        finished.stream().filter(each -> types.get(2).equals(each.getType())))
+                .toList();
+    }
+
     private static Optional<Condition> find(String type, List<Condition> conditions) {
         return conditions.stream()
                 .filter(each -> type.equals(each.getType()) && each.getLastTransitionTime() != null)

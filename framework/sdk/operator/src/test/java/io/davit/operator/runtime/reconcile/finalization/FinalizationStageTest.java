@@ -7,6 +7,7 @@ import io.davit.operator.Operator;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.Item;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,16 +34,26 @@ class FinalizationStageTest {
         DELETED    | true      | true             | [AWAIT_CALLS, CLEAN_UP, REMOVE_FINALIZER, TEAR_DOWN, REMOVE_TEARDOWN_FINALIZER]
         DELETED    | false     | true             | [AWAIT_CALLS, TEAR_DOWN, REMOVE_TEARDOWN_FINALIZER]
         RELEASED   | true      | true             | [AWAIT_CALLS, RELEASE]
+            SUSPENDED  | true      | true             | [AWAIT_CALLS]
         """)
     void cleansUpAfterTheLastCallAndBeforeAnyDeletion(
             FinalizationStage.Cause cause, boolean finalizer, boolean teardown, String expected) {
         assertThat(FinalizationStage.plan(cause, finalizer, teardown)).hasToString(expected);
     }
 
+    @Operator(name = "copies", selector = "for=test")
+    interface Copying {
+        @Desired
+        ConfigMap copy(Secret secret);
+    }
+
     @Test
-    void unselectedResourceIsReleasedOnlyIfTheOperatorSaysSo() {
-        assertThat(Stream.of(Deleting.class, Releasing.class).map(OperatorPlan::of))
-                .map(FinalizationStage.Cause::forUnselected)
-                .containsExactly(FinalizationStage.Cause.UNSELECTED, FinalizationStage.Cause.RELEASED);
+    void onlyABuiltInKindIsCleanedUpWhenItLeavesTheSelector() {
+        assertThat(Stream.of(Deleting.class, Releasing.class, Copying.class).map(OperatorPlan::of))
+                .map(plan -> FinalizationStage.Cause.forUnselected(plan, new Item()))
+                .containsExactly(
+                        FinalizationStage.Cause.SUSPENDED,
+                        FinalizationStage.Cause.RELEASED,
+                        FinalizationStage.Cause.UNSELECTED);
     }
 }

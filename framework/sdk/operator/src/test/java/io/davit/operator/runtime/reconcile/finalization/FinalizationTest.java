@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,58 +91,56 @@ class FinalizationTest {
     private final Accounts accounts = new Accounts();
 
     @Test
-    void resourceThatLeavesTheSelectorIsCleanedUpAndLosesItsMark() {
+    void resourceThatLeavesTheSelectorKeepsEverythingAndContinuesWhenItReturns() {
         install();
-        select(false);
-
-        operator.finish("a");
-
-        assertThat(accounts.calls).containsExactly("open new", "close id-1 first []");
-        assertThat(namespace.names(ConfigMap.class)).isEmpty();
-        assertThat(site().getFinalizers()).isEmpty();
-        assertThat(site().getMetadata().getAnnotations()).doesNotContainKey("sites/managed-by-selector");
-    }
-
-    @Test
-    void failedCleanupKeepsTheMarkAndIsReportedInAnEvent() {
-        install();
-        accounts.closing = FinalizationTest::refuse;
         select(false);
 
         assertThat(operator.postpone("a")).isEqualTo(Requeue.WITH_BACKOFF);
 
-        assertThat(site().getMetadata().getAnnotations()).containsEntry("sites/managed-by-selector", "tier=managed");
         assertThat(namespace.names(ConfigMap.class)).containsExactly("a");
-        namespace.awaitEvent("Warning Refused");
-    }
+        assertThat(site().getFinalizers()).containsExactly("sites/finalizer");
+        assertThat(namespace.condition("a", "Ready"))
+                .startsWith("False NotManaged")
+                .contains("tier=managed");
+        namespace.awaitEvent("Warning NotManaged");
 
-    @Test
-    void resourceThatReturnsDuringItsCleanupWaitsForThatAndStartsOverIfItHasSucceeded() {
-        install();
-        Semaphore end = new Semaphore(0);
-        accounts.closing = end::acquireUninterruptibly;
-        select(false);
-        operator.postpone("a");
         select(true);
-        assertThat(problems()).containsExactly("Stopping state: its cleanup has not finished yet");
-
-        end.release();
-        operator.awaitCalls();
 
         assertThat(problems()).isEmpty();
-        assertThat(accounts.calls).containsExactly("open new", "close id-1 first []", "open new");
+        assertThat(accounts.calls).containsExactly("open new", "open id-1");
+        assertThat(namespace.condition("a", "Stalled")).isEmpty();
     }
 
     @Test
-    void resourceThatReturnsAfterAFailedCleanupDoesNotAssumeThatItsAccountIsGone() {
+    void resourceThatIsReplacedWithoutItsLabelAndAnnotationsKeepsItsRecord() {
         install();
-        accounts.closing = FinalizationTest::refuse;
-        select(false);
+        namespace.patch(Site.class, "a", "metadata: {labels: null, annotations: null}");
+
         operator.postpone("a");
+        operator.start(accounts);
         select(true);
 
-        assertThat(problems()).singleElement().asString().startsWith("CleanupInterrupted");
-        assertThat(accounts.calls).hasSize(2);
+        assertThat(problems()).isEmpty();
+        assertThat(accounts.calls).containsExactly("open new", "open id-1");
+    }
+
+    @Test
+    void resourceOutsideTheSelectorIsCleanedUpWhenItIsDeleted() {
+        install();
+        select(false);
+        operator.postpone("a");
+
+        namespace.delete(Site.class, "a");
+        operator.finish("a");
+
+        assertThat(accounts.calls).containsExactly("open new", "close id-1 first []");
+        assertThat(namespace
+                        .client()
+                        .resources(Site.class)
+                        .inNamespace(namespace.name())
+                        .list()
+                        .getItems())
+                .isEmpty();
     }
 
     @Test

@@ -64,9 +64,10 @@ class UnwatchedResourcesTest {
         operator.running().queue().enqueueUnwatched();
         operator.startQueue();
 
-        TestServer.await("it is released", () -> !isMarked());
-        assertThat(namespace.get(Site.class, "a").getFinalizers()).isEmpty();
-        assertThat(namespace.names(ConfigMap.class)).isEmpty();
+        String expected = type == WithPredecessor.class ? "" : "False NotManaged";
+        TestServer.await(
+                "it is found",
+                () -> namespace.condition("a", "Ready").split(" the ", -1)[0].equals(expected));
     }
 
     private boolean isMarked() {

@@ -1,0 +1,115 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.plan.ExternalPlan;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.reconcile.finalization.Finalization;
+import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
+import io.davit.operator.runtime.reconcile.finalization.Installation;
+import io.davit.operator.runtime.reconcile.step.CurrentResource;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.task.TaskCopies;
+import io.davit.operator.runtime.reconcile.task.Tasks;
+import io.davit.operator.runtime.state.InstallationMark;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.StatusContent;
+import io.davit.operator.runtime.status.StatusWriter;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
+import java.util.List;
+
+/** Ends the work on the resources that exist but do not match the operator's selector. */
+record UnselectedResources(
+        OperatorPlan plan,
+        Finalization finalization,
+        Installation installation,
+        StatusWriter<HasMetadata> statusWriter,
+        TaskCopies taskCopies,
+        ResultReporter reporter) {
+
+    /** What remains to be done for a resource. */
+    enum Next {
+        NOTHING,
+        /** Its calls, its cleanup or its deletions have not ended. */
+        RETRY,
+        /** It has the operator's finalizer, which must be removed if it is deleted. */
+        AWAIT_DELETION
+    }
+
+    /** @param watched whether this process has reconciled the resource until now */
+    Next run(CurrentResource resource, MethodStates methods, boolean watched, Instant now) {
+        Cause cause = Cause.forUnselected(plan, resource.get());
+        InstallationMark.Owner owner = installation.ownerOfUnselected(resource.get(), watched);
+        if (owner != InstallationMark.Owner.THIS_INSTALLATION) {
+            if (watched
+                    || (owner == InstallationMark.Owner.UNKNOWN
+                            && finalization.hasOwnFinalizer(resource.get(), cause))) {
+                reporter.warn(resource.get(), installation.describeUnowned(resource.get()));
+            }
+            return report(resource, finalization.leave(resource.get(), methods.external(), now));
+        }
+        Report report = finalization.run(resource, cause, methods.external(), methods.tasks(), now);
+        if (cause == Cause.SUSPENDED) {
+            suspend(resource, methods, watched, now);
+            return report.hasProblems()
+                    ? Next.RETRY
+                    : finalization.holdsUp(resource.get()) ? Next.AWAIT_DELETION : Next.NOTHING;
+        }
+        if (cause == Cause.DELETED && report.hasProblems()) {
+            writeStatus(resource, methods, report.problems(), now);
+        } else if (cause != Cause.DELETED && !report.hasProblems()) {
+            sayNotManaged(resource, methods, now);
+            installation.release(resource);
+        }
+        return report(resource, report);
+    }
+
+    private void suspend(CurrentResource resource, MethodStates methods, boolean watched, Instant now) {
+        // The client that has removed the label may have removed the annotations too.
+        methods.external().load(resource.get());
+        installation.adopt(resource);
+        if (sayNotManaged(resource, methods, now) || watched) {
+            reporter.warn(resource.get(), installation.describeUnselected());
+        }
+    }
+
+    /** Leaves the standard conditions to any other operator that still manages the resource. Returns whether it wrote. */
+    private boolean sayNotManaged(CurrentResource resource, MethodStates methods, Instant now) {
+        HasMetadata before = resource.get();
+        if (plan.hasFormerImplementation()
+                || !plan.writesStandardConditions()
+                || statusWriter.sharesReadiness(before)) {
+            statusWriter
+                    .withdraw(before, new ExternalPlan(plan).withdrawsConditions())
+                    .ifPresent(resource::wrote);
+        } else {
+            writeStatus(resource, methods, List.of(installation.describeUnselected()), now);
+        }
+        return !resource.get()
+                .getMetadata()
+                .getResourceVersion()
+                .equals(before.getMetadata().getResourceVersion());
+    }
+
+    /** The write is conditional, because another installation may have taken over meanwhile. */
+    private void writeStatus(CurrentResource resource, MethodStates methods, List<Problem> problems, Instant now) {
+        taskCopies.restore(resource, now);
+        // A task that ended as the resource left must not run again.
+        Tasks tasks = new Tasks(methods.tasks(), resource.get(), any -> {});
+        tasks.advance(now);
+        statusWriter
+                .write(
+                        resource.get(),
+                        new StatusContent(
+                                tasks.reportedStatus().orElse(null), tasks.conditions(), false, problems, true),
+                        now)
+                .updated()
+                .ifPresent(resource::wrote);
+        taskCopies.save(resource, tasks);
+    }
+
+    private Next report(CurrentResource resource, Report report) {
+        report.problems().forEach(problem -> reporter.warn(resource.get(), problem));
+        reporter.count(resource.get(), report.problems());
+        return report.hasProblems() ? Next.RETRY : Next.NOTHING;
+    }
+}

@@ -1,0 +1,67 @@
+package io.davit.operator.runtime.reconcile.task;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.plan.Role;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.apply.ConditionalPatch;
+import io.davit.operator.runtime.reconcile.step.Annotations;
+import io.davit.operator.runtime.reconcile.step.CurrentResource;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.StatusWriter;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps the annotation of the {@link FinishedTasks} up to date, and copies it back into the status after a restore. */
+public record TaskCopies(FinishedTasks finished, ApiClient api, StatusWriter<HasMetadata> statusWriter) {
+    private static final Problem RESTORED =
+            new Problem(null, Problem.Severity.WAITING, Problem.PROGRESSING, "the resource was restored");
+
+    /** Must precede every decision about a task. */
+    public void restore(CurrentResource resource, Instant now) {
+        if (finished.plan().has(Role.TASK)) {
+            List<Condition> dropped =
+                    finished.findDropped(resource.get(), statusWriter.storedConditions(resource.get()));
+            if (!dropped.isEmpty()) {
+                statusWriter
+                        .write(resource.get(), null, dropped, List.of(RESTORED), now)
+                        .updated()
+                        .ifPresent(resource::wrote);
+            }
+        }
+    }
+
+    /** Precedes the status write, so that no backup has an outcome without its copy. */
+    public Report save(CurrentResource resource, Tasks tasks) {
+        HasMetadata before = resource.get();
+        HasMetadata after = save(before, tasks);
+        if (!after.getMetadata()
+                .getResourceVersion()
+                .equals(before.getMetadata().getResourceVersion())) {
+            resource.wrote(after);
+        }
+        return Report.EMPTY;
+    }
+
+    /** Returns the resource with an annotation that is up to date. */
+    public HasMetadata save(HasMetadata resource, Tasks tasks) {
+        if (!finished.plan().has(Role.TASK)) {
+            return resource;
+        }
+        Optional<String> value = finished.valueFor(
+                resource,
+                Stream.concat(tasks.conditions().stream(), statusWriter.storedConditions(resource).stream())
+                        .toList());
+        if (value.equals(Annotations.get(resource, finished.annotationKey()))) {
+            return resource;
+        }
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata").putObject("annotations").put(finished.annotationKey(), value.orElse(null));
+        return ConditionalPatch.merge(api, finished.plan().name(), resource, patch);
+    }
+}
