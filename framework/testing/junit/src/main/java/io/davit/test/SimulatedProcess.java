@@ -122,14 +122,18 @@ final class SimulatedProcess implements AutoCloseable {
                 Duration.ofMillis(10),
                 new Settings.Retry(Duration.ofMillis(250), Duration.ofSeconds(1), 2),
                 Optional.of(new Settings.Lease(
-                        namespace, LEASE_NAME, simulation.randomUuid(), LEASE_TIMES, program.sharded())),
+                        namespace,
+                        LEASE_NAME,
+                        simulation.randomUuid(),
+                        LEASE_TIMES,
+                        program.sharded() ? Settings.LeaseUse.SHARDING : Settings.LeaseUse.ELECTION)),
                 ControllerTokens.NONE,
                 program.pacing().get(),
                 "",
                 "");
         Object bean = proxies.postProcessAfterInitialization(program.operator().apply(simulation), "operator");
         OperatorBeans beans = new OperatorBeans(
-                Map.of(program.plan(), bean),
+                Map.of(program.plan().get(), bean),
                 List.of(),
                 List.of(),
                 DependentResourceFactory.DEFAULT,

@@ -41,6 +41,9 @@ sealed interface Action {
     /** A machine gives the resource another label. */
     record Relabel() implements Action {}
 
+    /** Someone gives the resource a label that the operator's selector excludes. */
+    record Unselect() implements Action {}
+
     /** A GitOps controller applies the current manifest again. */
     record Reapply() implements Action {}
 

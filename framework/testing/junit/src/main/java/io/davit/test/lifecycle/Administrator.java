@@ -1,11 +1,7 @@
 package io.davit.test.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.davit.operator.plan.Input;
 import io.davit.operator.plan.OperatorPlan;
-import io.davit.operator.plan.Role;
-import io.davit.operator.plan.Step;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -24,7 +20,6 @@ record Administrator(OperatorPlan plan, Installation installation, NamespaceStat
             installation.advanceUntil(installation::isReady);
         }
         repeatReplacement().ifPresent(trace);
-        deleteEvictedPods(trace);
     }
 
     /** Removes the requests for members that a scale-down has removed first, as the operator asks the administrator to. */
@@ -68,29 +63,5 @@ record Administrator(OperatorPlan plan, Installation installation, NamespaceStat
                                 && it.message().endsWith("=" + member.name())))
                 .findFirst()
                 .flatMap(surroundings::requestReplacement);
-    }
-
-    /** A ReplicaSet leaves its evicted pods behind, and a method that requires the selected pods to be ready waits for them. */
-    void deleteEvictedPods(Consumer<String> trace) {
-        if (plan.steps().stream().anyMatch(this::awaitsRelatedPods)) {
-            for (StoredObject pod :
-                    state.all(Pod.class).filter(Administrator::isLeftBehind).toList()) {
-                surroundings.deleteObject(pod);
-                trace.accept("an administrator deletes the evicted " + pod.id());
-            }
-        }
-    }
-
-    private boolean awaitsRelatedPods(Step step) {
-        return step.inputs().stream()
-                .anyMatch(input -> input instanceof Input.Result result
-                        && result.requiresReady()
-                        && plan.step(result.stepName()).role() == Role.RELATED
-                        && plan.step(result.stepName()).resultShape().type() == Pod.class);
-    }
-
-    private static boolean isLeftBehind(StoredObject pod) {
-        return pod.hasFinished()
-                && pod.controllerId().filter(id -> id.startsWith("ReplicaSet ")).isPresent();
     }
 }

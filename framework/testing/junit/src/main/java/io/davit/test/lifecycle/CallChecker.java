@@ -5,6 +5,7 @@ import io.davit.operator.plan.Step;
 import io.davit.test.lifecycle.Violation.Promise;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,8 @@ final class CallChecker {
     private final Set<Step> running = new HashSet<>();
     private final Map<Step, Integer> successesByTask = new HashMap<>();
     private final Map<Step, Integer> requestsByTask = new HashMap<>();
+    private final Set<Step> restoredTasks = new HashSet<>();
+    private List<Step> succeededUntilDeletion = List.of();
     private Optional<StoredObject> resource = Optional.empty();
 
     /** The events after which the operator may not know the outcome of a task. */
@@ -44,6 +47,7 @@ final class CallChecker {
                 losses++;
                 recordLost = true;
             }
+            case Journal.Performed(Action.Restore ignored) -> restoredTasks.addAll(succeededUntilDeletion);
             case Journal.Idle ignored -> {
                 recordLost &= !hasFinalizer();
                 seenPaused = isPaused();
@@ -54,6 +58,13 @@ final class CallChecker {
 
     private void onResourceWrite(Journal.Stored write) {
         resource = Optional.ofNullable(write.after());
+        if (write.after() == null) {
+            restoredTasks.clear();
+            succeededUntilDeletion = scenario.plan()
+                    .steps(Role.TASK)
+                    .filter(write.object()::hasSucceeded)
+                    .toList();
+        }
         seenPaused &= isPaused();
         if (write.before() instanceof StoredObject before && write.after() instanceof StoredObject after) {
             scenario.plan()
@@ -88,6 +99,10 @@ final class CallChecker {
                     method.name() + " was called during a call of " + other.name());
         }
         running.add(method);
+        require(
+                !restoredTasks.contains(method) || requestsByTask.containsKey(method),
+                Promise.RESTORES_TASKS,
+                method.name() + " was called");
         require(!seenPaused, Promise.PAUSES, method.name() + " was called");
         boolean needsCleanup = method.role() == Role.EXTERNAL
                 && !method.externalAnnotation().keep()
@@ -117,7 +132,8 @@ final class CallChecker {
     }
 
     private boolean isPaused() {
-        return resource.filter(it -> it.annotations().has(Surroundings.PAUSED) && !it.isTerminating())
+        return resource.filter(
+                        it -> it.annotations().has(Surroundings.PAUSED) || (it.isUnselected() && !it.isTerminating()))
                 .isPresent();
     }
 

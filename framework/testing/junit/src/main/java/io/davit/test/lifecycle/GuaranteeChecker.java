@@ -5,6 +5,7 @@ import io.davit.operator.plan.Step;
 import io.davit.test.lifecycle.Violation.Promise;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,6 +37,9 @@ final class GuaranteeChecker {
     private final Set<String> cleanedUp = new HashSet<>();
     private boolean leaseHeld = true;
     private boolean converged;
+
+    /** Whether the operator has been idle since the resource left its selector. */
+    private boolean seenUnselected;
 
     /** Whether a fault may have cut off a reconciliation, or dropped its Events, since the operator was last idle. */
     private boolean interrupted;
@@ -119,6 +123,7 @@ final class GuaranteeChecker {
         }
         if (object.is(scenario.plan().resource())) {
             conflicted |= inMethod;
+            seenUnselected &= object.isUnselected();
             object.conditions()
                     .forEach(condition -> checkMasked(condition.path("message").asText()));
             if (write.after() == null && converged && scenario.harsh()) {
@@ -138,6 +143,26 @@ final class GuaranteeChecker {
     }
 
     private void onDeletion(StoredObject object) {
+        boolean isDependent = state.methodOf(object).isPresent();
+        require(
+                !seenUnselected || !isDependent || object.is(Job.class),
+                Promise.KEEPS_UNSELECTED,
+                object.id() + " was deleted");
+        require(
+                isDependent
+                        || !(object.is(Secret.class) || object.is(PersistentVolumeClaim.class))
+                        || !state.isOfAnotherRelease(object)
+                        || !object.isOwnedBy(resource().orElseThrow()),
+                Promise.KEEPS_DATA,
+                object.id() + " of another release was deleted");
+        require(
+                !object.isUnfinishedJob()
+                        || !object.isOwnedBy(resource().orElseThrow())
+                        || state.methodOf(object)
+                                .filter(step -> step.desiredAnnotation().once())
+                                .isEmpty(),
+                Promise.SPARES_JOBS,
+                object.id() + " was deleted");
         if (state.groupOf(object).isPresent()) {
             // A StatefulSet may create a pod again in the middle of its removal, and the consent covers that pod too.
             boolean permitted = permittedRestarts.remove(object.id()) || permittedRemovals.contains(object.id());
@@ -184,6 +209,7 @@ final class GuaranteeChecker {
                         "there is no Event, although " + failedMethods.keySet() + " failed");
             }
         }
+        seenUnselected = resource().filter(StoredObject::isUnselected).isPresent();
         recentDeletions.clear();
         failedMethods.clear();
         interrupted = false;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.plan.Role;
+import io.davit.operator.runtime.apply.RunningJobs;
 import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.storage.Change;
@@ -61,6 +62,8 @@ final class Installation implements AutoCloseable {
 
     /** A little more than the time for which an evicted pod counts as disrupted, even if it is ready again. */
     private static final Duration EVICTION_EXPIRY = Duration.ofMinutes(3);
+
+    private static final Duration ADMINISTRATOR_RESPONSE_TIME = Duration.ofMinutes(1);
 
     private final Scenario scenario;
     private final Journal journal;
@@ -197,6 +200,28 @@ final class Installation implements AutoCloseable {
         journal.add(new Journal.TimePassed(by));
         sandbox.advanceClock(by);
         awaitIdle();
+        if (by.compareTo(ADMINISTRATOR_RESPONSE_TIME) >= 0) {
+            deleteStuckJobs();
+        }
+    }
+
+    /** Follows the operator's advice if a change waits for a Job that will never end. */
+    private void deleteStuckJobs() {
+        for (StoredObject job :
+                Stream.concat(state.stuckJobs(), neighbors.stuckJobs()).toList()) {
+            JsonNode owner = job.json().at("/metadata/ownerReferences/0");
+            if (sandbox
+                    .problemsOf(
+                            owner.path("apiVersion").asText(),
+                            owner.path("kind").asText(),
+                            owner.path("name").asText())
+                    .stream()
+                    .anyMatch(problem -> problem.reason().equals(RunningJobs.REASON))) {
+                journal.add(new Journal.Deleting(job.uid()));
+                clientOf(job).delete();
+                awaitIdle();
+            }
+        }
     }
 
     /** Advances the clock in short steps for as long as that leads to progress. */

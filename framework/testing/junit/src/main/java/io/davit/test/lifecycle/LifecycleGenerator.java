@@ -172,7 +172,8 @@ final class LifecycleGenerator {
                         step -> new Action.Hang(step.name()))
                 .add(harsh, Action.LoseLease::new)
                 .add(2, Action.StopOperator::new)
-                .add(1, Action.Pause::new)
+                .add(2, Action.Pause::new)
+                .add(scenario.plan().selector().equals(Scenario.SELECTOR) ? 4 : 0, Action.Unselect::new)
                 .add(
                         6,
                         () -> new Action.DamagePod(

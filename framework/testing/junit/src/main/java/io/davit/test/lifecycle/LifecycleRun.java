@@ -127,6 +127,9 @@ final class LifecycleRun implements AutoCloseable {
     private void settle() {
         installation.awaitIdle();
         if (!surroundings.operatorActs()) {
+            if (installation.sandbox().isOperatorRunning() && scenario.hasReadyCondition()) {
+                installation.require(Promise.TRUTHFUL_READY, this::findUnreportedNeglect, List.of(POSTPONEMENT));
+            }
             return;
         }
         installation.require(Promise.TRUTHFUL_READY, this::findFalseReadiness, List.of(POSTPONEMENT));
@@ -134,6 +137,13 @@ final class LifecycleRun implements AutoCloseable {
         if (installation.isAtRest()) {
             surroundings.addInvariants();
         }
+    }
+
+    private Optional<String> findUnreportedNeglect() {
+        return installation
+                .resource()
+                .filter(resource -> resource.isUnselected() && resource.isReady())
+                .map(resource -> "the resource stays ready outside the selector");
     }
 
     private Optional<String> findSilentWait() {
@@ -176,7 +186,7 @@ final class LifecycleRun implements AutoCloseable {
                 new Administrator(scenario.plan(), installation, installation.state(), surroundings);
         if (isWaitingForTurn() && !owner.isMistaken()) {
             surroundings.recoverExceptForRollout().ifPresent(trace::add);
-            administrator.deleteEvictedPods(trace::add);
+
             installation.require(Promise.WORKS_WHILE_WAITING, this::findNeglect);
             installation.require(Promise.ENDS_WAITS, this::findEndlessWait);
         }

@@ -53,6 +53,22 @@ final class NamespaceState {
                         .findFirst();
     }
 
+    /** Returns whether the operator has created an object for a component that the scenario's release lacks. */
+    boolean isOfAnotherRelease(StoredObject object) {
+        return object.json().at("/metadata/labels").has(plan.name() + "/part")
+                && methodOf(object).isEmpty();
+    }
+
+    /** Returns the unfinished Jobs that have no running pod, as with an image that cannot be pulled. */
+    Stream<StoredObject> stuckJobs() {
+        return all().filter(job -> job.isUnfinishedJob()
+                        && !job.isTerminating()
+                        && job.controllerId().isPresent())
+                .filter(job -> all(Pod.class)
+                        .noneMatch(pod -> pod.isOwnedBy(job)
+                                && pod.json().at("/status/phase").asText().equals("Running")));
+    }
+
     /** Returns the method that has returned an object or one of its owners. */
     Optional<Step> originOf(StoredObject object) {
         return dependentOf(object).flatMap(this::methodOf);

@@ -47,6 +47,10 @@ final class Neighbors {
         return Stream.concat(state.all(), tenantState.all());
     }
 
+    Stream<StoredObject> stuckJobs() {
+        return state.stuckJobs();
+    }
+
     String moveIn(int choice) {
         ObjectNode neighbor = scenario.specs().getLast().deepCopy();
         neighbor.withObjectProperty("metadata").put("name", NAME);

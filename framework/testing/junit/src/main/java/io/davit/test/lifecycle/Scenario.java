@@ -51,6 +51,9 @@ public record Scenario(
         UNNAMED
     }
 
+    /** The resource of an operator with this selector leaves it in some lifecycles. */
+    public static final String SELECTOR = "!example.com/unmanaged";
+
     public static final String RELEASE_ANNOTATION = "example.com/release";
 
     /** Has the key {@code serial} of the given Secret, on the workloads whose pods depend on it. */

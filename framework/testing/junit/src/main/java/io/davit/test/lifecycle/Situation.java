@@ -146,7 +146,13 @@ enum Situation {
                         new Action.Restore(false),
                         new Action.RestartOperator(),
                         new Action.ForbidTenant());
-                yield List.of(Event.whenIdle(actions.get(Math.floorMod(turn, actions.size()))), Event.whenIdle(edit));
+                yield Stream.of(
+                                new Action.Unselect(),
+                                new Action.Recover(),
+                                actions.get(Math.floorMod(turn, actions.size())),
+                                edit)
+                        .map(Event::whenIdle)
+                        .toList();
             }
         };
     }

@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.plan.Step;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +69,23 @@ record StoredObject(JsonNode json) {
 
     JsonNode annotations() {
         return json.at("/metadata/annotations");
+    }
+
+    /** Returns whether a resource is outside the {@link Scenario#SELECTOR}. */
+    boolean isUnselected() {
+        return json.at("/metadata/labels").has(Surroundings.UNMANAGED);
+    }
+
+    /** Returns whether a Job has neither completed nor failed. */
+    boolean isUnfinishedJob() {
+        return is(Job.class)
+                && conditions()
+                        .noneMatch(each -> List.of("Complete", "Failed")
+                                .contains(each.path("type").asText()));
+    }
+
+    boolean isOwnedBy(StoredObject owner) {
+        return json.at("/metadata/ownerReferences").findValuesAsText("uid").contains(owner.uid());
     }
 
     boolean isTerminating() {
@@ -131,6 +150,12 @@ record StoredObject(JsonNode json) {
     /** Crashes can use up the attempts of a task, whose outcome is then final. */
     boolean hasFailedTask() {
         return hasUsedUpAttempts() || hasTaskThatFailedWith("DeadlineExceeded");
+    }
+
+    boolean hasSucceeded(Step task) {
+        return conditions()
+                .anyMatch(each -> each.path("type").asText().equalsIgnoreCase(task.stateKey() + "Succeeded")
+                        && each.path("status").asText().equals("True"));
     }
 
     boolean hasUsedUpAttempts() {

@@ -34,6 +34,7 @@ final class Surroundings {
 
     private static final String UNHEALTHY_AFTER = "simulated.davit.io/unhealthy-after";
     static final String PAUSED = "davit.io/paused";
+    static final String UNMANAGED = Scenario.SELECTOR.substring(1);
     static final String ROLLOUT = "davit.io/rollout";
     static final String RESTART = "davit.io/restart";
     static final String REPLACE = "davit.io/replace";
@@ -72,7 +73,7 @@ final class Surroundings {
         return installation.sandbox().isOperatorRunning()
                 && installation
                         .resource()
-                        .filter(it -> !it.annotations().has(PAUSED))
+                        .filter(it -> !it.annotations().has(PAUSED) && !it.isUnselected())
                         .isPresent();
     }
 
@@ -104,6 +105,7 @@ final class Surroundings {
             case Action.Restore(boolean withStatus) -> Optional.of(restore(withStatus));
             case Action.Stamp() -> annotate("another controller", "example.com/stamp", nextRequest());
             case Action.Relabel() -> Optional.of(relabel());
+            case Action.Unselect() -> unselect();
             case Action.Reapply() -> Optional.of(owner.reapply());
             case Action.RenewSecret() -> renewSecret();
             case Action.CopyDependent(int choice) ->
@@ -237,10 +239,17 @@ final class Surroundings {
     }
 
     private String relabel() {
-        installation
-                .resourceClient()
-                .patch(MERGE, "{\"metadata\": {\"labels\": {\"example.com/chart\": \"" + nextRequest() + "\"}}}");
+        patch(installation.resourceClient(), "labels", "example.com/chart", nextRequest());
         return "a machine relabels the resource";
+    }
+
+    private Optional<String> unselect() {
+        if (!scenario.plan().selector().equals(Scenario.SELECTOR) || scenario.isPaced()) {
+            return Optional.empty();
+        }
+        remedies.put(UNMANAGED, () -> patch(installation.resourceClient(), "labels", UNMANAGED, null));
+        patch(installation.resourceClient(), "labels", UNMANAGED, "true");
+        return Optional.of("a mistaken label takes the resource out of the selector");
     }
 
     private Optional<String> renewSecret() {
@@ -514,8 +523,13 @@ final class Surroundings {
 
     /** Sets or removes an annotation, unless the object is gone. */
     static void patch(Resource<GenericKubernetesResource> object, String annotation, @Nullable String value) {
+        patch(object, "annotations", annotation, value);
+    }
+
+    private static void patch(
+            Resource<GenericKubernetesResource> object, String field, String key, @Nullable String value) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.withObject("/metadata/annotations").put(annotation, value);
+        patch.withObject("/metadata/" + field).put(key, value);
         try {
             object.patch(MERGE, patch.toString());
         } catch (KubernetesClientException e) {

@@ -36,11 +36,16 @@ public interface Testbed {
     /**
      * What a process without Spring runs.
      *
+     * @param plan that of the next process, which may be of another release
      * @param operator creates the bean
-     * @param pacing that of the next process, which may be of another release
+     * @param pacing that of the next process
      * @param sharded whether it holds its Lease as a sharded replica, instead of as the leader
      */
-    record Program(OperatorPlan plan, Function<Platform, Object> operator, Supplier<Pacing> pacing, boolean sharded) {}
+    record Program(
+            Supplier<OperatorPlan> plan,
+            Function<Platform, Object> operator,
+            Supplier<Pacing> pacing,
+            boolean sharded) {}
 
     /** Surrounds what the operator does, on the operator's threads. */
     interface Interceptor {

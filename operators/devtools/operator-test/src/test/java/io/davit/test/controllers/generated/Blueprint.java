@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A generated operator.
  *
- * @param attribute one of {@code @Operator}, or empty
+ * @param attribute those of {@code @Operator}, or empty
  * @param replicas the number in its larger specs
  */
 record Blueprint(String attribute, List<Method> methods, int replicas) {
@@ -29,6 +30,14 @@ record Blueprint(String attribute, List<Method> methods, int replicas) {
                         attribute.isEmpty() ? "" : "(" + attribute + ")",
                         CLASS_NAME,
                         methods.stream().map(Method::toJava).collect(Collectors.joining()));
+    }
+
+    /** Returns a later release, whose additional Secret must survive a rollback. */
+    Blueprint withLaterComponents() {
+        Method key = new Method(
+                "later", Form.PASSWORD, List.of(), "", List.of(new Method.Parameter("Optional<Secret>", "later")));
+        return new Blueprint(
+                attribute, Stream.concat(methods.stream(), Stream.of(key)).toList(), replicas);
     }
 
     /** Returns the edits that keep this operator from becoming ready. */

@@ -4,6 +4,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Shape.Cardinality;
 import io.davit.test.controllers.generated.Method.Parameter;
 import io.davit.test.lifecycle.Dice;
+import io.davit.test.lifecycle.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -92,6 +93,9 @@ final class BlueprintGenerator {
                 .add(1, () -> "orderedTeardown = true")
                 .add(needsConditions ? 0 : 2, () -> "standardConditions = false")
                 .roll();
+        if (turn % 2 == 0) {
+            attribute = "selector = \"" + Scenario.SELECTOR + '"' + (attribute.isEmpty() ? "" : ", " + attribute);
+        }
         return new Blueprint(attribute, List.copyOf(methods), replicas);
     }
 
@@ -210,7 +214,7 @@ final class BlueprintGenerator {
             case DEPLOYMENT -> sometimes(25, "awaited = false");
             case CLAIMS, OPTIONAL_SECRET -> sometimes(hasTurn(form) ? 70 : 15, "keep = true");
             case STATEFUL_SET -> sometimes(20, "recreate = true");
-            case REFERENCE, OPTIONAL_REFERENCE -> sometimes(15, "required = true");
+            case REFERENCE, OPTIONAL_REFERENCE -> dice.percent(15) ? List.of() : List.of("required = false");
             case ACCOUNT -> sometimes(50, "verifies = true");
             case DECISION, ACTION -> List.of("keep = true");
             case TASK, MEMBER_TASK ->

@@ -31,6 +31,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Runs generated operators through generated lifecycles, with the production runtime, API server and controllers. A
@@ -166,9 +167,15 @@ final class GeneratedOperators implements AutoCloseable {
                 () -> rollouts,
                 bodies.systems(),
                 true);
+        Supplier<OperatorPlan> later =
+                SingletonSupplier.of(() -> OperatorPlan.of(compiler.compile(blueprint.withLaterComponents())));
+        Supplier<OperatorPlan> installed = () ->
+                rollouts == Scenario.Rollouts.UNPACED && !Bodies.releaseName().equals(Bodies.Release.FIRST.name())
+                        ? later.get()
+                        : scenario.plan();
         Testbed withoutSpring = testbed.running(() -> new Testbed.Program(
-                scenario.plan(),
-                platform -> bodies.newOperator(type, platform),
+                installed,
+                platform -> bodies.newOperator(installed.get().type(), platform),
                 () -> new Pacing(
                         1,
                         rollouts != Scenario.Rollouts.UNPACED,
