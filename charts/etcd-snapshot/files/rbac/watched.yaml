@@ -22,15 +22,15 @@
 - apiGroups: [davit.io]
   resources: [etcdmaintenances/status]
   verbs: [patch]
-# EtcdRestoreController
+# EtcdRestoreController; EtcdRestoreController, finished tasks
 - apiGroups: [davit.io]
   resources: [etcdrestores]
-  verbs: [list, watch]
+  verbs: [list, watch, patch]
 # EtcdRestoreController
 - apiGroups: [davit.io]
   resources: [etcdrestores/status]
   verbs: [patch]
-# EtcdSnapshotController; EtcdSnapshotScheduleController, @RbacRule; EtcdSnapshotScheduleController.next; EtcdSnapshotScheduleController.snapshots
+# EtcdSnapshotController; EtcdSnapshotController, finished tasks; EtcdSnapshotScheduleController, @RbacRule; EtcdSnapshotScheduleController.next; EtcdSnapshotScheduleController.snapshots
 - apiGroups: [davit.io]
   resources: [etcdsnapshots]
   verbs: [get, list, watch, create, patch, delete]

@@ -10,15 +10,15 @@
 - apiGroups: [davit.io]
   resources: [backuplocations/status]
   verbs: [patch]
-# BackupRunDeletionController
+# BackupRunDeletionController; BackupRunDeletionController, finished tasks
 - apiGroups: [davit.io]
   resources: [backuprundeletions]
-  verbs: [list, watch]
+  verbs: [list, watch, patch]
 # BackupRunDeletionController
 - apiGroups: [davit.io]
   resources: [backuprundeletions/status]
   verbs: [patch]
-# BackupController, @RbacRule; BackupController.next; BackupController.runs; BackupRunController
+# BackupController, @RbacRule; BackupController.next; BackupController.runs; BackupRunController; BackupRunController, finished tasks
 - apiGroups: [davit.io]
   resources: [backupruns]
   verbs: [get, list, watch, create, patch, delete]
@@ -34,7 +34,7 @@
 - apiGroups: [davit.io]
   resources: [backups/status]
   verbs: [patch]
-# BackupController, @RbacRule; BackupController.drill; BackupController.restores; RestoreController
+# BackupController, @RbacRule; BackupController.drill; BackupController.restores; RestoreController; RestoreController, finished tasks
 - apiGroups: [davit.io]
   resources: [restores]
   verbs: [get, list, watch, create, patch, delete]
