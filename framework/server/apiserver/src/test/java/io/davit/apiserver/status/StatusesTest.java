@@ -7,6 +7,7 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Cause;
 import io.davit.model.error.Details;
 import io.davit.model.json.Json;
+import io.davit.storage.InvalidKeyException;
 import io.davit.storage.UnavailableException;
 import io.davit.storage.UnknownOutcomeException;
 import java.util.List;
@@ -53,6 +54,12 @@ class StatusesTest {
 
         assertThat(rejection.code()).isEqualTo(500);
         assertThat(rejection.message()).isEqualTo("Internal error occurred: disk full");
+    }
+
+    @Test
+    void blamesTheClientForAKeyThatTheStoreCannotHold() {
+        assertThat(Statuses.toApiException(new InvalidKeyException("use a shorter name")).code())
+                .isEqualTo(400);
     }
 
     @Test
