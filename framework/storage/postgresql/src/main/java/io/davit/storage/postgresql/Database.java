@@ -55,6 +55,9 @@ final class Database implements AutoCloseable {
         try (Connection connection = primary.connect()) {
             Deadlines.call(new Session(connection, schema), primary.timeout(), session -> {
                 Schema.createOrVerify(session, primary.url());
+                if (primary.url().eachHost().size() == 1) { // the user has chosen this server
+                    Fence.remove(session);
+                }
                 return true;
             });
         } catch (SQLException e) {

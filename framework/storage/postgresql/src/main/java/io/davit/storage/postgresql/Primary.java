@@ -1,6 +1,8 @@
 package io.davit.storage.postgresql;
 
 import io.davit.storage.postgresql.PrimaryElection.Candidate;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens connections to the current primary. The driver would take the first host of the URL that accepts writes. */
 final class Primary {
+
+    private static final Logger LOG = System.getLogger(Primary.class.getName());
 
     /** The warning about a commit that no standby has confirmed must reach the store. */
     private static final String ENABLE_WARNINGS =
@@ -95,6 +99,14 @@ final class Primary {
                 });
             }
         }
+        try {
+            return choose(responses, failures);
+        } finally {
+            responses.forEach(this::fenceIfFormer);
+        }
+    }
+
+    private Candidate choose(Queue<Candidate> responses, Queue<SQLException> failures) throws SQLException {
         electionLock.lock();
         try {
             if (responses.isEmpty()) {
@@ -108,6 +120,22 @@ final class Primary {
             throw e;
         } finally {
             electionLock.unlock();
+        }
+    }
+
+    private void fenceIfFormer(Candidate host) {
+        ServerState state = host.state();
+        long latest = election.latestTimeline(state);
+        if (state.primary() && state.timeline() > 0 && state.latestKnownTimeline() < latest) {
+            try (Connection connection = openUnchanged(host)) {
+                Deadlines.call(new Session(connection, schema), timeout, session -> {
+                    Fence.set(session, state.system(), latest);
+                    return true;
+                });
+                LOG.log(Level.WARNING, "{0} is a former primary: rebuild it as a standby", host.url());
+            } catch (SQLException e) { // the next election tries again
+                LOG.log(Level.DEBUG, "cannot mark {0} as a former primary: {1}", host.url(), e.getMessage());
+            }
         }
     }
 

@@ -1,21 +1,21 @@
 package io.davit.storage.postgresql;
 
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Chooses among several hosts. A former primary that has started again looks like any other, except for its timeline. */
 final class PrimaryElection {
 
     record Candidate(JdbcUrl url, ServerState state) {}
 
-    private final Map<Long, Long> latestTimelineBySystem = new HashMap<>();
+    private final Map<Long, Long> latestTimelineBySystem = new ConcurrentHashMap<>();
 
     /** Returns the only primary on the latest timeline that any host has ever reported to this process. */
     Candidate choose(List<Candidate> hosts) throws SQLException {
         hosts.forEach(host ->
-                latestTimelineBySystem.merge(host.state().system(), host.state().timeline(), Math::max));
+                latestTimelineBySystem.merge(host.state().system(), host.state().latestKnownTimeline(), Math::max));
         List<Candidate> primaries =
                 hosts.stream().filter(host -> host.state().primary()).toList();
         if (primaries.isEmpty()) {
@@ -25,7 +25,7 @@ final class PrimaryElection {
         if (current.isEmpty()) {
             throw refusal(primaries.getFirst().url()
                     + " is a former primary, and the server that has replaced it is unavailable. To return to the"
-                    + " former one and lose the later writes, remove the other hosts from the URL");
+                    + " former one and lose the later writes, restart the servers with only that host in the URL");
         }
         if (current.stream().map(Candidate::state).distinct().count() > 1) {
             throw refusal("several hosts are primaries: stop all but one of "
@@ -34,9 +34,12 @@ final class PrimaryElection {
         return current.getFirst();
     }
 
+    long latestTimeline(ServerState host) {
+        return latestTimelineBySystem.getOrDefault(host.system(), 0L);
+    }
+
     private boolean isCurrent(Candidate host) {
-        return host.state().timeline()
-                >= latestTimelineBySystem.getOrDefault(host.state().system(), 0L);
+        return host.state().timeline() >= latestTimeline(host.state());
     }
 
     private static SQLException refusal(String reason) {

@@ -65,9 +65,9 @@ final class Session {
     }
 
     /** Returns a number, or 0 if the server rejects the query. Managed services do so with all kinds of errors. */
-    long probe(String sql) throws SQLException {
+    long probe(String sql, Object... parameters) throws SQLException {
         try {
-            return queryOne(sql, row -> row.getLong(1));
+            return queryOne(sql, row -> row.getLong(1), parameters);
         } catch (SQLException e) {
             if (connection.isClosed()) {
                 throw e;

@@ -9,7 +9,7 @@ BEGIN
 END $$;
 
 -- One row for each write. A row without a key starts a range of revisions.
--- The row with the revision -1 says where the store was last used.
+-- Rows with a negative revision say where the store was last used, and whether its server is a former primary.
 CREATE TABLE "davit".store_versions (
   revision bigint PRIMARY KEY,
   written_at bigint NOT NULL, -- microseconds since 1970

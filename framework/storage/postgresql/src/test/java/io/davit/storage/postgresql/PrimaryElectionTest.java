@@ -44,6 +44,6 @@ class PrimaryElectionTest {
     private static Candidate host(String name, boolean primary, long startedAt, long timeline) {
         return new Candidate(
                 new JdbcUrl("jdbc:postgresql://" + name + "/shop?password=secret"),
-                new ServerState(primary, startedAt, 7, timeline));
+                new ServerState(primary, startedAt, 7, timeline, timeline));
     }
 }

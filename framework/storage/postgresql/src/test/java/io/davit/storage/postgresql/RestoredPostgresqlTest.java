@@ -157,11 +157,17 @@ class RestoredPostgresqlTest {
                                 .isInstanceOf(UnavailableException.class)
                                 .hasMessageContaining("former primary"));
 
+                assertThatThrownBy(() -> open(url)).hasMessageContaining("former primary");
+
                 standby.restart();
                 Await.atMost(Duration.ofMinutes(1))
                         .ignoreExceptions()
                         .until(() -> restarted.get("/test/after").isPresent());
             }
+
+            standby.kill();
+            write(primary.url(), "/test/on-purpose");
+            write(url, "/test/returned");
         }
     }
 
