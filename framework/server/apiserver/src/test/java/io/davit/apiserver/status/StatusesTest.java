@@ -58,7 +58,8 @@ class StatusesTest {
 
     @Test
     void blamesTheClientForAKeyThatTheStoreCannotHold() {
-        assertThat(Statuses.toApiException(new InvalidKeyException("use a shorter name")).code())
+        assertThat(Statuses.toApiException(new InvalidKeyException("use a shorter name"))
+                        .code())
                 .isEqualTo(400);
     }
 

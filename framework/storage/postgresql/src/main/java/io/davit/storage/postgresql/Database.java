@@ -9,8 +9,11 @@ import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The store's own connection pool. No write joins a transaction of the application, and neither the application nor the
@@ -31,9 +34,10 @@ final class Database implements AutoCloseable {
     private final Primary primary;
     private final String schema;
     private final HikariDataSource pool;
+    private final AtomicReference<@Nullable ServerState> pooledServer;
     private final Semaphore readers = new Semaphore(MAX_READERS, true);
     private final Thread elections =
-            Thread.ofVirtual().name("davit-store-elections").unstarted(this::leaveReplacedPrimaries);
+            Thread.ofVirtual().name("davit-store-elections").unstarted(this::reelectPeriodically);
 
     private Database(Primary primary, String schema) {
         HikariConfig config = new HikariConfig();
@@ -46,6 +50,7 @@ final class Database implements AutoCloseable {
         config.setInitializationFailTimeout(-1);
         this.primary = primary;
         this.schema = schema;
+        this.pooledServer = new AtomicReference<>(primary.elected());
         this.pool = new HikariDataSource(config);
     }
 
@@ -78,6 +83,7 @@ final class Database implements AutoCloseable {
 
     /** Uses a connection in auto-commit mode, without waiting for the readers. Only the writer and the watch may call it. */
     <T> T callReserved(Session.Call<T> call) throws SQLException {
+        leaveReplacedPrimary();
         Connection connection = pool.getConnection();
         try {
             T result = Deadlines.call(new Session(connection, schema), primary.timeout(), call);
@@ -134,17 +140,22 @@ final class Database implements AutoCloseable {
         }
     }
 
-    private void leaveReplacedPrimaries() {
+    private void leaveReplacedPrimary() {
+        ServerState elected = primary.elected();
+        if (!Objects.equals(pooledServer.getAndSet(elected), elected) && !pool.isClosed()) {
+            pool.getHikariPoolMXBean().softEvictConnections();
+        }
+    }
+
+    private void reelectPeriodically() {
         while (!pool.isClosed()) {
             try {
                 Thread.sleep(ELECTION_INTERVAL);
-                if (primary.wasReplaced()) {
-                    pool.getHikariPoolMXBean().softEvictConnections();
-                }
+                primary.reelect();
             } catch (InterruptedException e) {
                 return;
-            } catch (RuntimeException e) { // the application's settings may be valid again next time
-                LOG.log(Level.DEBUG, "cannot ask the hosts for their roles: {0}", e.getMessage());
+            } catch (SQLException | RuntimeException e) { // the next call reports it
+                LOG.log(Level.DEBUG, "cannot elect a primary: {0}", e.getMessage());
             }
         }
     }

@@ -72,13 +72,11 @@ final class Primary {
         return openUnchanged(elect(hosts, null));
     }
 
-    /** Returns whether another host was promoted while the elected one kept running. */
-    boolean wasReplaced() {
+    /** Asks the other hosts whether one was promoted while the elected one kept running. */
+    void reelect() throws SQLException {
         Candidate known = elected;
-        try {
-            return known != null && !elect(url().eachHost(), known).state().equals(known.state());
-        } catch (SQLException e) {
-            return true;
+        if (known != null) {
+            elect(url().eachHost(), known);
         }
     }
 
