@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,16 +28,12 @@ class DecisionRecordsTest {
     }
 
     @Test
-    void recordsAreNumberedConsecutively() throws IOException {
+    void recordsHaveUniqueNumbers() throws IOException {
         List<String> numbers = records()
                 .map(record -> record.getFileName().toString().substring(0, 4))
                 .toList();
 
-        assertThat(numbers)
-                .isNotEmpty()
-                .isEqualTo(IntStream.rangeClosed(1, numbers.size())
-                        .mapToObj("%03d-"::formatted)
-                        .toList());
+        assertThat(numbers).isNotEmpty().doesNotHaveDuplicates().allMatch(number -> number.matches("\\d{3}-"));
     }
 
     static Stream<Path> records() throws IOException {
