@@ -97,7 +97,8 @@ class BackupOnPostgresqlIT {
     }
 
     private RunningCommand startS3() throws Exception {
-        Path buckets = Files.createDirectories(temp.resolve("buckets/backups")).getParent();
+        Path buckets = temp.resolve("buckets");
+        Files.createDirectories(buckets.resolve("backups"));
         return Checkout.newTerminal()
                 .start("ROOT_ACCESS_KEY=ID ROOT_SECRET_KEY=SECRET exec versitygw --port 127.0.0.1:%d --quiet posix %s"
                         .formatted(s3Port, quote(buckets)));
