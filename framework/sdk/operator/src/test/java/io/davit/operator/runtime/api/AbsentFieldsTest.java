@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +23,20 @@ class AbsentFieldsTest {
             @Nullable Set<String> set,
             @Nullable Map<String, String> map) {}
 
+    record Lists(@Nullable List<String> nullable, List<@Nullable String> sparse) {
+        Lists {
+            Objects.requireNonNull(sparse);
+        }
+    }
+
     static class Bean {
         public @Nullable List<String> list;
     }
 
     @Test
-    void anAbsentListOfARecordArrivesEmpty() throws JsonProcessingException {
+    void anAbsentListOfARecordIsEmptyUnlessItIsNullable() throws JsonProcessingException {
         assertThat(mapper.readValue("{}", Spec.class))
-                .isEqualTo(new Spec(List.of(), List.of(), Optional.empty(), null, null));
+                .isEqualTo(new Spec(List.of(), null, Optional.empty(), null, null));
     }
 
     @Test
@@ -41,5 +48,21 @@ class AbsentFieldsTest {
     @Test
     void aFieldOfAClassKeepsItsInitialValue() throws JsonProcessingException {
         assertThat(mapper.readValue("{}", Bean.class).list).isNull();
+    }
+
+    @Test
+    void aNullableListTellsNullFromEmpty() throws JsonProcessingException {
+        assertThat(mapper.readValue("{\"nullable\": null, \"sparse\": null}", Lists.class))
+                .isEqualTo(new Lists(null, List.of()));
+        assertThat(mapper.readValue("{\"nullable\": []}", Lists.class).nullable())
+                .isEmpty();
+        assertThat(mapper.readValue("{\"list\": null}", Bean.class).list).isNull();
+    }
+
+    /** Otherwise a task whose request contains such a list would run again after an upgrade. */
+    @Test
+    void aNullListIsEmptyInTheTreeForStoredDigests() {
+        assertThat(new KubernetesJson().treeWithEmptyLists(new Lists(null, List.of("a"))))
+                .hasToString("{\"nullable\":[],\"sparse\":[\"a\"]}");
     }
 }

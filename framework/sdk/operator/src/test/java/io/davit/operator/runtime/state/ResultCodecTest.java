@@ -42,7 +42,7 @@ class ResultCodecTest {
 
         String json = ResultCodec.encode(PLAN, STEP, List.of(new Account("1", roles, null)));
 
-        assertThat(ResultCodec.decode(PLAN, STEP, json)).contains(List.of(new Account("1", roles, List.of())));
+        assertThat(ResultCodec.decode(PLAN, STEP, json)).contains(List.of(new Account("1", roles, null)));
     }
 
     @Test
