@@ -26,6 +26,11 @@ public abstract class ForwardingStore implements Store {
     }
 
     @Override
+    public boolean isInHeap() {
+        return store.isInHeap();
+    }
+
+    @Override
     public boolean isDisconnected() {
         return store.isDisconnected();
     }

@@ -40,6 +40,11 @@ public interface Store extends AutoCloseable {
         return false;
     }
 
+    /** Whether the engine holds its values in this process's heap. */
+    default boolean isInHeap() {
+        return false;
+    }
+
     /**
      * Waits until all writes that any process had acknowledged before this call have been delivered to every watch in
      * this process, so that {@link #revision()} includes them. Returns immediately if this process is the only writer.
@@ -85,7 +90,8 @@ public interface Store extends AutoCloseable {
      * Lists the keys that start with {@code prefix}, in key order.
      *
      * @param after only keys greater than this one are returned; null for all keys
-     * @param limit the maximum number of entries; 0 for no limit
+     * @param limit the maximum number of entries; 0 for no limit. With a limit, a page of large values may end sooner, after
+     *     at least one entry, so only {@link Page#more()} tells whether keys follow.
      * @param revision the revision to read at; 0 for the latest
      * @throws CompactedException if the revision has been compacted
      * @throws FutureRevisionException if the revision does not exist yet

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class StoreCopier {
 
     private static final String KEY_PREFIX = "/registry/";
-    private static final int PAGE_SIZE = 500;
+    private static final int MAX_PAGE_SIZE = 500;
 
     private StoreCopier() {}
 
@@ -28,9 +28,11 @@ public final class StoreCopier {
         try (Subscription ignored = from.watch(KEY_PREFIX, from.revision(), change -> changed.set(true));
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             String after = null;
+            int limit = Page.FIRST_LIMIT;
             Page page;
             do {
-                page = from.list(KEY_PREFIX, after, PAGE_SIZE, 0);
+                page = from.list(KEY_PREFIX, after, limit, 0);
+                limit = Math.min(MAX_PAGE_SIZE, page.nextLimit());
                 List<Future<?>> writes = new ArrayList<>();
                 for (Entry entry : page.entries()) {
                     writes.add(writers.submit(() -> createEntry(to, entry)));

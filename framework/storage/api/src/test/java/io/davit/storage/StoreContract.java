@@ -267,6 +267,27 @@ public abstract class StoreContract {
     }
 
     @Test
+    void pagesAndScansOfLargeValuesAreComplete() {
+        List<String> written = IntStream.range(10, 30).mapToObj(i -> "/x/" + i).toList();
+        written.forEach(key -> put(key, 0, "a".repeat(600_000)));
+
+        List<String> listed = new ArrayList<>();
+        Page page;
+        do {
+            page = store.list("/x/", listed.isEmpty() ? null : listed.getLast(), 100, 0);
+            listed.addAll(keys(page));
+            assertThat(page.remaining()).isEqualTo(written.size() - listed.size());
+            if (!store.isInHeap()) {
+                assertThat(page.entries().size() * 600_000).isLessThanOrEqualTo(2 * Page.MAX_BYTES);
+            }
+        } while (page.more());
+
+        assertThat(listed).isEqualTo(written);
+        assertThat(store.scan("/x/", Entry::key).items()).isEqualTo(written);
+        assertThat(keys(store.list("/x/", null, 0, 0))).isEqualTo(written);
+    }
+
+    @Test
     void listsAfterAKeyOutsideThePrefix() {
         put("/x/a", 0, "a");
         assertThat(keys(store.list("/x/", "/a", 0, 0))).containsExactly("/x/a");

@@ -95,6 +95,11 @@ public final class MemoryStore implements Store {
     }
 
     @Override
+    public boolean isInHeap() {
+        return true;
+    }
+
+    @Override
     public long compactedRevision() {
         requireOpen();
         return compactedRevision;

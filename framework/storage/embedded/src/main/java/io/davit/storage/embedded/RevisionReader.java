@@ -146,7 +146,7 @@ final class RevisionReader {
         return new Page(entries, at, remaining > 0, remaining);
     }
 
-    /** Passes up to {@code limit} entries to the consumer, and returns the number of remaining keys. */
+    /** Passes one page to the consumer, or all entries if the limit is 0, and returns the number of remaining keys. */
     private long forEachEntry(String prefix, @Nullable String after, int limit, long at, Consumer<Entry> consumer) {
         byte[] start = RowFormat.versionPrefix(prefix);
         byte[] from = after != null && KeyOrder.BY_UTF8_BYTES.compare(after, prefix) >= 0
@@ -154,6 +154,7 @@ final class RevisionReader {
                 : start;
         return rocks.iterate(rows -> {
             int count = 0;
+            long bytes = 0;
             long remaining = 0;
             byte[] kind = new byte[1];
             rows.seek(from);
@@ -166,11 +167,12 @@ final class RevisionReader {
                     skipNewerVersions(rows, row, at);
                     continue;
                 }
-                if (limit == 0 || count < limit) {
+                if (limit == 0 || (count < limit && bytes < Page.MAX_BYTES)) {
                     Entry entry = RowFormat.decodeVersion(row, rows.value()).entry();
                     if (entry != null) {
                         consumer.accept(entry);
                         count++;
+                        bytes += entry.value().length;
                     }
                 } else {
                     rows.value(ByteBuffer.wrap(kind));

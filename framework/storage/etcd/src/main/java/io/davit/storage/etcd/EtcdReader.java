@@ -5,7 +5,9 @@ import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
 import io.davit.storage.FutureRevisionException;
 import io.davit.storage.Page;
+import io.davit.storage.Scan;
 import io.davit.storage.etcd.connection.Members;
+import io.davit.storage.etcd.connection.ResponseTooLargeException;
 import io.davit.storage.etcd.connection.RevisionRefusedException;
 import io.davit.storage.watch.WatchProgress;
 import io.etcd.jetcd.api.KVGrpc;
@@ -14,18 +16,14 @@ import io.etcd.jetcd.api.RangeResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Performs linearizable reads of keys and ranges, at the latest or an earlier revision. */
 final class EtcdReader {
 
-    /** The size of the first page of an unlimited list. */
-    private static final int FIRST_PAGE_SIZE = 500;
-
-    private static final int MAX_PAGE_SIZE = 10_000;
-
-    /** The approximate size in bytes of each following page. */
-    private static final long TARGET_PAGE_BYTES = 16L << 20;
+    /** etcd limits a response only by its number of keys, so a larger one is rejected unread, and requested in parts. */
+    private static final int MAX_RESPONSE_BYTES = 2 * Page.MAX_BYTES;
 
     private final Members etcdClient;
     private final KeySpace keySpace;
@@ -72,13 +70,29 @@ final class EtcdReader {
 
     /** Implements {@link io.davit.storage.Store#list}. */
     Page list(String prefix, @Nullable String after, int limit, long revision) {
-        KeySpace.Range range = keySpace.rangeOf(prefix, after);
         if (limit > 0) {
-            return readRange(range, limit, revision);
+            return readPage(keySpace.rangeOf(prefix, after), limit, revision);
         }
+        Scan<Entry> all = scan(prefix, after, revision, Function.identity());
+        return new Page(all.items(), all.revision(), false, 0);
+    }
+
+    /** Maps all entries, with one page in memory at a time. */
+    <T> Scan<T> scan(String prefix, @Nullable String after, long revision, Function<Entry, T> mapper) {
         while (true) {
             try {
-                return readRemaining(prefix, readRange(range, FIRST_PAGE_SIZE, revision));
+                List<T> items = new ArrayList<>();
+                Page page = readPage(keySpace.rangeOf(prefix, after), Page.FIRST_LIMIT, revision);
+                while (true) {
+                    page.entries().forEach(entry -> items.add(mapper.apply(entry)));
+                    if (!page.more()) {
+                        return new Scan<>(items, page.revision());
+                    }
+                    page = readPage(
+                            keySpace.rangeOf(prefix, page.entries().getLast().key()),
+                            page.nextLimit(),
+                            page.revision());
+                }
             } catch (CompactedException e) {
                 if (revision > 0) {
                     throw e;
@@ -88,21 +102,12 @@ final class EtcdReader {
         }
     }
 
-    private Page readRemaining(String prefix, Page first) {
-        List<Entry> entries = new ArrayList<>(first.entries());
-        Page page = first;
-        while (page.more()) {
-            page = readRange(
-                    keySpace.rangeOf(prefix, entries.getLast().key()), nextPageSize(page.entries()), first.revision());
-            entries.addAll(page.entries());
+    private Page readPage(KeySpace.Range range, int limit, long revision) {
+        try {
+            return readRange(range, limit, revision);
+        } catch (ResponseTooLargeException e) {
+            return readPage(range, Math.max(1, limit / 8), revision);
         }
-        return new Page(entries, first.revision(), false, 0);
-    }
-
-    /** Returns the next page size, assuming that entries are as large as the previous ones. */
-    private static int nextPageSize(List<Entry> before) {
-        long bytes = before.stream().mapToLong(entry -> entry.value().length).sum();
-        return Math.clamp(TARGET_PAGE_BYTES * before.size() / Math.max(1, bytes), 1, MAX_PAGE_SIZE);
     }
 
     private Page readRange(KeySpace.Range range, int limit, long revision) {
@@ -146,7 +151,10 @@ final class EtcdReader {
     private RangeResponse read(RangeRequest request) {
         RangeResponse response = request.getRangeEnd().isEmpty()
                 ? etcdClient.read(KVGrpc.getRangeMethod(), request)
-                : etcdClient.readMany(KVGrpc.getRangeMethod(), request);
+                : etcdClient.readMany(
+                        KVGrpc.getRangeMethod(),
+                        request,
+                        request.getLimit() > 1 ? MAX_RESPONSE_BYTES : Integer.MAX_VALUE);
         sharedWatch.expectRevision(response.getHeader().getRevision());
         return response;
     }

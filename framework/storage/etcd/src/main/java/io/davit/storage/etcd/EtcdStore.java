@@ -5,6 +5,7 @@ import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
 import io.davit.storage.Page;
+import io.davit.storage.Scan;
 import io.davit.storage.SharedStore;
 import io.davit.storage.Store;
 import io.davit.storage.StoreException;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -227,6 +229,12 @@ public final class EtcdStore implements Store, SharedStore {
     public Page list(String prefix, @Nullable String after, int limit, long revision) {
         requireOpen();
         return reader.list(prefix, after, limit, revision);
+    }
+
+    @Override
+    public <T> Scan<T> scan(String prefix, Function<Entry, T> mapper) {
+        requireOpen();
+        return reader.scan(prefix, null, 0, mapper);
     }
 
     @Override

@@ -12,9 +12,12 @@ import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
 import io.davit.storage.RecordingWatchListener;
 import io.davit.storage.StoreException;
+import io.davit.storage.Subscription;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,6 +59,22 @@ class SharedEtcdTest {
     @AfterEach
     void closeStore() {
         store.close();
+    }
+
+    /** etcd splits the revision of the deletion, whose events carry the previous values, into fragments. */
+    @Test
+    void deliversAllChangesOfARevisionThatIsLargerThanAResponse() {
+        for (int i = 0; i < 8; i++) {
+            store.compareAndSet("/registry/large/" + i, 0, new byte[1 << 20]);
+        }
+        List<String> deleted = new CopyOnWriteArrayList<>();
+        try (Subscription watch =
+                store.watch("/registry/large/", store.revision(), change -> deleted.add(change.key()))) {
+            otherClient.deleteRange("/registry/large/", "/registry/large0");
+            store.catchUp();
+
+            assertThat(deleted).hasSize(8).doesNotHaveDuplicates();
+        }
     }
 
     @Test

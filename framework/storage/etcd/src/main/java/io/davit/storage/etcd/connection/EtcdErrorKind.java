@@ -26,6 +26,8 @@ enum EtcdErrorKind {
     NO_SPACE,
     BUSY,
     TOO_LARGE,
+    /** The client has rejected the response. */
+    RESPONSE_TOO_LARGE,
     /** The request was not applied, and may succeed later or on another member. */
     NOT_APPLIED,
     /** There was no response, so the request may have been applied. */
@@ -47,7 +49,9 @@ enum EtcdErrorKind {
             case RESOURCE_EXHAUSTED ->
                 description.contains("space exceeded")
                         ? NO_SPACE
-                        : description.contains("larger than max") ? TOO_LARGE : BUSY;
+                        : description.contains("larger than max")
+                                ? TOO_LARGE
+                                : description.contains("exceeds maximum size") ? RESPONSE_TOO_LARGE : BUSY;
             case INVALID_ARGUMENT -> description.contains("too large") ? TOO_LARGE : REJECTED;
             case UNAVAILABLE ->
                 // A cluster reports itself unhealthy for a few seconds after a membership change.
@@ -76,6 +80,7 @@ enum EtcdErrorKind {
                         : new StoreException(QUOTA_REACHED_MESSAGE, e);
             case BUSY -> UnavailableException.overloaded("etcd is overloaded: try again (" + reason + ")", e);
             case TOO_LARGE -> new StoreException("the value exceeds etcd's --max-request-bytes", e);
+            case RESPONSE_TOO_LARGE -> new ResponseTooLargeException(e);
             case NOT_APPLIED -> UnavailableException.unreachable(unreachableMessage(member, reason), e);
             case NO_RESPONSE ->
                 write

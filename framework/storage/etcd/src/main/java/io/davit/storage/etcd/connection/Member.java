@@ -24,7 +24,11 @@ public record Member(URI url, ManagedChannel channel) {
 
     /** @throws StatusRuntimeException if the call fails or times out */
     <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration timeout) {
-        return GrpcCalls.call(channel, method, request, CallOptions.DEFAULT, timeout);
+        return call(method, request, CallOptions.DEFAULT, timeout);
+    }
+
+    <Q, R> R call(MethodDescriptor<Q, R> method, Q request, CallOptions options, Duration timeout) {
+        return GrpcCalls.call(channel, method, request, options, timeout);
     }
 
     /** Returns a channel whose calls and watches fail while the member has no leader. */

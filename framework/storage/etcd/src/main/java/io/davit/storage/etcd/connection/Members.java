@@ -84,12 +84,18 @@ public final class Members implements AutoCloseable {
      * @throws StoreException if no member responds, or one rejects the request
      */
     public <Q, A> A read(MethodDescriptor<Q, A> method, Q request) {
-        return callWithFailover(method, request, READ_TIMEOUT, false);
+        return callWithFailover(method, request, CallOptions.DEFAULT, READ_TIMEOUT, false);
     }
 
     /** Performs a read whose response may be many megabytes. */
     public <Q, A> A readMany(MethodDescriptor<Q, A> method, Q request) {
-        return callWithFailover(method, request, RANGE_TIMEOUT, false);
+        return readMany(method, request, Integer.MAX_VALUE);
+    }
+
+    /** @throws ResponseTooLargeException if the response has more than {@code maxBytes} */
+    public <Q, A> A readMany(MethodDescriptor<Q, A> method, Q request, int maxBytes) {
+        return callWithFailover(
+                method, request, CallOptions.DEFAULT.withMaxInboundMessageSize(maxBytes), RANGE_TIMEOUT, false);
     }
 
     /**
@@ -97,7 +103,7 @@ public final class Members implements AutoCloseable {
      * @throws StoreException if it was not applied
      */
     public <Q, A> A write(MethodDescriptor<Q, A> method, Q request) {
-        return callWithFailover(method, request, WRITE_TIMEOUT, true);
+        return callWithFailover(method, request, CallOptions.DEFAULT, WRITE_TIMEOUT, true);
     }
 
     /** Starts a server-streaming call on one member. */
@@ -110,7 +116,8 @@ public final class Members implements AutoCloseable {
                 e -> EtcdErrorKind.classify(e).toStoreException(member.url(), e, false));
     }
 
-    private <Q, A> A callWithFailover(MethodDescriptor<Q, A> method, Q request, Duration timeout, boolean write) {
+    private <Q, A> A callWithFailover(
+            MethodDescriptor<Q, A> method, Q request, CallOptions options, Duration timeout, boolean write) {
         long startTime = System.nanoTime();
         // Leaves time to try another member if one does not respond at all.
         long maxNanos = Math.max(MAX_RETRY_DURATION.toNanos(), 2 * timeout.toNanos());
@@ -118,7 +125,7 @@ public final class Members implements AutoCloseable {
         while (true) {
             Member member = current();
             try {
-                A response = member.call(method, request, timeout);
+                A response = member.call(method, request, options, timeout);
                 unresponsiveSinceNanos = 0;
                 return response;
             } catch (StatusRuntimeException e) {

@@ -1,6 +1,7 @@
 package io.davit.storage.etcd.connection;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import io.davit.storage.StoreException;
 import io.davit.storage.UnavailableException;
 import io.etcd.jetcd.api.Event;
@@ -15,6 +16,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,13 @@ import org.jspecify.annotations.Nullable;
 public final class WatchStream implements AutoCloseable {
 
     private static final Duration VERSION_REQUEST_TIMEOUT = Duration.ofSeconds(2);
+
+    /** jetcd's messages lack the fields named {@code fragment}. Without them, a response has up to 1,000 revisions of any size. */
+    private static final UnknownFieldSet REQUEST_FRAGMENTS = UnknownFieldSet.newBuilder()
+            .addField(8, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
+            .build();
+
+    private static final int RESPONSE_FRAGMENT_FIELD = 7;
 
     private final Member member;
     private final Listener listener;
@@ -72,6 +81,7 @@ public final class WatchStream implements AutoCloseable {
                         .setRangeEnd(end)
                         .setStartRevision(after + 1)
                         .setPrevKv(true)
+                        .setUnknownFields(REQUEST_FRAGMENTS)
                         .setProgressNotify(true))
                 .build());
         return stream;
@@ -122,6 +132,9 @@ public final class WatchStream implements AutoCloseable {
 
     private final class ResponseListener implements ClientResponseObserver<WatchRequest, WatchResponse> {
 
+        /** The events of a revision that may continue in the next fragment. */
+        private List<Event> incomplete = List.of();
+
         @Override
         public void beforeStart(ClientCallStreamObserver<WatchRequest> stream) {
             requestObserver = stream;
@@ -137,12 +150,29 @@ public final class WatchStream implements AutoCloseable {
                 return;
             }
             if (!response.getCreated()) {
-                List<Event> events = response.getEventsList();
+                deliver(response);
+            }
+        }
+
+        private void deliver(WatchResponse response) {
+            if (response.getEventsCount() == 0) {
+                listener.told(List.of(), response.getHeader().getRevision());
+                return;
+            }
+            List<Event> events = new ArrayList<>(incomplete);
+            events.addAll(response.getEventsList());
+            long last = events.getLast().getKv().getModRevision();
+            int complete = response.getUnknownFields().hasField(RESPONSE_FRAGMENT_FIELD)
+                    ? (int) events.stream()
+                            .filter(event -> event.getKv().getModRevision() < last)
+                            .count()
+                    : events.size();
+            incomplete = List.copyOf(events.subList(complete, events.size()));
+            if (complete > 0) {
                 // The header's revision may be ahead of events that have not been sent yet.
-                long reached = events.isEmpty()
-                        ? response.getHeader().getRevision()
-                        : events.getLast().getKv().getModRevision();
-                listener.told(events, reached);
+                listener.told(
+                        events.subList(0, complete),
+                        events.get(complete - 1).getKv().getModRevision());
             }
         }
 
