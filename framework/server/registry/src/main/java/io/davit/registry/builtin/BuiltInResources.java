@@ -35,7 +35,11 @@ public final class BuiltInResources {
                 StoredResource storedResource = storedResources.computeIfAbsent(
                         definition.plural(),
                         plural -> new StoredResource(
-                                store, definition.groupResource(), KEY_PREFIX + plural + "/", definition.namespaced()));
+                                store,
+                                catalog.memory(),
+                                definition.groupResource(),
+                                KEY_PREFIX + plural + "/",
+                                definition.namespaced()));
                 Strategy strategy = strategies.getOrDefault(definition.groupResource(), kind.strategy());
                 BuiltInVersionCodec codec = new BuiltInVersionCodec(
                         kind, storageVersion(kind, kinds), otherVersions(kind, kinds), strategy);

@@ -140,7 +140,8 @@ final class ServedCrds {
 
     private StoredResource createStoredResource(Crd crd) {
         String prefix = "/registry/" + crd.group() + "/" + crd.plural() + "/";
-        return new StoredResource(store, new GroupResource(crd.group(), crd.plural()), prefix, crd.namespaced());
+        return new StoredResource(
+                store, catalog.memory(), new GroupResource(crd.group(), crd.plural()), prefix, crd.namespaced());
     }
 
     /** Returns the storage version of a CRD's current revision. */

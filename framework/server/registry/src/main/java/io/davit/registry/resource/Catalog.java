@@ -4,6 +4,7 @@ import io.davit.kinds.ResourceDefinition;
 import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.GroupVersionResource;
+import io.davit.registry.memory.ObjectMemory;
 import io.davit.registry.watchcache.CachedObject;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +20,12 @@ public final class Catalog {
 
     private volatile Snapshot snapshot = new Snapshot(Map.of(), 0);
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final ObjectMemory memory = new ObjectMemory();
+
+    /** Returns the memory that the objects of all resources take. */
+    public ObjectMemory memory() {
+        return memory;
+    }
 
     public @Nullable ServedVersion find(GroupVersionResource resource) {
         return snapshot.versionsByResource.get(resource);

@@ -2,6 +2,7 @@ package io.davit.registry.resource;
 
 import io.davit.model.GroupResource;
 import io.davit.model.GroupVersionResource;
+import io.davit.registry.memory.ObjectMemory;
 import io.davit.registry.watchcache.WatchCache;
 import io.davit.storage.Store;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoredResource implements AutoCloseable {
 
     private final Store store;
+    private final ObjectMemory memory;
     private final GroupResource resource;
     private final String prefix;
     private final boolean namespaced;
@@ -26,8 +28,9 @@ public final class StoredResource implements AutoCloseable {
      * @param resource the primary name, if the resource has several
      * @param prefix the key prefix, such as {@code /registry/pods/}
      */
-    public StoredResource(Store store, GroupResource resource, String prefix, boolean namespaced) {
+    public StoredResource(Store store, ObjectMemory memory, GroupResource resource, String prefix, boolean namespaced) {
         this.store = new TimedStore(store.keeping(resource), resource);
+        this.memory = memory;
         this.resource = resource;
         this.prefix = prefix;
         this.namespaced = namespaced;
@@ -63,7 +66,8 @@ public final class StoredResource implements AutoCloseable {
 
     /** The namespace in a key of this resource; empty for a cluster-scoped resource. */
     public String namespaceOf(String key) {
-        return namespaced ? key.substring(prefix.length(), key.lastIndexOf('/')) : "";
+        // Another program may have written a key without a namespace.
+        return namespaced ? key.substring(prefix.length(), Math.max(prefix.length(), key.lastIndexOf('/'))) : "";
     }
 
     /** Registers the current instance of a served version, replacing the previous one. */
@@ -89,7 +93,7 @@ public final class StoredResource implements AutoCloseable {
     private synchronized WatchCache loadCache() {
         WatchCache filled = cache;
         if (filled == null) {
-            filled = WatchCache.open(store, prefix);
+            filled = WatchCache.open(store, prefix, memory.openAccount(this::namespaceOf));
             filled.restartWatches(minWatchRevision);
             cache = filled;
         }

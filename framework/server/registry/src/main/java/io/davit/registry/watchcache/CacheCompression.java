@@ -20,10 +20,13 @@ final class CacheCompression {
 
     private static final int MAX_SAMPLE_BYTES = 8 * 1024;
 
+    /** How much the compressed size varies with contents such as timestamps. */
+    private static final int NOISE_BYTES = 64;
+
     private final List<byte[]> dictionarySamples = new ArrayList<>();
     private int sampledBytes;
     private long totalBytes;
-    private @Nullable CompressionDictionary dictionary;
+    private volatile @Nullable CompressionDictionary dictionary;
 
     /** Accounts for a new object and returns the form in which to cache it. */
     synchronized CachedObject trackAndCompress(CachedObject object) {
@@ -31,18 +34,30 @@ final class CacheCompression {
         if (totalBytes <= THRESHOLD_BYTES || !object.isReadable()) {
             return object;
         }
-        if (sampledBytes < DICTIONARY_SAMPLE_BYTES) {
-            addDictionarySample(object.json());
+        for (int from = 0; from < object.size() && sampledBytes < DICTIONARY_SAMPLE_BYTES; from += MAX_SAMPLE_BYTES) {
+            addDictionarySample(
+                    Arrays.copyOfRange(object.json(), from, Math.min(object.size(), from + MAX_SAMPLE_BYTES)));
         }
-        return dictionary == null ? object : object.compressWith(dictionary);
+        return compress(object);
+    }
+
+    /** Compresses an object if this cache has started to do so. */
+    CachedObject compress(CachedObject object) {
+        CompressionDictionary trained = dictionary;
+        return trained == null || !object.isReadable() ? object : object.compressWith(trained);
+    }
+
+    /** Returns how much larger a new value is than the old one when both are compressed; 0 if they would not be. */
+    long growth(byte[] before, byte[] after) {
+        CompressionDictionary trained = dictionary;
+        return trained == null ? 0 : trained.compress(after).length - trained.compress(before).length - NOISE_BYTES;
     }
 
     synchronized void untrack(CachedObject object) {
         totalBytes -= object.size();
     }
 
-    private void addDictionarySample(byte[] json) {
-        byte[] sample = Arrays.copyOf(json, Math.min(json.length, MAX_SAMPLE_BYTES));
+    private void addDictionarySample(byte[] sample) {
         dictionarySamples.add(sample);
         sampledBytes += sample.length;
         if (sampledBytes >= DICTIONARY_SAMPLE_BYTES) {

@@ -5,10 +5,12 @@ import io.davit.model.json.Unicode;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
 import io.davit.storage.StoreException;
+import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -21,6 +23,17 @@ public final class CachedObject {
 
     /** The first letter of {@code k8s:enc:}. */
     private static final byte ENCRYPTED_FIRST_BYTE = 'k';
+
+    /** This instance, its key, its place in the cache, and the values that are derived from it. */
+    private static final int OVERHEAD_BYTES = 512;
+
+    /** An object that compresses better still costs disk space, and time and memory whenever it is read. */
+    private static final int MAX_COMPRESSION_RATIO = 16;
+
+    /** The sizes beyond which derived values exceed the overhead by so much that the garbage collector may drop them. */
+    private static final int MAX_SMALL_OBJECT_BYTES = 16 * 1024;
+
+    private static final int MAX_RETAINED_LABELS = 32;
 
     private final String key;
     private final long revision;
@@ -36,10 +49,10 @@ public final class CachedObject {
     /** The error to throw if the stored value is unreadable. */
     private final @Nullable StoreException readError;
 
-    private volatile @Nullable Map<String, String> labels;
-    private volatile @Nullable Rendering lastRendering;
+    private volatile @Nullable Supplier<@Nullable Map<String, String>> labels;
+    private volatile @Nullable Supplier<@Nullable Rendering> lastRendering;
     private volatile @Nullable ObjectView servedAsStoredView;
-    private volatile @Nullable MemoizedValue memoizedValue;
+    private volatile @Nullable Supplier<@Nullable MemoizedValue> memoizedValue;
 
     /** Creates an instance from a store entry. */
     static CachedObject of(Entry entry) {
@@ -119,7 +132,8 @@ public final class CachedObject {
         return dictionary == null ? bytes : dictionary.decompress(bytes, size);
     }
 
-    void requireReadable() {
+    /** @throws StoreException if the value is unreadable */
+    public void requireReadable() {
         if (readError != null) {
             throw readError;
         }
@@ -133,6 +147,11 @@ public final class CachedObject {
     /** The length of {@link #json()}. */
     public int size() {
         return size;
+    }
+
+    /** Returns the bytes that this object counts toward the memory limits. */
+    long footprint() {
+        return OVERHEAD_BYTES + Math.max(bytes.length, size / MAX_COMPRESSION_RATIO);
     }
 
     int metadataOffset() {
@@ -162,10 +181,10 @@ public final class CachedObject {
     }
 
     public Map<String, String> labels() {
-        Map<String, String> cached = labels;
+        Map<String, String> cached = valueOf(labels);
         if (cached == null) {
             cached = readLabels(json());
-            labels = cached;
+            labels = retain(cached, cached.size() > MAX_RETAINED_LABELS);
         }
         return cached;
     }
@@ -173,10 +192,10 @@ public final class CachedObject {
     /** Applies a function to the tree. The result is cached until a different function is passed. */
     @SuppressWarnings("unchecked") // the cached value was produced by this reader
     public <T> T readMemoized(Function<ObjectNode, T> reader) {
-        MemoizedValue cached = memoizedValue;
+        MemoizedValue cached = valueOf(memoizedValue);
         if (cached == null || cached.reader != reader) {
             cached = new MemoizedValue(reader, reader.apply(tree()));
-            memoizedValue = cached;
+            memoizedValue = retain(cached, size > MAX_SMALL_OBJECT_BYTES);
         }
         return (T) cached.value;
     }
@@ -189,7 +208,7 @@ public final class CachedObject {
 
     /** Returns the JSON as rendered by a view, cached per view. */
     byte[] renderWith(ObjectView view) {
-        Rendering cached = lastRendering;
+        Rendering cached = valueOf(lastRendering);
         if (cached != null && cached.view == view) {
             return cached.json;
         }
@@ -197,7 +216,7 @@ public final class CachedObject {
         if (Arrays.equals(created, json())) {
             markServedAsStored(view);
         } else {
-            lastRendering = new Rendering(view, created);
+            lastRendering = retain(new Rendering(view, created), true);
         }
         return created;
     }
@@ -211,6 +230,14 @@ public final class CachedObject {
 
     public void markServedAsStored(ObjectView view) {
         servedAsStoredView = view;
+    }
+
+    private static <T> Supplier<@Nullable T> retain(T value, boolean softly) {
+        return softly ? new SoftReference<>(value)::get : () -> value;
+    }
+
+    private static <T> @Nullable T valueOf(@Nullable Supplier<@Nullable T> retained) {
+        return retained == null ? null : retained.get();
     }
 
     private static Map<String, String> readLabels(byte[] json) {

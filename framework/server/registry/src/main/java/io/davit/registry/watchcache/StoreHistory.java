@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -44,26 +45,34 @@ final class StoreHistory {
     }
 
     /** Objects as they were at a revision. */
-    Snapshot list(String keyPrefix, @Nullable String after, int limit, long revision, Predicate<CachedObject> filter) {
+    Snapshot list(
+            String keyPrefix,
+            @Nullable String after,
+            int limit,
+            long revision,
+            Predicate<CachedObject> filter,
+            Function<Entry, CachedObject> mapper) {
         List<CachedObject> matches = new ArrayList<>();
         String from = after;
+        int pageLimit = Page.FIRST_LIMIT;
         while (true) {
-            Page page = store.list(keyPrefix, from, limit > 0 ? limit : 0, revision);
+            Page page = store.list(keyPrefix, from, limit > 0 ? Math.min(limit, pageLimit) : pageLimit, revision);
+            long remaining = page.entries().size() + page.remaining();
             for (Entry entry : page.entries()) {
-                CachedObject object = CachedObject.of(entry);
+                CachedObject object = mapper.apply(entry);
                 from = entry.key();
+                remaining--;
                 if (filter.test(object)) {
                     matches.add(object);
-                    if (limit > 0 && matches.size() == limit) {
-                        boolean more =
-                                page.more() || !entry.equals(page.entries().getLast());
-                        return new Snapshot(matches, revision, more, page.remaining());
+                    if (matches.size() == limit) {
+                        return new Snapshot(matches, revision, remaining > 0, remaining);
                     }
                 }
             }
             if (!page.more()) {
                 return new Snapshot(matches, revision, false, 0);
             }
+            pageLimit = page.nextLimit();
         }
     }
 

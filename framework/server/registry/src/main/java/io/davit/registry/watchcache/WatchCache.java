@@ -2,6 +2,7 @@ package io.davit.registry.watchcache;
 
 import io.davit.model.GroupResource;
 import io.davit.model.error.ApiException;
+import io.davit.registry.memory.ObjectMemory;
 import io.davit.registry.metrics.Metrics;
 import io.davit.storage.Change;
 import io.davit.storage.Entry;
@@ -48,6 +49,7 @@ public final class WatchCache implements AutoCloseable {
     private final Store store;
     private final StoreHistory history;
     private final String prefix;
+    private final ObjectMemory.Account account;
     private final ListSnapshotCache listSnapshotCache = new ListSnapshotCache();
     private final CacheCompression compression = new CacheCompression();
     private final Set<CacheWatcher> watchers = ConcurrentHashMap.newKeySet();
@@ -66,9 +68,10 @@ public final class WatchCache implements AutoCloseable {
     private final ChangeLog changeLog;
     private volatile @Nullable StoreException failure;
 
-    private WatchCache(Store store, String prefix, ChangeLogBudget budget) {
+    private WatchCache(Store store, String prefix, ObjectMemory.Account account, ChangeLogBudget budget) {
         this.store = store;
         this.prefix = prefix;
+        this.account = account;
         this.history = new StoreHistory(store, prefix);
         Scan<CachedObject> all = store.scan(prefix, entry -> compression.trackAndCompress(CachedObject.of(entry)));
         CacheEvent start = new CacheEvent(all.revision(), "", null, null, System.nanoTime(), 0);
@@ -76,14 +79,24 @@ public final class WatchCache implements AutoCloseable {
         state = new State(SortedObjects.of(all.items()), start, all.revision());
         changeLogRevision = all.revision();
         subscription = store.watch(prefix, all.revision(), new StoreListener());
+        all.items().forEach(object -> account.add(object.key(), footprint(object)));
     }
 
-    public static WatchCache open(Store store, String prefix) {
-        return open(store, prefix, ChangeLogBudget.GLOBAL);
+    public static WatchCache open(Store store, String prefix, ObjectMemory.Account account) {
+        return open(store, prefix, account, ChangeLogBudget.GLOBAL);
     }
 
-    static WatchCache open(Store store, String prefix, ChangeLogBudget budget) {
-        return new WatchCache(store, prefix, budget);
+    static WatchCache open(Store store, String prefix, ObjectMemory.Account account, ChangeLogBudget budget) {
+        return new WatchCache(store, prefix, account, budget);
+    }
+
+    private long footprint(@Nullable CachedObject object) {
+        return object == null ? 0 : object.footprint() + (store.isInHeap() ? object.size() : 0);
+    }
+
+    /** Returns how much more memory a value takes than the object that it replaces, because it compresses less well. */
+    public long compressedGrowth(CachedObject current, byte[] value) {
+        return compression.growth(StoredJson.withoutRevision(current.json()), value);
     }
 
     public @Nullable CachedObject get(String key) {
@@ -128,8 +141,16 @@ public final class WatchCache implements AutoCloseable {
                 ? current.objects()
                 : listSnapshotCache.find(at);
         return objectsAtRevision == null
-                ? history.list(keyPrefix, after, limit, at, filter)
+                ? history.list(keyPrefix, after, limit, at, filter, entry -> shareOrCompress(entry, current))
                 : readPage(objectsAtRevision, keyPrefix, after, limit, at, filter);
+    }
+
+    /** Keeps a list from the store's history from holding a second copy of the cache. */
+    private CachedObject shareOrCompress(Entry entry, State current) {
+        CachedObject cached = current.objects().get(entry.key());
+        return cached != null && cached.revision() == entry.modRevision()
+                ? cached
+                : compression.compress(CachedObject.of(entry));
     }
 
     private static Snapshot readPage(
@@ -312,6 +333,7 @@ public final class WatchCache implements AutoCloseable {
         subscription.close();
         terminateAllWatchers();
         changeLog.close();
+        account.close();
     }
 
     /** Events between the watcher's start position and its registration have not woken it. */
@@ -391,6 +413,7 @@ public final class WatchCache implements AutoCloseable {
                 compression.untrack(before);
             }
             CachedObject object = entry == null ? null : compression.trackAndCompress(CachedObject.of(entry));
+            account.add(change.key(), footprint(object) - footprint(before));
             CacheEvent event = new CacheEvent(
                     change.revision(),
                     change.key(),

@@ -3,6 +3,7 @@ package io.davit.registry.write;
 import io.davit.kinds.PreCreateWarningStrategy;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.FieldErrors;
+import io.davit.model.error.Reason;
 import io.davit.model.meta.Meta;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.admission.Operation;
@@ -86,7 +87,16 @@ final class CreateAttempt extends WriteSteps {
         if (isValidRevision(Meta.of(object).resourceVersion())) {
             throw ApiException.badRequest("resourceVersion should not be set on objects to be created");
         }
-        return write(key, 0, storedBytes);
+        // A controller that creates an object if it is missing must learn that it exists, even in a full namespace.
+        try {
+            return writeWithinLimits(target.withName(name()), null);
+        } catch (ApiException e) {
+            CachedObject existing = servedVersion.storage().cache().get(key);
+            if (existing == null || e.reason() != Reason.FORBIDDEN) {
+                throw e;
+            }
+            return existing.toStaleOutcome();
+        }
     }
 
     /** Returns whether a resourceVersion is a valid revision. */

@@ -168,11 +168,18 @@ final class UpdateAttempt extends WriteSteps {
         if (!deletes) {
             context.sizeLimits().checkUpdate(storedBytes, options);
         }
-        Outcome outcome = write(current.key(), current.revision(), deletes ? null : storedBytes);
+        Outcome outcome = deletes || reportsOnDeletion()
+                ? write(current.key(), current.revision(), deletes ? null : storedBytes)
+                : writeWithinLimits(target, current);
         if (deletes && outcome instanceof Outcome.Committed) {
             context.hookFor(target).afterDelete(object);
         }
         return outcome;
+    }
+
+    /** A controller may have to write the status before it removes its finalizer, which frees memory. */
+    private boolean reportsOnDeletion() {
+        return Meta.of(old).isTerminating() && target.subresource().equals("status");
     }
 
     /** Returns whether this update removes the last finalizer of a terminating object. */

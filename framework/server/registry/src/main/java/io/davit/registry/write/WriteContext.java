@@ -16,6 +16,7 @@ record WriteContext(
         MetadataInitializer metadataInitializer,
         FieldManagement fieldManagement,
         SizeLimits sizeLimits,
+        MemoryAdmission memoryAdmission,
         RevisionAuthors revisionAuthors) {
 
     /** Returns the write hook for a resource. */

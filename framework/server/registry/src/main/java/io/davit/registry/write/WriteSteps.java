@@ -6,14 +6,17 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.registry.admission.Attributes;
+import io.davit.registry.request.Caller;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.VersionCodec;
+import io.davit.registry.watchcache.CachedObject;
 import io.davit.registry.watchcache.StoredJson;
 import io.davit.storage.Outcome;
 import io.davit.storage.UnknownOutcomeException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -174,6 +177,18 @@ abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
     /** Writes a key and records the author of the new revision. */
     final Outcome write(String key, long expected, byte @Nullable [] value) {
         return context.revisionAuthors().compareAndSet(servedVersion.storage().store(), key, expected, value, options);
+    }
+
+    /**
+     * Writes {@link #storedBytes} within the memory limits, which do not apply to the server's own objects.
+     *
+     * @param current the object to replace; null for a create
+     */
+    final Outcome writeWithinLimits(ResourceTarget named, @Nullable CachedObject current) {
+        Supplier<Outcome> write = () -> write(named.key(), current == null ? 0 : current.revision(), storedBytes);
+        return options.caller().equals(Caller.SYSTEM)
+                ? write.get()
+                : context.memoryAdmission().admit(named, current, storedBytes, write);
     }
 
     /** Writes {@link #storedBytes}, unless this is a dry run or nothing has changed. */

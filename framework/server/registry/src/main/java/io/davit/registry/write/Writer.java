@@ -52,6 +52,7 @@ public final class Writer {
                 new MetadataInitializer(clock, random),
                 new FieldManagement(catalog),
                 new SizeLimits(),
+                new MemoryAdmission(catalog),
                 authors));
     }
 
@@ -67,6 +68,7 @@ public final class Writer {
                 context.metadataInitializer(),
                 context.fieldManagement(),
                 new SizeLimits(),
+                context.memoryAdmission(),
                 context.revisionAuthors()));
     }
 

@@ -3,6 +3,7 @@ package io.davit.registry.watchcache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.registry.memory.ObjectMemory;
 import io.davit.registry.metrics.Metrics;
 import io.davit.storage.ForwardingStore;
 import io.davit.storage.Outcome;
@@ -25,7 +26,7 @@ class CacheWatcherTest {
     @Test
     void deliversPendingEventsBeforeTermination() {
         try (MemoryStore store = MemoryStore.create();
-                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+                WatchCache cache = WatchCache.open(store, "/registry/things/", account())) {
             CacheWatcher watcher = cache.watch(cache.revision(), () -> {});
             store.compareAndSet("/registry/things/a", 0, OBJECT_JSON);
             assertThat(cache.get("/registry/things/a")).isNotNull();
@@ -43,7 +44,7 @@ class CacheWatcherTest {
     @Test
     void aValueFromAnotherProgramAffectsOnlyItself() {
         try (MemoryStore store = MemoryStore.create();
-                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+                WatchCache cache = WatchCache.open(store, "/registry/things/", account())) {
             store.compareAndSet("/registry/things/a", 0, "{oops".getBytes(StandardCharsets.UTF_8));
             store.compareAndSet(
                     "/registry/things/b",
@@ -69,7 +70,7 @@ class CacheWatcherTest {
                         return () -> {};
                     }
                 };
-                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+                WatchCache cache = WatchCache.open(store, "/registry/things/", account())) {
             CacheWatcher current = cache.watch(1, () -> {});
             CacheWatcher ahead = cache.watch(7, () -> {});
 
@@ -87,7 +88,7 @@ class CacheWatcherTest {
     @Test
     void reportsWhetherBacklogIsWithinByteLimit() {
         try (MemoryStore store = MemoryStore.create();
-                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+                WatchCache cache = WatchCache.open(store, "/registry/things/", account())) {
             CacheWatcher watcher = cache.watch(cache.revision(), () -> {});
             store.compareAndSet("/registry/things/a", 0, OBJECT_JSON);
             assertThat(watcher.isBacklogWithin(500)).isTrue();
@@ -119,7 +120,7 @@ class CacheWatcherTest {
     @Test
     void restartTerminatesWatchesAndExpiresOlderRevisions() {
         try (MemoryStore store = MemoryStore.create();
-                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+                WatchCache cache = WatchCache.open(store, "/registry/things/", account())) {
             long before = cache.revision();
             CacheWatcher watcher = cache.watch(before, () -> {});
             store.compareAndSet("/registry/definitions/things", 0, OBJECT_JSON);
@@ -136,7 +137,7 @@ class CacheWatcherTest {
     @Test
     void terminatesSlowWatcherAndResumesWithoutGap() {
         try (MemoryStore store = MemoryStore.create();
-                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+                WatchCache cache = WatchCache.open(store, "/registry/things/", account())) {
             long start = cache.revision();
             CacheWatcher slow = cache.watch(start, () -> {});
             long written = 0;
@@ -164,7 +165,7 @@ class CacheWatcherTest {
     void terminatesOnlyTheWatcherOverTheByteLimit() {
         ChangeLogBudget budget = new ChangeLogBudget(1_000_000);
         try (MemoryStore store = MemoryStore.create();
-                WatchCache cache = WatchCache.open(store, "/registry/things/", budget)) {
+                WatchCache cache = WatchCache.open(store, "/registry/things/", account(), budget)) {
             CacheWatcher stopped = cache.watch(cache.revision(), () -> {});
             CacheWatcher reading = cache.watch(cache.revision(), () -> {});
             long before = terminatedWatchers();
@@ -185,8 +186,8 @@ class CacheWatcherTest {
     void evictsFromLargestChangeLogFirst() {
         ChangeLogBudget budget = new ChangeLogBudget(1_000_000);
         try (MemoryStore store = MemoryStore.create();
-                WatchCache many = WatchCache.open(store, "/registry/many/", budget);
-                WatchCache few = WatchCache.open(store, "/registry/few/", budget)) {
+                WatchCache many = WatchCache.open(store, "/registry/many/", account(), budget);
+                WatchCache few = WatchCache.open(store, "/registry/few/", account(), budget)) {
             CacheWatcher ofMany = many.watch(many.revision(), () -> {});
             for (int i = 0; i < 9; i++) {
                 store.compareAndSet("/registry/many/" + i, 0, largeObject());
@@ -204,7 +205,8 @@ class CacheWatcherTest {
     void replaysStoreHistoryOnceDespiteConcurrentWrites() {
         AtomicInteger watches = new AtomicInteger();
         try (MemoryStore inner = MemoryStore.create();
-                WatchCache cache = WatchCache.open(storeThatWritesOnWatch(inner, watches), "/registry/things/")) {
+                WatchCache cache =
+                        WatchCache.open(storeThatWritesOnWatch(inner, watches), "/registry/things/", account())) {
             long start = cache.revision();
             for (int i = 0; i < 400; i++) { // more than the log keeps
                 inner.compareAndSet("/registry/things/" + i, 0, largeObject());
@@ -243,5 +245,9 @@ class CacheWatcherTest {
         return Metrics.TERMINATED_WATCHERS.series().values().stream()
                 .mapToLong(CounterDataPoint::getLongValue)
                 .sum();
+    }
+
+    private static ObjectMemory.Account account() {
+        return new ObjectMemory().openAccount(key -> "");
     }
 }
