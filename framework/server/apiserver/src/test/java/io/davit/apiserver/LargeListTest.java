@@ -55,6 +55,31 @@ class LargeListTest {
         }
     }
 
+    /** Events of {@code events.k8s.io} are converted, and 20 MB are too many to convert before the response starts. */
+    @Test
+    @Tag("slow")
+    void aLargeConvertedListHasTheSameItemsAsItsPages() throws Exception {
+        String path = "/apis/events.k8s.io/v1/namespaces/default/events";
+        try (TestApiServer server = TestApiServer.start()) {
+            for (int i = 0; i < 100; i++) {
+                ObjectNode event = Json.object().put("apiVersion", "v1").put("kind", "Event");
+                event.putObject("metadata").put("name", "e" + i).put("namespace", "default");
+                event.put("message", (i + "ä").repeat(50_000));
+                server.store().compareAndSet("/registry/events/default/e" + i, 0, Json.bytes(event));
+            }
+
+            HttpResponse<String> all = server.send("GET", path, "", TestApiServer.ADMIN_TOKEN);
+            JsonNode page = Json.parse(server.send("GET", path + "?limit=3", "", TestApiServer.ADMIN_TOKEN)
+                    .body());
+
+            assertThat(all.headers().firstValue("Content-Length")).isEmpty();
+            assertThat(Json.parse(all.body()).path("items"))
+                    .hasSize(100)
+                    .startsWith(page.at("/items/0"), page.at("/items/1"), page.at("/items/2"))
+                    .allMatch(item -> item.path("note").asString().endsWith("ä"));
+        }
+    }
+
     private static String fileContent(String name) {
         return (name + "=ä\n").repeat(800);
     }

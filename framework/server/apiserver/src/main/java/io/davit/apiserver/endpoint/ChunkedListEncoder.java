@@ -3,7 +3,7 @@ package io.davit.apiserver.endpoint;
 import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.negotiation.ResponseSerializer;
 import java.util.Arrays;
-import java.util.function.IntFunction;
+import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,11 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ChunkedListEncoder {
 
-    private static final int ELEMENTS_PER_CHUNK = 200;
-
     private final ObjectNode emptyList;
-    private final int elementCount;
-    private final IntFunction<ObjectNode> elementAt;
     private final NegotiatedFormat format;
 
     /** The lengths of the text before the elements, and of the text from a final {@code true} element to the end. */
@@ -28,11 +24,8 @@ final class ChunkedListEncoder {
     /**
      * @param emptyList the list without elements; its last field must be their array
      */
-    ChunkedListEncoder(
-            ObjectNode emptyList, int elementCount, IntFunction<ObjectNode> elementAt, NegotiatedFormat format) {
+    ChunkedListEncoder(ObjectNode emptyList, NegotiatedFormat format) {
         this.emptyList = emptyList;
-        this.elementCount = elementCount;
-        this.elementAt = elementAt;
         this.format = format;
         // Two lists that differ only in their single element reveal where the elements begin.
         byte[] marked = serialize(emptyList.arrayNode().add(true));
@@ -41,22 +34,13 @@ final class ChunkedListEncoder {
         this.suffixLength = marked.length - prefixLength;
     }
 
-    int chunkCount() {
-        return Math.max(1, Math.ceilDiv(elementCount, ELEMENTS_PER_CHUNK));
-    }
-
-    byte[] encodeChunk(int chunkIndex) {
-        int end = Math.min(elementCount, (chunkIndex + 1) * ELEMENTS_PER_CHUNK);
-        ArrayNode elements = emptyList.arrayNode();
-        for (int index = chunkIndex * ELEMENTS_PER_CHUNK; index < end; index++) {
-            elements.add(elementAt.apply(index));
-        }
-        if (end < elementCount) {
+    byte[] encodeChunk(List<ObjectNode> chunk, boolean first, boolean last) {
+        ArrayNode elements = emptyList.arrayNode().addAll(chunk);
+        if (!last) {
             elements.add(true); // makes the chunk end with a separator; this element is cut off with the tail
         }
         byte[] part = serialize(elements);
-        return Arrays.copyOfRange(
-                part, chunkIndex == 0 ? 0 : prefixLength, part.length - (end < elementCount ? suffixLength : 0));
+        return Arrays.copyOfRange(part, first ? 0 : prefixLength, part.length - (last ? 0 : suffixLength));
     }
 
     private byte[] serialize(ArrayNode elements) {

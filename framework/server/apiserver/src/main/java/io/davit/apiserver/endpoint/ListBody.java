@@ -1,13 +1,13 @@
 package io.davit.apiserver.endpoint;
 
+import io.davit.apiserver.transform.ListChunks;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.model.json.Json;
-import io.davit.registry.resource.ServedVersion;
-import io.davit.registry.watchcache.CachedObject;
 import io.davit.registry.watchcache.ServedObjects;
+import io.davit.registry.watchcache.StoredJson;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import reactor.core.publisher.Flux;
 
 /** Assembles a JSON list from the serialized items. Items of built-in kinds omit apiVersion and kind. */
@@ -32,11 +32,30 @@ final class ListBody {
         this.length = sum;
     }
 
-    static ListBody of(ServedVersion servedVersion, ListMeta meta, List<CachedObject> objects) {
-        return new ListBody(
-                !servedVersion.definition().isCustomResource(),
-                encodeListPrefix(servedVersion.definition(), meta),
-                servedVersion.render(objects));
+    static ListBody of(ResourceDefinition definition, ListMeta meta, ServedObjects items) {
+        return new ListBody(!definition.isCustomResource(), encodeListPrefix(definition, meta), items);
+    }
+
+    /** Returns one chunk of a list whose length is unknown, because its objects are converted as they are sent. */
+    static byte[] encodeChunk(ResourceDefinition definition, ListMeta meta, ListChunks list, int chunk) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        if (chunk == 0) {
+            out.writeBytes(encodeListPrefix(definition, meta));
+        }
+        boolean first = chunk == 0;
+        for (byte[] item : list.render(chunk)) {
+            if (!first) {
+                out.write(',');
+            }
+            first = false;
+            int from = definition.isCustomResource() ? 1 : StoredJson.metadataOffset(item);
+            out.write('{');
+            out.write(item, from, item.length - from);
+        }
+        if (chunk == list.count() - 1) {
+            out.writeBytes(LIST_SUFFIX);
+        }
+        return out.toByteArray();
     }
 
     long length() {

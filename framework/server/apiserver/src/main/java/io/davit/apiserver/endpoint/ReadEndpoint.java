@@ -1,6 +1,5 @@
 package io.davit.apiserver.endpoint;
 
-import io.davit.apiserver.audit.AuditBody;
 import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.request.GetOptions;
 import io.davit.apiserver.request.ListOptions;
@@ -46,19 +45,18 @@ final class ReadEndpoint {
     /** The maximum size of an object that is converted on the event loop. */
     private static final int MAX_BYTES_ON_EVENT_LOOP = 8 * 1024;
 
-    /** The approximate memory overhead of an object that is also in the cache. */
-    private static final int OBJECT_OVERHEAD_BYTES = 200;
-
     private final Scheduler longTaskScheduler = Schedulers.fromExecutor(WorkerPools.LONG_TASK_EXECUTOR);
     private final Scheduler shortTaskScheduler = Schedulers.fromExecutor(WorkerPools.SHORT_TASK_EXECUTOR);
     private final Scheduler blockingScheduler;
     private final ResponseTransforms transforms;
+    private final ListResponses lists;
     private final SubresourceEndpoint subresourceEndpoint;
 
     ReadEndpoint(Scheduler blockingScheduler, SubresourceEndpoint subresourceEndpoint, Clock clock) {
         this.subresourceEndpoint = subresourceEndpoint;
         this.blockingScheduler = blockingScheduler;
         this.transforms = new ResponseTransforms(clock);
+        this.lists = new ListResponses(transforms, blockingScheduler);
     }
 
     Mono<Void> get(ApiRequest request, ServedVersion servedVersion) {
@@ -184,18 +182,7 @@ final class ReadEndpoint {
             SelectionPredicate selection,
             ResolvedListOptions plan,
             Snapshot page) {
-        ListMeta meta = plan.buildListMeta(page, selection);
-        if (request.auditContext().needsResponseBody()) {
-            request.auditContext()
-                    .recordResponse(new AuditBody(
-                            page.objects().size() * OBJECT_OVERHEAD_BYTES,
-                            () -> transforms.transformList(request, servedVersion, meta, page.objects(), format)));
-        }
-        if (format.matchesStorageFormat()) {
-            ListBody body = ListBody.of(servedVersion, meta, page.objects());
-            return Responses.writeChunks(request, format.contentType(), body.length(), body.chunks());
-        }
-        return transforms.sendList(request, servedVersion, meta, page.objects(), format);
+        return lists.send(request, servedVersion, plan.buildListMeta(page, selection), page.objects(), format);
     }
 
     private static Mono<Void> runOn(ApiRequest request, Scheduler scheduler, Supplier<Mono<Void>> work) {

@@ -42,6 +42,7 @@ final class WriteEndpoint {
     private final Registry registry;
     private final Scheduler blockingScheduler;
     private final ResponseTransforms transforms;
+    private final ListResponses lists;
     private final SubresourceEndpoint subresourceEndpoint;
 
     private final ReviewEvaluator reviewEvaluator;
@@ -57,6 +58,7 @@ final class WriteEndpoint {
         this.registry = registry;
         this.blockingScheduler = blockingScheduler;
         this.transforms = new ResponseTransforms(clock);
+        this.lists = new ListResponses(transforms, blockingScheduler);
     }
 
     Mono<Void> handle(ApiRequest request, ServedVersion servedVersion) {
@@ -239,16 +241,7 @@ final class WriteEndpoint {
         Snapshot snapshot = plan.read(servedVersion.storage().cache(), selection);
         registry.deleter()
                 .deleteAll(target, snapshot.objects(), toDeleteRequest(query), toWriteOptions(request, query));
-        ListMeta meta = plan.buildListMeta(snapshot, selection);
-        if (format.matchesStorageFormat() && !request.auditContext().needsResponseBody()) {
-            ListBody body = ListBody.of(servedVersion, meta, snapshot.objects());
-            return Responses.writeChunks(request, format.contentType(), body.length(), body.chunks());
-        }
-        return Responses.writeNegotiated(
-                request,
-                200,
-                transforms.transformList(request, servedVersion, meta, snapshot.objects(), format),
-                format);
+        return lists.send(request, servedVersion, plan.buildListMeta(snapshot, selection), snapshot.objects(), format);
     }
 
     private Mono<Void> respond(

@@ -2,6 +2,7 @@ package io.davit.apiserver.watch;
 
 import io.davit.apiserver.status.Statuses;
 import io.davit.apiserver.threads.WorkerPools;
+import io.davit.apiserver.transform.ListChunks;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Cause;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
@@ -234,8 +236,10 @@ public final class WatchStream {
                             : new WatchCache.ListAndWatch(listed, cache.watch(listed.revision(), this::scheduleSend));
                     watcher = position.watcher();
                     if (servedVersion.mayBlock()) {
-                        // converts the objects in one batch and caches the results
-                        servedVersion.render(position.state().objects());
+                        // converts the objects in batches and caches the results
+                        ListChunks chunks =
+                                ListChunks.of(servedVersion, position.state().objects());
+                        IntStream.range(0, chunks.count()).forEach(chunks::render);
                     }
                     initialObjects = position.state().objects().iterator();
                     if (startPosition.sendEndBookmark()) {

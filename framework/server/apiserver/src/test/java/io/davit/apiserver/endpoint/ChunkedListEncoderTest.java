@@ -29,8 +29,11 @@ class ChunkedListEncoderTest {
             fullList.withArrayProperty("items").addAll(elements);
             ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
-            ChunkedListEncoder list = new ChunkedListEncoder(emptyList(), count, elements::get, format);
-            IntStream.range(0, list.chunkCount()).mapToObj(list::encodeChunk).forEach(sent::writeBytes);
+            ChunkedListEncoder list = new ChunkedListEncoder(emptyList(), format);
+            for (int from = 0; from == 0 || from < count; from += 200) {
+                int to = Math.min(count, from + 200);
+                sent.writeBytes(list.encodeChunk(elements.subList(from, to), from == 0, to == count));
+            }
 
             assertThat(sent.toString(UTF_8))
                     .isEqualTo(new String(ResponseSerializer.serialize(fullList, format), UTF_8));

@@ -13,9 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 class ProtobufListEncoderTest {
 
-    /** The longest list exceeds what the encoder retains from its sizing pass. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 2, 30_000})
+    @ValueSource(ints = {0, 2, 3_000})
     void chunkedEncodingMatchesSinglePassEncoding(int size) {
         ObjectNode list = Json.object().put("kind", "ConfigMapList").put("apiVersion", "v1");
         list.putObject("metadata").put("resourceVersion", "7");
@@ -25,12 +24,10 @@ class ProtobufListEncoderTest {
         ByteArrayOutputStream parts = new ByteArrayOutputStream();
 
         List<byte[]> json = items.stream().map(Json::bytes).toList();
-        ProtobufListEncoder encoded = new ProtobufListEncoder(
-                list, new GroupVersion("", "v1").kind("ConfigMap"), json, item -> json.get(item).length);
-        assertThat(encoded.isFullyEncoded()).isEqualTo(size < 30_000);
-        List<byte[]> all = IntStream.range(0, encoded.chunkCount())
+        ProtobufListEncoder encoded = new ProtobufListEncoder(list, new GroupVersion("", "v1").kind("ConfigMap"));
+        List<byte[]> all = IntStream.range(0, Math.ceilDiv(size, 700))
                 .parallel()
-                .mapToObj(encoded::chunk)
+                .mapToObj(chunk -> encoded.encodeChunk(json.subList(chunk * 700, Math.min(size, (chunk + 1) * 700))))
                 .toList();
         parts.writeBytes(
                 encoded.encodeHead(all.stream().mapToLong(part -> part.length).sum()));
