@@ -22,6 +22,10 @@ public final class MetadataClient {
     private static final String ACCEPT_METADATA =
             "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json";
 
+    /** A page of whole objects may not fit into memory. */
+    private static final String ACCEPT_METADATA_LIST =
+            "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
+
     private static final int PAGE_SIZE = 500;
 
     /** The part of a {@code deletecollection} response that is read. */
@@ -102,7 +106,13 @@ public final class MetadataClient {
             String path = resource.path(namespace) + "?limit=" + PAGE_SIZE
                     + (next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8));
             next = Objects.requireNonNullElse(
-                    api.send("DELETE", path, "application/json", options, DeleteCollectionResponse.class)
+                    api.send(
+                                    "DELETE",
+                                    path,
+                                    "application/json",
+                                    options,
+                                    ACCEPT_METADATA_LIST,
+                                    DeleteCollectionResponse.class)
                             .metadata()
                             .getContinue(),
                     "");

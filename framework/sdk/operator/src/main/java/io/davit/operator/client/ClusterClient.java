@@ -276,6 +276,12 @@ public final class ClusterClient {
         return apiClient.send(method, path, contentType, body, response);
     }
 
+    /** Sends a mutating request whose response has the representation that {@code accept} names, such as metadata only. */
+    public <R> R send(
+            String method, String path, String contentType, @Nullable Object body, String accept, Class<R> response) {
+        return apiClient.send(method, path, contentType, body, accept, response);
+    }
+
     /** Sends a mutating request and discards the response. */
     public void send(String method, String path, String contentType, @Nullable Object body) {
         apiClient.sendIgnoringResponse(method, path, contentType, body);

@@ -490,6 +490,11 @@ public final class ApiClient {
         return requestSender.send(method, path, contentType, body, response);
     }
 
+    public <R> R send(
+            String method, String path, String contentType, @Nullable Object body, String accept, Class<R> response) {
+        return requestSender.send(method, path, contentType, body, accept, response);
+    }
+
     /** Sends a mutating request without parsing the response. */
     public void sendIgnoringResponse(String method, String path, String contentType, @Nullable Object body) {
         requestSender.sendForBytes(method, path, contentType, body);

@@ -83,10 +83,15 @@ record RequestSender(
     }
 
     <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> response) {
+        return send(method, path, contentType, body, JSON_MEDIA_TYPE, response);
+    }
+
+    <R> R send(
+            String method, String path, String contentType, @Nullable Object body, String accept, Class<R> response) {
         return parseResponse(
                 method,
                 path,
-                sendForBytes(method, path, contentType, body),
+                sendForBytes(method, path, contentType, body, accept),
                 bytes -> mapper.readValue(bytes, response));
     }
 
@@ -94,12 +99,16 @@ record RequestSender(
      * @return the raw response body
      */
     byte[] sendForBytes(String method, String path, String contentType, @Nullable Object body) {
+        return sendForBytes(method, path, contentType, body, JSON_MEDIA_TYPE);
+    }
+
+    private byte[] sendForBytes(String method, String path, String contentType, @Nullable Object body, String accept) {
         if (writeHandler != null) {
             return serialize(method, path, writeHandler.handle(method, path, contentType, mapper.valueToTree(body)))
                     .getBytes(StandardCharsets.UTF_8);
         }
         HttpRequest.Builder request =
-                newRequest(path, JSON_MEDIA_TYPE).method(method, contentType, serialize(method, path, body));
+                newRequest(path, accept).method(method, contentType, serialize(method, path, body));
         if (method.equals("POST") && (path.endsWith("/eviction") || path.contains("/eviction?"))) {
             // The client would retry a denial for many seconds, after which the decision to evict is outdated.
             return exchange(withRetries(client, 0), method, path, request);
