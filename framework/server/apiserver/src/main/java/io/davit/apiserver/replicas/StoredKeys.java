@@ -15,23 +15,34 @@ import io.davit.pki.Keyring;
 import io.davit.storage.Store;
 import io.davit.storage.StoreException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.text.ParseException;
 import java.time.Clock;
+import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares the CAs and the service account keys through the store, encrypted with a passphrase. Snapshots of the store include them.
+ * Shares the CAs, the service account keys and the key of the Secrets through the store, encrypted with a passphrase. Snapshots
+ * of the store include them.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc7518#section-4.8">RFC 7518, key encryption with PBES2</a>
  */
 public final class StoredKeys {
 
+    /** Apart from the other keys, so that those can be replaced without losing the Secrets. */
+    public static final String SECRETS_KEY = "/registry/davit/secrets-key";
+
     private static final String STORAGE_KEY = "/registry/davit/server-keys";
     private static final int MIN_PASSPHRASE_LENGTH = 16;
+    private static final int SECRETS_KEY_BYTES = 32;
     private static final int SALT_BYTES = 16;
     private static final int ITERATIONS = 100_000;
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private final String passphrase;
 
@@ -52,6 +63,7 @@ public final class StoredKeys {
      */
     public Keyring openKeyring(Store store, @Nullable Path directory, HostNames hosts, Clock clock) {
         if (store.get(STORAGE_KEY).isEmpty()) {
+            verify(store);
             Keyring initial = directory != null && CommonFiles.isKeyring(directory)
                     ? Keyring.in(directory, hosts, clock)
                     : Keyring.inMemory(hosts, clock);
@@ -61,6 +73,39 @@ public final class StoredKeys {
         return directory == null
                 ? CommonFiles.openInMemory(files, hosts, clock)
                 : CommonFiles.openDirectory(files, directory, hosts, clock);
+    }
+
+    /**
+     * Returns the key that encrypts the store's Secrets. The first server creates it.
+     *
+     * @throws StoreException if the passphrase is wrong
+     */
+    public SecretKey openSecretsKey(Store store) {
+        if (store.get(SECRETS_KEY).isEmpty()) {
+            verify(store);
+            byte[] key = new byte[SECRETS_KEY_BYTES];
+            RANDOM.nextBytes(key);
+            store.compareAndSet(
+                    SECRETS_KEY, 0, encrypt(Map.of("aes", Base64.getEncoder().encodeToString(key))));
+        }
+        String key = decrypt(store.get(SECRETS_KEY).orElseThrow().value()).getOrDefault("aes", "");
+        return new SecretKeySpec(Base64.getDecoder().decode(key), "AES");
+    }
+
+    /** Returns whether a store's Secrets are encrypted with a passphrase. A copy or a snapshot of such a store is too. */
+    public static boolean hasSecretsKey(Store store) {
+        return store.get(SECRETS_KEY).isPresent();
+    }
+
+    /**
+     * Precedes the creation of a key, because no server could start with keys under two passphrases.
+     *
+     * @throws StoreException if the store has keys under another passphrase
+     */
+    public void verify(Store store) {
+        for (String key : List.of(STORAGE_KEY, SECRETS_KEY)) {
+            store.get(key).ifPresent(entry -> decrypt(entry.value()));
+        }
     }
 
     private byte[] encrypt(Map<String, String> files) {

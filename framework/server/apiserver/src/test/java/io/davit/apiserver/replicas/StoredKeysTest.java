@@ -50,6 +50,17 @@ class StoredKeysTest {
     }
 
     @Test
+    void createsNoKeyUnderASecondPassphrase() {
+        StoredKeys other = new StoredKeys("another-passphrase");
+
+        assertThat(KEYS.openSecretsKey(store)).isEqualTo(KEYS.openSecretsKey(store));
+
+        assertThatThrownBy(() -> other.openSecretsKey(store)).hasMessageContaining("does not decrypt");
+        assertThatThrownBy(() -> other.openKeyring(store, null, HOSTS, CLOCK)).hasMessageContaining("does not decrypt");
+        assertThat(store.list("", null, 0, 0).entries()).hasSize(1);
+    }
+
+    @Test
     void rejectsAShortPassphrase() {
         assertThatThrownBy(() -> new StoredKeys("secret")).hasMessageContaining("at least 16 characters");
     }

@@ -2,25 +2,16 @@ package io.davit.storage.encryption;
 
 import io.davit.model.GroupResource;
 import io.davit.model.json.Json;
-import io.davit.storage.Change;
 import io.davit.storage.Entry;
-import io.davit.storage.ForwardingStore;
-import io.davit.storage.Outcome;
-import io.davit.storage.Page;
 import io.davit.storage.Store;
 import io.davit.storage.StoreException;
-import io.davit.storage.Subscription;
-import io.davit.storage.WatchListener;
 import io.davit.storage.encryption.provider.Identity;
 import io.davit.storage.encryption.provider.Provider;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A store that encrypts values before writing them to the underlying store. The first provider encrypts, and all
@@ -28,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A value that cannot be decrypted affects no other value; its entry carries the cause.
  */
-final class EncryptedStore extends ForwardingStore {
+final class EncryptedStore extends TransformingStore {
 
     private static final byte[] ENCRYPTED_PREFIX = "k8s:enc:".getBytes(StandardCharsets.US_ASCII);
 
@@ -59,62 +50,6 @@ final class EncryptedStore extends ForwardingStore {
     }
 
     @Override
-    public Optional<Entry> get(String key) {
-        return store.get(key).map(this::decrypt);
-    }
-
-    @Override
-    public Optional<Entry> get(String key, long revision) {
-        return store.get(key, revision).map(this::decrypt);
-    }
-
-    @Override
-    public Page list(String prefix, @Nullable String after, int limit, long revision) {
-        Page page = store.list(prefix, after, limit, revision);
-        return new Page(
-                page.entries().stream().map(this::decrypt).toList(), page.revision(), page.more(), page.remaining());
-    }
-
-    @Override
-    public Outcome compareAndSet(String key, long expected, byte @Nullable [] value) {
-        Outcome outcome = store.compareAndSet(key, expected, value == null ? null : encrypt(key, value));
-        return outcome instanceof Outcome.Stale(Entry current) && current != null
-                ? new Outcome.Stale(decrypt(current))
-                : outcome;
-    }
-
-    @Override
-    public Subscription watch(String prefix, long revision, WatchListener listener) {
-        return store.watch(prefix, revision, new WatchListener() {
-            @Override
-            public void changed(Change change) {
-                Entry entry = change.entry();
-                Entry previous = change.previous();
-                listener.changed(new Change(
-                        change.key(),
-                        change.revision(),
-                        entry == null ? null : decrypt(entry),
-                        previous == null ? null : decrypt(previous)));
-            }
-
-            @Override
-            public void progress(long reached) {
-                listener.progress(reached);
-            }
-
-            @Override
-            public void skipped(long after, long next) {
-                listener.skipped(after, next);
-            }
-
-            @Override
-            public void failed(StoreException cause) {
-                listener.failed(cause);
-            }
-        });
-    }
-
-    @Override
     public boolean isOutdated(String key) {
         Provider writer = providers.get().getFirst();
         return store.get(key)
@@ -123,7 +58,8 @@ final class EncryptedStore extends ForwardingStore {
                 .isPresent();
     }
 
-    private byte[] encrypt(String key, byte[] value) {
+    @Override
+    byte[] encrypt(String key, byte[] value) {
         try {
             return providers.get().getFirst().encrypt(key.getBytes(StandardCharsets.UTF_8), value);
         } catch (GeneralSecurityException e) {
@@ -131,7 +67,11 @@ final class EncryptedStore extends ForwardingStore {
         }
     }
 
-    private Entry decrypt(Entry entry) {
+    @Override
+    Entry decrypt(Entry entry) {
+        if (entry.unreadable() != null) {
+            return entry;
+        }
         byte[] stored = entry.value();
         String problem = "";
         for (Provider provider : providers.get()) {
@@ -147,13 +87,7 @@ final class EncryptedStore extends ForwardingStore {
                 }
             }
         }
-        return new Entry(
-                entry.key(),
-                new byte[0],
-                entry.createRevision(),
-                entry.modRevision(),
-                new StoreException("unable to transform key " + Json.quote(entry.key()) + ": "
-                        + (problem.isEmpty() ? noProviderMessage(stored) : problem)));
+        return unreadable(entry, problem.isEmpty() ? noProviderMessage(stored) : problem);
     }
 
     private static String noProviderMessage(byte[] stored) {
@@ -166,10 +100,6 @@ final class EncryptedStore extends ForwardingStore {
         return provider == Identity.PROVIDER
                 ? !startsWith(stored, ENCRYPTED_PREFIX)
                 : startsWith(stored, provider.prefix());
-    }
-
-    private static boolean startsWith(byte[] stored, byte[] prefix) {
-        return stored.length >= prefix.length && Arrays.equals(stored, 0, prefix.length, prefix, 0, prefix.length);
     }
 
     /** Returns the provider and key name from a value's prefix. Neither is secret. */
