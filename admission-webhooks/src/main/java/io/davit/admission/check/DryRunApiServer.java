@@ -60,6 +60,7 @@ final class DryRunApiServer implements AutoCloseable {
     DryRunApiServer() {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
+                .withMaxObjectMemory(0)
                 .withTokens(List.of(
                         new StaticToken(token, new Caller("check", "", List.of(Keyring.ADMINISTRATORS), Map.of()))))
                 .withAdmissionSteps(List.of(mutationStep))

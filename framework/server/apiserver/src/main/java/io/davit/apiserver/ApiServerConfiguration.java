@@ -20,6 +20,7 @@ import io.davit.apiserver.published.LegacyTokenTracker;
 import io.davit.apiserver.published.StoreAnnotations;
 import io.davit.apiserver.replicas.ConsistentReads;
 import io.davit.apiserver.replicas.SharedKeysCheck;
+import io.davit.apiserver.replicas.StoredKeys;
 import io.davit.apiserver.security.AnonymousAuthenticator;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.BootstrapTokenAuthenticator;
@@ -50,7 +51,9 @@ import io.davit.registry.Registry;
 import io.davit.registry.events.EventExpiry;
 import io.davit.registry.watchcache.CachedObject;
 import io.davit.storage.Store;
+import io.davit.storage.StoreException;
 import io.davit.storage.encryption.Encryption;
+import io.davit.storage.encryption.SecretEncryptingStore;
 import io.netty.channel.ChannelOption;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -58,6 +61,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
@@ -102,10 +106,31 @@ public class ApiServerConfiguration {
     }
 
     @Bean
+    @Nullable
+    AutoCloseable plaintextRewriter(DavitServerOptions options) {
+        SecretKey key = options.secretsKey();
+        return key == null ? null : new SecretEncryptingStore(options.store(), key).startRewriting();
+    }
+
+    private static Store withEncryptedSecrets(DavitServerOptions options) {
+        SecretKey key = options.secretsKey();
+        if (key != null) {
+            return new SecretEncryptingStore(options.store(), key);
+        }
+        if (StoredKeys.hasSecretsKey(options.store())) {
+            throw new StoreException(
+                    "the Secrets in this store are encrypted, because it comes from PostgreSQL: supply that"
+                            + " passphrase with --postgresql-passphrase-file or davit.server.postgresql.passphrase");
+        }
+        return options.store();
+    }
+
+    @Bean
     Registry registry(
             DavitServerOptions options, HttpWebhookClientFactory webhooks, ObjectProvider<Encryption> encryption) {
         Encryption configured = encryption.getIfAvailable();
-        Store store = configured == null ? options.store() : configured.over(options.store());
+        Store base = withEncryptedSecrets(options);
+        Store store = configured == null ? base : configured.over(base);
         HostedApplication application = options.application();
         Registry registry = Registry.open(
                 store,
@@ -133,6 +158,7 @@ public class ApiServerConfiguration {
                     .addHosts(HostNames.of(
                             List.of(service.tree().at("/spec/clusterIP").asString(""))));
         }
+        registry.catalog().memory().setLimits(options.memoryLimits());
         if (options.asOnEtcd()) {
             registry.writer().enforceEtcdSizeLimit();
         }

@@ -20,6 +20,7 @@ import io.davit.registry.bootstrap.Bootstrap;
 import io.davit.registry.events.EventExpiry;
 import io.davit.registry.extension.AdmissionStep;
 import io.davit.registry.extension.Extensions;
+import io.davit.registry.memory.MemoryLimits;
 import io.davit.storage.Store;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -27,12 +28,14 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
 /** The options of an API server. Immutable: each {@code with…} method returns a copy. */
@@ -57,6 +60,8 @@ public final class DavitServerOptions implements Cloneable {
     private List<X509Certificate> clientAuthorities = List.of();
     private @Nullable TrustedProxies trustedProxies;
     private Duration eventTtl = EventExpiry.DEFAULT_TTL;
+    private long maxObjectMemory = MemoryLimits.defaultTotal();
+    private @Nullable Long maxNamespaceMemory;
     private boolean serviceAccountAdmissionEnabled;
     private boolean etcdSizeLimitEnforced;
     private List<HealthCheck> healthChecks = List.of();
@@ -65,6 +70,7 @@ public final class DavitServerOptions implements Cloneable {
     private int concurrencyLimit = 600;
     private Duration requestTimeout = Duration.ofMinutes(1);
     private @Nullable Path encryptionConfigFile;
+    private @Nullable SecretKey secretsKey;
     private Authorization authorization = Authorization.USUAL;
     private UnaryOperator<Authorizer> authorizerDecorator = UnaryOperator.identity();
     private List<AdmissionStep> admissionSteps = List.of();
@@ -285,6 +291,22 @@ public final class DavitServerOptions implements Cloneable {
         return copyWith(copy -> copy.eventTtl = other);
     }
 
+    MemoryLimits memoryLimits() {
+        return new MemoryLimits(
+                maxObjectMemory,
+                Objects.requireNonNullElse(maxNamespaceMemory, MemoryLimits.defaultNamespace(maxObjectMemory)));
+    }
+
+    /** Sets the heap that all stored objects may take, or 0 for no limit. The default is a quarter of the heap. */
+    public DavitServerOptions withMaxObjectMemory(long bytes) {
+        return copyWith(copy -> copy.maxObjectMemory = bytes);
+    }
+
+    /** Sets the heap that the objects of one namespace may take, or 0 for no limit. The default is half of the total. */
+    public DavitServerOptions withMaxNamespaceMemory(long bytes) {
+        return copyWith(copy -> copy.maxNamespaceMemory = bytes);
+    }
+
     /** Returns whether the ServiceAccount admission plugin is enabled. */
     public boolean serviceAccounts() {
         return serviceAccountAdmissionEnabled;
@@ -371,6 +393,16 @@ public final class DavitServerOptions implements Cloneable {
      */
     public DavitServerOptions withEncryption(Path file) {
         return copyWith(copy -> copy.encryptionConfigFile = file);
+    }
+
+    @Nullable
+    SecretKey secretsKey() {
+        return secretsKey;
+    }
+
+    /** Encrypts all Secrets with an AES key, including the existing ones, and in addition to {@link #withEncryption}. */
+    public DavitServerOptions withSecretsKey(SecretKey key) {
+        return copyWith(copy -> copy.secretsKey = key);
     }
 
     /** Returns the authorizer chain. */

@@ -119,6 +119,18 @@ class MetricsTest {
     }
 
     @Test
+    void exportsTheMemoryOfObjectsAndItsLimits() throws Exception {
+        long total = Runtime.getRuntime().maxMemory() / 4;
+
+        assertThat(scrapeValue("davit_object_memory_bytes{namespace=\"kube-system\"}"))
+                .isPositive();
+        assertThat(scrapeValue("davit_object_memory_limit_bytes{scope=\"total\"}"))
+                .isEqualTo((double) total);
+        assertThat(scrapeValue("davit_object_memory_limit_bytes{scope=\"namespace\"}"))
+                .isEqualTo((double) (total / 2));
+    }
+
+    @Test
     void exportsHealthChecksAsMetrics() throws Exception {
         assertThat(server.send("GET", "/metrics/slis", "", TestApiServer.ADMIN_TOKEN)
                         .body())

@@ -171,17 +171,21 @@ public final class DavitServerAutoConfiguration {
         HostNames hosts = HostNames.ofApiServer(KUBERNETES_SERVICE_IP).and(HostNames.of(extraHostNames));
         DataDirectory directory = data.getIfAvailable();
         if (locations.engine() == StateLocations.Engine.POSTGRESQL) {
-            // Unlike the bound property, this rejects a placeholder that cannot be resolved.
-            String passphrase = environment.getProperty(PASSPHRASE_PROPERTY, "");
             Path pki = directory == null ? null : directory.pkiDirectory();
             return StartFailure.createOrFail(
                     PASSPHRASE_PROPERTY,
-                    () -> new StoredKeys(passphrase).openKeyring(store.getObject(), pki, hosts, Clock.systemUTC()));
+                    () -> new StoredKeys(passphrase(environment))
+                            .openKeyring(store.getObject(), pki, hosts, Clock.systemUTC()));
         }
         return directory == null
                 ? Keyring.inMemory(hosts, Clock.systemUTC())
                 : StartFailure.createOrFail(
                         StateLocations.DATA, () -> Keyring.in(directory.pkiDirectory(), hosts, Clock.systemUTC()));
+    }
+
+    /** Unlike the bound property, this rejects a placeholder that cannot be resolved. */
+    private static String passphrase(Environment environment) {
+        return environment.getProperty(PASSPHRASE_PROPERTY, "");
     }
 
     /** A fallback bean, so that an application's own authorizer takes precedence. */
@@ -207,7 +211,8 @@ public final class DavitServerAutoConfiguration {
             ObjectProvider<DavitServerCustomizer> customizers,
             ObjectProvider<SslBundles> bundles,
             ObjectProvider<ServerLauncher> launcher,
-            ListableBeanFactory beans) {
+            ListableBeanFactory beans,
+            Environment environment) {
         Clock time = clock.getIfUnique(Clock::systemUTC);
         List<Authenticator> additional =
                 new ArrayList<>(authenticators.orderedStream().toList());
@@ -230,6 +235,18 @@ public final class DavitServerAutoConfiguration {
                     rbac.setDelegate(stored);
                     return authorizer == rbac ? stored : authorizer;
                 });
+        if (properties.maxObjectMemory() != null) {
+            options = options.withMaxObjectMemory(properties.maxObjectMemory().toBytes());
+        }
+        if (properties.maxNamespaceMemory() != null) {
+            options = options.withMaxNamespaceMemory(
+                    properties.maxNamespaceMemory().toBytes());
+        }
+        if (locations.engine() == StateLocations.Engine.POSTGRESQL
+                || (!properties.postgresql().passphrase().isEmpty() && StoredKeys.hasSecretsKey(store))) {
+            options = options.withSecretsKey(StartFailure.createOrFail(
+                    PASSPHRASE_PROPERTY, () -> new StoredKeys(passphrase(environment)).openSecretsKey(store)));
+        }
         options = new SecurityOptions(properties, bundles).applyTo(options);
         for (DavitServerCustomizer each : customizers.orderedStream().toList()) {
             options = each.customize(options);
@@ -286,8 +303,9 @@ public final class DavitServerAutoConfiguration {
     static class MetricsConfiguration {
 
         @Bean
-        DavitServerMetrics davitServerMetrics() {
-            return new DavitServerMetrics();
+        DavitServerMetrics davitServerMetrics(ObjectProvider<DavitServer> server) {
+            return new DavitServerMetrics(
+                    () -> server.getObject().registry().catalog().memory());
         }
     }
 }

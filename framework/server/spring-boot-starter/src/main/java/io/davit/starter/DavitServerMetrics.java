@@ -1,5 +1,6 @@
 package io.davit.starter;
 
+import io.davit.registry.memory.ObjectMemory;
 import io.davit.registry.metrics.Metric;
 import io.davit.registry.metrics.Metrics;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -9,9 +10,10 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
- * Adds the API server's main request metrics to the application's registry. The server's {@code /metrics} has the full
+ * Adds the API server's main metrics to the application's registry. The server's {@code /metrics} has the full
  * set.
  */
 final class DavitServerMetrics implements MeterBinder {
@@ -19,6 +21,13 @@ final class DavitServerMetrics implements MeterBinder {
     /** Maps the first digit of a status code to the outcome tag of Spring Boot's {@code http.server.requests}. */
     private static final Map<String, String> OUTCOME_BY_STATUS_CLASS =
             Map.of("2", "SUCCESS", "3", "REDIRECTION", "4", "CLIENT_ERROR", "5", "SERVER_ERROR");
+
+    private final Supplier<ObjectMemory> memory;
+
+    /** @param memory called for each measurement, because the server may depend on beans that need the registry */
+    DavitServerMetrics(Supplier<ObjectMemory> memory) {
+        this.memory = memory;
+    }
 
     @Override
     public void bindTo(MeterRegistry registry) {
@@ -32,6 +41,16 @@ final class DavitServerMetrics implements MeterBinder {
                 .register(registry);
         Gauge.builder("davit.server.watches", () -> sum(Metrics.LONG_RUNNING_REQUESTS.series()))
                 .description("Open long-running requests, such as watches")
+                .register(registry);
+        Gauge.builder("davit.server.object.memory", () -> memory.get().totalBytes())
+                .description("Heap that the API server's cached objects take")
+                .baseUnit("bytes")
+                .register(registry);
+        Gauge.builder(
+                        "davit.server.object.memory.limit",
+                        () -> memory.get().limits().total())
+                .description("Heap that the API server's objects may take; 0 if there is no limit")
+                .baseUnit("bytes")
                 .register(registry);
     }
 

@@ -24,6 +24,8 @@ import org.springframework.util.unit.DataSize;
  * @param authenticationManager Authentication with one of the application's Spring Security beans.
  * @param keepHistory Minimum time for which previous revisions of objects are retained.
  * @param eventTtl Time for which Events are retained after their last write. 0 retains them forever.
+ * @param maxObjectMemory Heap that all stored objects may take, or 0 for no limit. Defaults to a quarter of the maximum heap size.
+ * @param maxNamespaceMemory Heap that the objects of one namespace may take, or 0 for no limit. Defaults to half of max-object-memory.
  * @param etcd Storage of the objects in etcd, which several replicas can share.
  * @param postgresql Storage of the objects in the PostgreSQL database of spring.datasource, which several replicas can share.
  * @param encryptionProviderConfig EncryptionConfiguration file for encryption at rest. It is reloaded when it changes.
@@ -43,6 +45,8 @@ record DavitServerProperties(
         @DefaultValue AuthenticationManager authenticationManager,
         @DefaultValue("5m") Duration keepHistory,
         @DefaultValue("1h") Duration eventTtl,
+        @Nullable DataSize maxObjectMemory,
+        @Nullable DataSize maxNamespaceMemory,
         @DefaultValue Etcd etcd,
         @DefaultValue Postgresql postgresql,
         @Nullable Path encryptionProviderConfig,
@@ -55,6 +59,10 @@ record DavitServerProperties(
                 !postgresql.enabled() || etcd.servers().isEmpty(),
                 "postgresql.enabled and davit.server.etcd.servers are mutually exclusive");
         require(port >= 0 && port <= 65535, "port must be between 0 and 65535, not " + port);
+        require(maxObjectMemory == null || !maxObjectMemory.isNegative(), "max-object-memory must not be negative");
+        require(
+                maxNamespaceMemory == null || !maxNamespaceMemory.isNegative(),
+                "max-namespace-memory must not be negative");
         require(keepHistory.isPositive(), "keep-history must be positive, not " + keepHistory);
         require(
                 !eventTtl.isNegative(),
@@ -96,7 +104,7 @@ record DavitServerProperties(
      *
      * @param enabled Whether to store the objects in the database of spring.datasource. Needs io.davit:davit-storage-postgresql.
      * @param schema Name of the store's schema, which is created unless it exists.
-     * @param passphrase Passphrase that encrypts the CA's key and the other private keys in the database.
+     * @param passphrase Passphrase that encrypts the Secrets, the CA's key and the other private keys in the database.
      */
     record Postgresql(
             @DefaultValue("false") boolean enabled,

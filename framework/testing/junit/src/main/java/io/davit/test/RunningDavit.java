@@ -66,6 +66,7 @@ public final class RunningDavit implements AutoCloseable {
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
                 .withClock(clock)
                 .withTokens(all)
+                .withMaxObjectMemory(0)
                 .withObjectsAsOnEtcd();
         server = DavitServer.start(optionsCustomizer.apply(withControllers ? options.withServiceAccounts() : options));
     }

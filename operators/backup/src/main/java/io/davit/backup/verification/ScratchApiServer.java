@@ -59,6 +59,7 @@ final class ScratchApiServer implements AutoCloseable {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         String token = UUID.randomUUID().toString();
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
+                .withMaxObjectMemory(0)
                 .withTokens(List.of(
                         new StaticToken(token, new Caller("verifier", "", List.of(Keyring.ADMINISTRATORS), Map.of()))))
                 .withAdmissionPlugins(List.of(), DISABLED_PLUGINS));

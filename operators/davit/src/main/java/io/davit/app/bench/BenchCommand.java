@@ -274,7 +274,8 @@ public final class BenchCommand implements Callable<Integer> {
                 "--objects", objectCount, shortRun ? SHORT_RUN_OBJECT_COUNT : DEFAULT_OBJECT_COUNT, 1000);
         List<String> server = JvmCommandLine.forDavit();
         server.addAll(1, heapFlagsFor(filled));
-        server.add("up");
+        // The benchmark sizes the heap itself, and fills one namespace.
+        server.addAll(List.of("up", "--max-object-memory=1Ti"));
         return new BenchOptions(
                 server,
                 JvmCommandLine.forMainClass(BaselineServer.class),

@@ -118,6 +118,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         Store store = MemoryStore.create();
         Keyring keyring = Keyring.inMemory(RunningServer.servingHostNames(ServerAddresses.LOOPBACK), Clock.systemUTC());
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
+                .withMaxObjectMemory(0)
                 .withAddress(accessOptions.bindAddress())
                 .withPort(port)
                 .withServing(loadServingCertificate())

@@ -14,6 +14,7 @@ import io.davit.storage.postgresql.PostgresqlStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 
 /** The source or the destination of a copy. */
 public sealed interface StoreLocation {
@@ -96,10 +97,15 @@ public sealed interface StoreLocation {
 
         @Override
         public long copyFrom(Store source) {
+            return copyFrom(source, UnaryOperator.identity());
+        }
+
+        /** @param decorator wraps the destination, once it is known to be empty */
+        public long copyFrom(Store source, UnaryOperator<Store> decorator) {
             try (PostgresqlStore store = PostgresqlStore.open(options)) {
                 requireEmpty(store, options + " already has objects: choose another with --postgresql-schema");
                 store.raise(source.revision());
-                return copy(source, store);
+                return copy(source, decorator.apply(store));
             }
         }
     }

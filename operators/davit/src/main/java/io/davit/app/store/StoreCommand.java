@@ -1,11 +1,16 @@
 package io.davit.app.store;
 
+import io.davit.apiserver.files.TextFiles;
+import io.davit.apiserver.replicas.StoredKeys;
 import io.davit.app.cli.Logging;
 import io.davit.app.server.StoreLocation;
 import io.davit.app.up.flags.EtcdClientFlags;
 import io.davit.app.up.flags.PostgresqlSchemaFlag;
+import io.davit.storage.Store;
+import io.davit.storage.encryption.SecretEncryptingStore;
 import io.davit.storage.postgresql.Schema;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,7 +47,14 @@ public final class StoreCommand implements Runnable {
             @Option(names = "--to", required = true, paramLabel = "DIR|URL", description = "The destination.")
                     String to,
             @Mixin EtcdClientFlags etcd,
-            @Mixin PostgresqlSchemaFlag schema) {
+            @Mixin PostgresqlSchemaFlag schema,
+            @Option(
+                            names = "--postgresql-passphrase-file",
+                            paramLabel = "FILE",
+                            description =
+                                    "Encrypts the Secrets on their way into PostgreSQL, or decrypts them for another destination.")
+                    @Nullable
+                    Path passphraseFile) {
         Logging.setVerbosity(0);
         StoreLocation source = parseLocation(from, etcd, schema);
         StoreLocation destination = parseLocation(to, etcd, schema);
@@ -54,8 +66,24 @@ public final class StoreCommand implements Runnable {
         if (source instanceof StoreLocation.Directory directory && !directory.hasStore()) {
             throw new ParameterException(spec.commandLine(), "--from: " + from + " contains no Davit store");
         }
-        long copied = source.read(destination::copyFrom);
+        StoredKeys keys = passphraseFile == null
+                ? null
+                : new StoredKeys(TextFiles.read("--postgresql-passphrase-file", passphraseFile));
+        long copied = source.read(store -> copy(store, destination, keys));
         print("Copied " + copied + " objects from " + describe(source, from) + " to " + describe(destination, to));
+    }
+
+    private static long copy(Store source, StoreLocation destination, @Nullable StoredKeys keys) {
+        if (keys == null) {
+            return destination.copyFrom(source);
+        }
+        keys.verify(source);
+        if (!(destination instanceof StoreLocation.Postgresql database)) {
+            return destination.copyFrom(DecryptedSource.of(source, keys));
+        }
+        return StoredKeys.hasSecretsKey(source)
+                ? database.copyFrom(source)
+                : database.copyFrom(source, store -> new SecretEncryptingStore(store, keys.openSecretsKey(store)));
     }
 
     @Command(

@@ -24,6 +24,7 @@ import io.davit.app.up.flags.DnsFlag;
 import io.davit.app.up.flags.EvictionFlags;
 import io.davit.app.up.flags.FlowControlFlags;
 import io.davit.app.up.flags.LoadBalancerFlag;
+import io.davit.app.up.flags.MemoryFlags;
 import io.davit.app.up.flags.NodesFlag;
 import io.davit.app.up.flags.RuntimeFlags;
 import io.davit.app.up.flags.ScaleDownFlags;
@@ -45,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -104,6 +106,9 @@ public final class UpCommand implements Callable<Integer> {
             description =
                     "How long to retain Events after their last update, such as 1h or 7d; 0 is forever (default: 1h).")
     private String eventTtl = "1h";
+
+    @Mixin
+    private MemoryFlags memoryFlags = new MemoryFlags();
 
     @OptionGroup(Heading.CONTROLLERS)
     @Option(
@@ -226,7 +231,8 @@ public final class UpCommand implements Callable<Integer> {
         running.addAll(extraControllers);
         dns.ifPresent(running::add);
         TracingSettings traced = tracingFlags.toTracingSettings();
-        UnaryOperator<DavitServerOptions> limits = flowControlFlags.toCustomizer();
+        Function<DavitServerOptions, DavitServerOptions> limits =
+                flowControlFlags.toCustomizer().andThen(memoryFlags.toCustomizer());
         UnaryOperator<DavitServerOptions> plugins = admissionFlags.toCustomizer();
         RunningServer runningServer = RunningServer.launch(new RunningServer.StartupConfig(
                 directory,
@@ -295,7 +301,8 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private DavitServerOptions withEncryption(DavitServerOptions options) {
-        return encryptionConfig == null ? options : options.withEncryption(encryptionConfig);
+        return sharedStoreFlags.withSecretsKey(
+                encryptionConfig == null ? options : options.withEncryption(encryptionConfig));
     }
 
     private List<Controller> selectedControllers() {

@@ -1,6 +1,7 @@
 package io.davit.app.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.app.Davit;
 import io.davit.app.server.RunningServer;
@@ -56,7 +57,7 @@ class PostgresqlTest {
                 assertThat(secretOf(second).getData()).containsEntry("a", "bmV3");
                 assertThat(temp.resolve("second/pki/ca.crt")).hasSameTextualContentAs(temp.resolve("first/pki/ca.crt"));
                 assertThat(postgresql.sql("SELECT encode(value, 'escape') FROM davit.store_versions"))
-                        .contains("k8s:enc:aesgcm")
+                        .contains("k8s:enc:davit")
                         .doesNotContain("bmV3", "PRIVATE KEY");
                 assertThat(davit("history", "secret", "token", "--kubeconfig=" + first.kubeconfig()))
                         .contains(".data.a");
@@ -82,11 +83,37 @@ class PostgresqlTest {
 
             assertThat(davit("snapshot", "restore", snapshot, "--data", temp.resolve("embedded")))
                     .startsWith("Restored");
-            assertRestored(up("embedded"), saved);
+            assertThatThrownBy(() -> up("embedded")).hasStackTraceContaining("--postgresql-passphrase-file");
+            assertRestored(up("embedded", database[1]), saved);
 
             assertThat(davit("store", "copy", "--from", postgresql.url(), "--to", temp.resolve("copy")))
                     .startsWith("Copied");
-            assertRestored(up("copy"), saved);
+            assertRestored(up("copy", database[1]), saved);
+
+            // A detour through a directory changes the passphrase.
+            postgresql.sql("DELETE FROM davit.store_versions WHERE key = '/registry/davit/server-keys'");
+            String changed =
+                    "--postgresql-passphrase-file=" + Files.writeString(temp.resolve("new"), "another-passphrase");
+            Path plain = temp.resolve("plain");
+            assertThat(davit("store", "copy", "--from", postgresql.url(), "--to", plain, changed))
+                    .contains("does not decrypt");
+            assertThat(davit("store", "copy", "--from", postgresql.url(), "--to", plain, database[1]))
+                    .startsWith("Copied");
+            assertThat(davit(
+                            "store",
+                            "copy",
+                            "--from",
+                            plain,
+                            "--to",
+                            postgresql.url(),
+                            "--postgresql-schema=changed",
+                            changed))
+                    .startsWith("Copied");
+            assertThat(postgresql.sql("SELECT encode(value, 'escape') FROM changed.store_versions"))
+                    .contains("k8s:enc:davit")
+                    .doesNotContain("k8s:enc:aesgcm");
+            assertRestored(up("third", database[0], changed, "--postgresql-schema=changed"), saved);
+            assertRestored(up("plain"), saved);
         }
     }
 

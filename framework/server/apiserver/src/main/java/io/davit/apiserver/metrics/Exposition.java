@@ -51,6 +51,7 @@ public final class Exposition {
             cached.register(Metric.collectorOf(AuditMetrics.ALL));
             cached.register(Metric.collectorOf(FlowControlMetrics.ALL));
             cached.register(new StoredObjectsCollector(catalog));
+            cached.register(new ObjectMemoryCollector(catalog.memory()));
             ProcessMetrics.builder().register(cached);
             JvmMemoryMetrics.builder().register(cached);
             JvmThreadsMetrics.builder().register(cached);

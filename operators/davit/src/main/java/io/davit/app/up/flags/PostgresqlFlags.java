@@ -1,5 +1,6 @@
 package io.davit.app.up.flags;
 
+import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.files.TextFiles;
 import io.davit.apiserver.replicas.StoredKeys;
 import io.davit.app.cli.CommandException;
@@ -15,6 +16,8 @@ import picocli.CommandLine.Option;
 @OptionGroup(Heading.HIGH_AVAILABILITY)
 final class PostgresqlFlags {
 
+    private static final String NEEDS_BOTH = "PostgreSQL needs both --postgresql-url and --postgresql-passphrase-file";
+
     @Option(
             names = "--postgresql-url",
             paramLabel = "URL",
@@ -26,7 +29,8 @@ final class PostgresqlFlags {
     @Option(
             names = "--postgresql-passphrase-file",
             paramLabel = "FILE",
-            description = "The passphrase that encrypts the CA's key and the other private keys in the database.")
+            description =
+                    "The passphrase that encrypts the Secrets and the server's keys in the database. A copy of that store needs it too.")
     private @Nullable Path passphraseFile;
 
     @Mixin
@@ -34,13 +38,26 @@ final class PostgresqlFlags {
 
     /** Returns null if PostgreSQL is not used. */
     SharedStoreSettings.@Nullable Postgresql toSettings() {
-        if (url == null && passphraseFile == null && !schema.isSet()) {
+        if (url == null && !schema.isSet()) {
             return null;
         }
         if (url == null || passphraseFile == null) {
-            throw new CommandException("PostgreSQL needs both --postgresql-url and --postgresql-passphrase-file");
+            throw new CommandException(NEEDS_BOTH);
         }
-        return new SharedStoreSettings.Postgresql(
-                schema.toOptions(url), new StoredKeys(TextFiles.read("--postgresql-passphrase-file", passphraseFile)));
+        return new SharedStoreSettings.Postgresql(schema.toOptions(url), readKeys(passphraseFile));
+    }
+
+    DavitServerOptions withSecretsKey(DavitServerOptions options) {
+        if (passphraseFile == null) {
+            return options;
+        }
+        if (url == null && !StoredKeys.hasSecretsKey(options.store())) {
+            throw new CommandException(NEEDS_BOTH);
+        }
+        return options.withSecretsKey(readKeys(passphraseFile).openSecretsKey(options.store()));
+    }
+
+    private static StoredKeys readKeys(Path file) {
+        return new StoredKeys(TextFiles.read("--postgresql-passphrase-file", file));
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.app.up.flags;
 
 import io.davit.admin.membership.MemberSettings;
+import io.davit.apiserver.DavitServerOptions;
 import io.davit.app.cli.CommandException;
 import io.davit.app.server.ServerAddresses;
 import io.davit.app.server.SharedStoreSettings;
@@ -53,6 +54,11 @@ public final class SharedStoreFlags {
         return external == null && member == null && postgresql == null
                 ? null
                 : new SharedStoreSettings(external, member, postgresql, leaderElectionFlags.toLeaderLeases(times));
+    }
+
+    /** Adds the key of the Secrets, for a store in PostgreSQL or a copy of one. */
+    public DavitServerOptions withSecretsKey(DavitServerOptions options) {
+        return postgresqlFlags.withSecretsKey(options);
     }
 
     /** Prints the join command, if a new cluster was just created. */
