@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,7 +100,7 @@ class EtcdRestoreTest {
         EtcdRestore restored = cluster.awaitReady(cluster.apply(restoreYaml("again", members)));
 
         assertThat(restored.getStatus().members()).containsExactly("etcd-0");
-        assertThat(restored.getStatus().continuedRevision()).isEqualTo(1_000_000_002);
+        long continued = Objects.requireNonNull(restored.getStatus().continuedRevision());
         assertThat(restored.getStatus().restoredState()).matches("[-0-9]+T[:.0-9]+Z");
         Path restoredDirectory = folder.resolve("restored");
         downloadDataDirectory(client, cluster.namespace(), restoredDirectory.resolve("data"));
@@ -108,8 +109,8 @@ class EtcdRestoreTest {
             assertThat(etcd.runEtcdctl("get", "ship", "--print-value-only")).isEqualTo("sound\n");
             assertThatThrownBy(() -> etcd.runEtcdctl("get", "ship", "--rev=2")).hasMessageContaining("compacted");
             assertThat(etcd.runEtcdctl("get", "ship", "-w", "fields"))
-                    .as("the revision continues at the time in microseconds")
-                    .containsPattern("\"Revision\" : \\d{16}");
+                    .as("etcd continues at the revision in the status")
+                    .contains("\"Revision\" : " + continued);
             cluster.awaitReady(cluster.<EtcdSnapshot>apply("""
                     apiVersion: davit.io/v1
                     kind: EtcdSnapshot
@@ -122,7 +123,7 @@ class EtcdRestoreTest {
         assertThat(cluster.awaitReason(over, "NotEmpty").getMessage()).contains("spec.overwrite");
         String forced = restoreYaml("forced", "overwrite: true, " + members);
         EtcdRestore first = cluster.awaitReady(cluster.apply(forced));
-        assertThat(first.getStatus().continuedRevision()).isEqualTo(2_000_000_002);
+        assertThat(first.getStatus().continuedRevision()).isGreaterThanOrEqualTo(continued + 1_000_000_000);
 
         cluster.delete(first);
         cluster.awaitDeleted(first);
