@@ -1,5 +1,7 @@
 package io.davit.webhook.registration;
 
+import io.davit.model.selector.LabelSelector;
+import io.davit.operator.runtime.state.InstallationMark;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
 
@@ -48,6 +50,15 @@ final class MatchConditions {
     static final MatchCondition NOT_EDIT = new MatchCondition("!(" + EDIT.getExpression() + ")", "is-not-edit");
 
     private MatchConditions() {}
+
+    /** Matches an update of a resource that the installation with this selector has marked as its own. */
+    static MatchCondition markedBy(String selector) {
+        return new MatchCondition(
+                ("oldObject != null && oldObject.metadata.?annotations.orValue({})"
+                                + ".exists(k, k.endsWith('%s') && '%s' in oldObject.metadata.annotations[k].split(';'))")
+                        .formatted(InstallationMark.ANNOTATION_SUFFIX, LabelSelector.parse(selector)),
+                "is-marked");
+    }
 
     /** Returns an expression that compares two maps, apart from the keys that match a pattern. */
     private static String differ(String left, String right, String ignoredKeys) {

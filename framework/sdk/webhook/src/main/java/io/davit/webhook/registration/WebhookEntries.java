@@ -38,6 +38,19 @@ public final class WebhookEntries {
                             MatchConditions.NOT_TERMINATING,
                             MatchConditions.NOT_EDIT)));
         }
+        if (webhook.settings().mandatory()
+                && !webhook.settings().objectSelector().isEmpty()) {
+            // A resource outside the selector keeps its objects, and its edits take effect when it returns.
+            entries.add(validating(
+                    webhook,
+                    withScope(
+                            webhookBuilder(webhook, false)
+                                    .withName("unselected." + webhook.name())
+                                    .withObjectSelector(new LabelSelector()),
+                            scope,
+                            MatchConditions.markedBy(webhook.settings().objectSelector()),
+                            MatchConditions.EDIT)));
+        }
         return entries;
     }
 

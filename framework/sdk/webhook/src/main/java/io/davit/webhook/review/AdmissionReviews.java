@@ -10,6 +10,7 @@ import io.davit.operator.Admission;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.api.UnconvertedValue;
+import io.davit.operator.runtime.state.InstallationMark;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -208,7 +209,12 @@ public final class AdmissionReviews {
     private static boolean isSelected(AdmissionWebhook webhook, JsonNode object) {
         Map<String, String> labels = new HashMap<>();
         object.at("/metadata/labels").forEachEntry((key, value) -> labels.put(key, value.asText()));
-        return LabelSelector.parse(webhook.settings().objectSelector()).matches(labels);
+        LabelSelector selector = LabelSelector.parse(webhook.settings().objectSelector());
+        return selector.matches(labels)
+                || object.at("/metadata/annotations")
+                        .propertyStream()
+                        .anyMatch(each -> InstallationMark.lists(
+                                each.getKey(), each.getValue().asText(), selector));
     }
 
     private static Admission.Operation operationOf(JsonNode request) {

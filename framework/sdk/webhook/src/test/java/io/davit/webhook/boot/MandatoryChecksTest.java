@@ -27,6 +27,7 @@ import io.fabric8.kubernetes.model.annotation.StatusReplicas;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -132,7 +133,15 @@ class MandatoryChecksTest {
             pier.delete();
             assertRejected(pier, "{spec: {berths: 1}}", "cannot shrink");
 
-            patch(create("shop", "west", 10), "{metadata: {labels: {foreign: 'yes'}}}");
+            Resource<Pier> relabeled = create("shop", "west", 10);
+            relabeled.waitUntilCondition(
+                    each -> !each.getMetadata().getAnnotations().isEmpty(), 60, TimeUnit.SECONDS);
+            patch(relabeled, "{metadata: {labels: {foreign: 'yes'}}}");
+            assertRejected(relabeled, "{spec: {berths: 1}}", "cannot shrink");
+            assertThatThrownBy(() -> scale("west", 1)).hasMessageContaining("cannot shrink");
+
+            patch(relabeled, "{metadata: {annotations: {piers.harbour.example.com/managed-by-selector: foreign}}}");
+            patch(relabeled, "{spec: {berths: 2}}");
             scale("west", 1);
         }
     }

@@ -14,7 +14,7 @@ import org.springframework.util.StringUtils;
  */
 public final class InstallationMark {
 
-    static final String ANNOTATION_SUFFIX = "/managed-by-selector";
+    public static final String ANNOTATION_SUFFIX = "/managed-by-selector";
 
     /** Who is responsible for a resource outside this installation's selector. */
     public enum Owner {
@@ -37,6 +37,11 @@ public final class InstallationMark {
 
     public String selector() {
         return selector;
+    }
+
+    /** Returns whether an annotation of any operator lists a selector. */
+    public static boolean lists(String annotation, String value, LabelSelector selector) {
+        return annotation.endsWith(ANNOTATION_SUFFIX) && selectors(value).anyMatch(selector.toString()::equals);
     }
 
     /** Returns the value for a resource that matches the selector. */
