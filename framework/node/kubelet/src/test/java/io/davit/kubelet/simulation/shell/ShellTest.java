@@ -95,6 +95,10 @@ class ShellTest {
                 arguments("curl -s web/none", "hello"),
                 arguments("sleep 90; date +%T", "10:01:30"),
                 arguments("false; echo $?", "1"),
+                arguments(
+                        "cd /tmp; mkdir -p d/%1$s; echo long > d/%1$s/f; tar cf a.tar d; rm -r d; tar xf a.tar; cat d/%1$s/f"
+                                .formatted("é".repeat(110)),
+                        "long"),
                 arguments("tar cf /tmp/a.tar -C /config color; cd /tmp; tar xf a.tar; cat color", "blue"));
     }
 
