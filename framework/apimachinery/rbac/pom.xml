@@ -17,5 +17,9 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-model</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -30,6 +30,10 @@
       <artifactId>davit-pki</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-test</artifactId>
       <scope>test</scope>

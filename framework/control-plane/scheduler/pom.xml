@@ -21,5 +21,9 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-operator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
   </dependencies>
 </project>

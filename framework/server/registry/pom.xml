@@ -57,6 +57,10 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-model</artifactId>
       <version>${project.version}</version>

@@ -83,6 +83,10 @@
       <artifactId>google-auth-library-oauth2-http</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-model</artifactId>
       <version>${project.version}</version>

@@ -1,36 +1,34 @@
 package io.davit.admission.replay;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.davit.model.json.Json;
-import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A bounded cache of each object's last state, which evicts the least recently written. */
+/** A bounded cache of each object's last state, which evicts the least recently used. */
 final class LastStateCache {
 
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
-    private final LinkedHashMap<String, byte[]> states = new LinkedHashMap<>();
-    private long totalBytes;
+    /** Guava's cache, because Caffeine's eviction would let two replays of one log differ. */
+    private final Cache<String, byte[]> states = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(MAX_BYTES)
+            .weigher((String key, byte[] state) -> state.length)
+            .build();
 
     @Nullable
     ObjectNode get(String key) {
-        byte[] state = states.get(key);
+        byte[] state = states.getIfPresent(key);
         return state == null ? null : Json.parseObject(state);
     }
 
     void put(String key, ObjectNode object) {
-        remove(key);
-        byte[] state = Json.bytes(object);
-        states.put(key, state);
-        totalBytes += state.length;
-        while (totalBytes > MAX_BYTES) {
-            totalBytes -= states.pollFirstEntry().getValue().length;
-        }
+        states.put(key, Json.bytes(object));
     }
 
     void remove(String key) {
-        byte[] state = states.remove(key);
-        totalBytes -= state == null ? 0 : state.length;
+        states.invalidate(key);
     }
 }

@@ -1,5 +1,7 @@
 package io.davit.rbac.usage;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.davit.rbac.Action;
 import io.davit.rbac.Rule;
 import java.util.ArrayList;
@@ -9,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Tracks which of a subject's permissions its requests have used. It is thread-safe, and its memory use is bounded. */
 public final class RightsInUse {
@@ -19,7 +20,10 @@ public final class RightsInUse {
 
     private final List<Permission> permissions = new ArrayList<>();
     private final Set<String> resourceNames = new HashSet<>();
-    private final Map<Action, Boolean> allowedByAction = new ConcurrentHashMap<>();
+    private final Cache<Action, Boolean> allowedByAction = Caffeine.newBuilder()
+            .maximumSize(MAX_CACHE_SIZE)
+            .executor(Runnable::run)
+            .build();
 
     public RightsInUse(Collection<HeldRule> rules) {
         rules.forEach(this::addPermissionsOf);
@@ -57,10 +61,7 @@ public final class RightsInUse {
 
     /** Records a request and marks every rule that allows it as used. Returns false if none does. */
     public boolean use(Action action) {
-        if (allowedByAction.size() > MAX_CACHE_SIZE) {
-            allowedByAction.clear();
-        }
-        return allowedByAction.computeIfAbsent(normalize(action), this::markUsed);
+        return allowedByAction.get(normalize(action), this::markUsed);
     }
 
     /** Drops the attributes that no rule distinguishes. */

@@ -1,11 +1,12 @@
 package io.davit.controllers.garbagecollector;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.davit.controllers.resources.MetadataClient;
 import io.davit.controllers.resources.MetadataInformers;
 import io.davit.operator.runtime.discovery.ServerResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,14 +27,10 @@ final class OwnerResolver {
     private final MetadataClient metadataClient;
 
     /** Caches the owners that were not found, because many dependents may reference the same one. */
-    private final Map<OwnerKey, OwnerState> absentOwners = Collections.synchronizedMap(new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<OwnerKey, OwnerState> eldest) {
-            return size() > CACHE_SIZE;
-        }
-    });
+    private final Cache<OwnerKey, OwnerState> absentOwners = Caffeine.newBuilder()
+            .maximumSize(CACHE_SIZE)
+            .executor(Runnable::run)
+            .build();
 
     OwnerResolver(DependencyGraph graph, MetadataInformers.ClusterInformers informers, MetadataClient metadataClient) {
         this.graph = graph;
@@ -107,7 +104,7 @@ final class OwnerResolver {
     }
 
     private OwnerState fetchOwnerState(OwnerKey key) {
-        OwnerState before = absentOwners.get(key);
+        OwnerState before = absentOwners.getIfPresent(key);
         if (before != null) {
             return before;
         }

@@ -1,5 +1,7 @@
 package io.davit.apiserver.aggregation;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.davit.apiserver.webhook.ConnectionFailures;
 import io.davit.apiserver.webhook.HttpClients;
 import io.davit.apiserver.webhook.ServiceResolver;
@@ -35,9 +37,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import javax.net.ssl.SSLContext;
 import org.reactivestreams.Publisher;
@@ -83,7 +83,10 @@ public final class ExtensionClient implements AutoCloseable {
             .maxConnections(MAX_CONNECTIONS)
             .maxIdleTime(Duration.ofSeconds(60))
             .build();
-    private final Map<ClientKey, HttpClient> clients = new ConcurrentHashMap<>();
+    private final Cache<ClientKey, HttpClient> clients = Caffeine.newBuilder()
+            .maximumSize(MAX_CLIENTS)
+            .executor(Runnable::run)
+            .build();
 
     /**
      * @param trustedProxies the request header names that are published to extension servers
@@ -208,21 +211,13 @@ public final class ExtensionClient implements AutoCloseable {
 
     private HttpClient getOrCreateClient(ExtensionServer server) {
         Credential credential = frontProxy.client();
-        ClientKey key = new ClientKey(server, credential.certificate());
-        HttpClient cached = clients.get(key);
-        if (cached != null) {
-            return cached;
-        }
-        if (clients.size() >= MAX_CLIENTS) {
-            clients.clear();
-        }
-        HttpClient created = ServiceTls.configureTls(
-                HttpClients.withPool(connectionProvider)
-                        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis()),
-                createSslContext(server, credential),
-                server.service().host());
-        clients.put(key, created);
-        return created;
+        return clients.get(
+                new ClientKey(server, credential.certificate()),
+                key -> ServiceTls.configureTls(
+                        HttpClients.withPool(connectionProvider)
+                                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis()),
+                        createSslContext(server, credential),
+                        server.service().host()));
     }
 
     private static SSLContext createSslContext(ExtensionServer server, Credential credential) {

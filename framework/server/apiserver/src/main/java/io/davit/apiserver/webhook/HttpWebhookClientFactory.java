@@ -1,5 +1,7 @@
 package io.davit.apiserver.webhook;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.davit.apiserver.tracing.Span;
 import io.davit.model.json.Json;
 import io.davit.registry.resource.Catalog;
@@ -10,7 +12,6 @@ import io.davit.registry.webhook.WebhookEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
@@ -37,13 +38,10 @@ public final class HttpWebhookClientFactory implements WebhookClientFactory, Aut
     private final ConnectionPool connectionPool = new ConnectionPool();
     private final Map<String, WebhookUsers> usersByPlugin;
 
-    /** The most recently used TLS contexts. */
-    private final Map<TlsKey, SSLContext> sslContexts = new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<TlsKey, SSLContext> eldest) {
-            return size() > MAX_SSL_CONTEXTS;
-        }
-    };
+    private final Cache<TlsKey, SSLContext> sslContexts = Caffeine.newBuilder()
+            .maximumSize(MAX_SSL_CONTEXTS)
+            .executor(Runnable::run)
+            .build();
 
     /** The trusted CAs and client credentials of a call. */
     private record TlsKey(String caBundle, WebhookUsers.User user) {}
@@ -89,11 +87,8 @@ public final class HttpWebhookClientFactory implements WebhookClientFactory, Aut
     }
 
     private SSLContext sslContextFor(TlsKey key) {
-        synchronized (sslContexts) {
-            return sslContexts.computeIfAbsent(
-                    key,
-                    any -> WebhookTls.createContext(key.caBundle(), key.user().certificate()));
-        }
+        return sslContexts.get(
+                key, any -> WebhookTls.createContext(key.caBundle(), key.user().certificate()));
     }
 
     /** The requests for one review, which share its timeout. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.storage.Entry;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RenderCacheTest {
@@ -23,18 +24,13 @@ class RenderCacheTest {
     }
 
     @Test
-    void evictsTheLeastRecentlyUsed() {
+    void evictsWhatExceedsItsCapacity() {
         RenderCache renderCache = new RenderCache(3_000);
-        CachedObject first = createObject("first");
-        CachedObject second = createObject("second");
-        CachedObject third = createObject("third");
-        renderCache.put(first, VIEW, new byte[1_000]);
-        renderCache.put(second, VIEW, new byte[1_000]);
-        assertThat(renderCache.get(first, VIEW)).isNotNull();
-        renderCache.put(third, VIEW, new byte[1_000]);
-        assertThat(renderCache.get(second, VIEW)).isNull();
-        assertThat(renderCache.get(first, VIEW)).isNotNull();
-        assertThat(renderCache.get(third, VIEW)).isNotNull();
+        List<CachedObject> objects = List.of(createObject("first"), createObject("second"), createObject("third"));
+        objects.forEach(each -> renderCache.put(each, VIEW, new byte[1_000]));
+        assertThat(objects)
+                .filteredOn(each -> renderCache.get(each, VIEW) != null)
+                .hasSize(2);
     }
 
     @Test

@@ -2,6 +2,10 @@ package io.davit.repository.pack;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.crypto.DerivedKeys;
 import io.davit.repository.crypto.FrameCipher;
@@ -12,8 +16,6 @@ import io.davit.repository.transfer.HeapBudget;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,22 +34,22 @@ public final class BlockReader {
     private static final long MAX_CACHED_BYTES = HeapBudget.maxItemsInHeapFraction(24, 1, 32 << 20);
 
     private final BlobStore blobStore;
-    private final DerivedKeys derivedKeys;
-    private final Map<Block, byte[]> blockCache = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<PackId, SecretKey> packKeyCache = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<PackId, SecretKey> eldest) {
-            return size() > 1000;
-        }
-    };
+    /** Guava's cache, because Caffeine may evict a new block in favor of those that were read often and are done with. */
+    private final Cache<Block, byte[]> blockCache = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(MAX_CACHED_BYTES)
+            .weigher((Block block, byte[] content) -> content.length)
+            .build();
+
+    private final LoadingCache<PackId, SecretKey> packKeyCache;
     private final Map<Block, RepositoryException> lostBlocks = new ConcurrentHashMap<>();
-    private long cachedBytes;
 
     public BlockReader(BlobStore blobStore, DerivedKeys derivedKeys) {
         this.blobStore = blobStore;
-        this.derivedKeys = derivedKeys;
+        this.packKeyCache = CacheBuilder.newBuilder()
+                .maximumSize(1000)
+                .build(CacheLoader.from(pack -> derivedKeys.deriveFileKey(pack.fileName())));
     }
 
     public static String packFileForCorruptMarker(String file) {
@@ -78,11 +80,11 @@ public final class BlockReader {
     }
 
     private byte[] readBlock(ChunkLocation chunk) {
-        byte[] content = getCached(chunk.block());
+        byte[] content = blockCache.getIfPresent(chunk.block());
         if (content == null) {
             content = loadUnlessLost(chunk);
             if (content.length <= MAX_CACHED_BLOCK_SIZE) {
-                putCached(chunk.block(), content);
+                blockCache.put(chunk.block(), content);
             }
         }
         return content;
@@ -110,7 +112,7 @@ public final class BlockReader {
             throw markCorrupt(file, "it is truncated before byte " + (chunk.offset() + chunk.length()), null);
         }
         try {
-            byte[] compressed = FrameCipher.open(getPackKey(chunk.pack()), chunk.offset(), stored);
+            byte[] compressed = FrameCipher.open(packKeyCache.getUnchecked(chunk.pack()), chunk.offset(), stored);
             return Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed));
         } catch (GeneralSecurityException | ZstdException e) {
             throw markCorrupt(
@@ -133,23 +135,5 @@ public final class BlockReader {
                 blobStore + "/" + file + " is damaged: " + problem
                         + "; recover the file from a replica, or take a new backup",
                 cause);
-    }
-
-    private synchronized SecretKey getPackKey(PackId pack) {
-        return packKeyCache.computeIfAbsent(pack, each -> derivedKeys.deriveFileKey(each.fileName()));
-    }
-
-    private synchronized byte @Nullable [] getCached(Block block) {
-        return blockCache.get(block);
-    }
-
-    private synchronized void putCached(Block block, byte[] content) {
-        byte[] before = blockCache.put(block, content);
-        cachedBytes += content.length - (before == null ? 0 : before.length);
-        Iterator<byte[]> eldest = blockCache.values().iterator();
-        while (cachedBytes > MAX_CACHED_BYTES && eldest.hasNext()) {
-            cachedBytes -= eldest.next().length;
-            eldest.remove();
-        }
     }
 }

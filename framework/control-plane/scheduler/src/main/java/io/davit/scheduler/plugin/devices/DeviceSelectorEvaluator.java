@@ -1,5 +1,7 @@
 package io.davit.scheduler.plugin.devices;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.davit.cel.Budget;
 import io.davit.cel.Compilation;
 import io.davit.cel.Compiler;
@@ -8,8 +10,6 @@ import io.davit.cel.Outcome;
 import io.davit.cel.Value;
 import io.davit.scheduler.plugin.SchedulingException;
 import io.fabric8.kubernetes.api.model.resource.v1.DeviceSelector;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,16 +18,10 @@ final class DeviceSelectorEvaluator {
 
     private static final int CACHE_SIZE = 200;
 
-    /** An LRU cache of compiled expressions. */
-    private static final Map<String, Compilation> COMPILATION_CACHE =
-            Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-                private static final long serialVersionUID = 1;
-
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Compilation> eldest) {
-                    return size() > CACHE_SIZE;
-                }
-            });
+    private static final Cache<String, Compilation> COMPILATION_CACHE = Caffeine.newBuilder()
+            .maximumSize(CACHE_SIZE)
+            .executor(Runnable::run)
+            .build();
 
     private DeviceSelectorEvaluator() {}
 
@@ -51,7 +45,7 @@ final class DeviceSelectorEvaluator {
     }
 
     private static boolean matches(String expression, CandidateDevice device, Value deviceValue, String location) {
-        return switch (COMPILATION_CACHE.computeIfAbsent(expression, DeviceSelectorEvaluator::compile)) {
+        return switch (COMPILATION_CACHE.get(expression, DeviceSelectorEvaluator::compile)) {
             case Compilation.Compiled compiled -> {
                 Outcome outcome =
                         compiled.program().evaluate(Map.of(DeviceFacts.DEVICE, deviceValue), Budget.perObject());

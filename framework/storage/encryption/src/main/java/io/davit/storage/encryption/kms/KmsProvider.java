@@ -1,5 +1,7 @@
 package io.davit.storage.encryption.kms;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.protobuf.ByteString;
 import io.davit.storage.encryption.kms.KmsProto.EncryptResponse;
 import io.davit.storage.encryption.kms.KmsProto.EncryptedObject;
@@ -11,9 +13,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +34,10 @@ public final class KmsProvider implements Provider {
     private final KmsPluginClient pluginClient;
 
     /** A cache of decrypted DEKs, indexed by their encrypted form. */
-    private final Map<ByteString, DataKey> keyCache = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<ByteString, DataKey> eldest) {
-            return size() > MAX_CACHED_KEYS;
-        }
-    });
+    private final Cache<ByteString, DataKey> keyCache = Caffeine.newBuilder()
+            .maximumSize(MAX_CACHED_KEYS)
+            .executor(Runnable::run)
+            .build();
 
     private @Nullable ActiveDataKey activeKey;
 
@@ -115,7 +110,7 @@ public final class KmsProvider implements Provider {
 
     private DataKey dataKeyFor(EncryptedObject message) throws GeneralSecurityException {
         ByteString encrypted = message.getEncryptedDekSource();
-        DataKey key = keyCache.get(encrypted);
+        DataKey key = keyCache.getIfPresent(encrypted);
         if (key == null) {
             key = DataKey.of(pluginClient.decrypt(message), message.getEncryptedDekSourceType() == SEED_SOURCE_TYPE);
             keyCache.put(encrypted, key);

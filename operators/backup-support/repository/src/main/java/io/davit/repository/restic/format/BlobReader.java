@@ -1,9 +1,10 @@
 package io.davit.repository.restic.format;
 
+import com.google.common.cache.CacheBuilder;
 import io.davit.repository.chunk.ContentHash;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,7 +24,11 @@ public final class BlobReader {
     private final Function<ContentHash, PackFile.RangeReader> packReaderFactory;
     private final Consumer<ContentHash> onCorruption;
     private @Nullable Supplier<BlobReader> fallback;
-    private final LinkedHashMap<Block, byte[]> cache = new LinkedHashMap<>(MAX_CACHED_BLOCKS, 1, true);
+    private final Map<Block, byte[]> cache = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumSize(MAX_CACHED_BLOCKS)
+            .<Block, byte[]>build()
+            .asMap();
 
     /** @param onCorruption receives the ID of a pack before a {@link FormatException} reports its corruption */
     public BlobReader(
@@ -93,9 +98,6 @@ public final class BlobReader {
             byte[] block = cache.computeIfAbsent(
                     new Block(pack, at / BLOCK_SIZE),
                     each -> packReaderFactory.apply(pack).read(each.number() * BLOCK_SIZE, BLOCK_SIZE));
-            if (cache.size() > MAX_CACHED_BLOCKS) {
-                cache.pollFirstEntry();
-            }
             if (block.length <= at % BLOCK_SIZE) {
                 throw new FormatException("it is truncated");
             }
