@@ -1,12 +1,16 @@
 package io.davit.locations;
 
-import io.davit.model.internal.ExponentialBackoff;
 import io.davit.repository.error.RepositoryException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.retry.RetryException;
+import org.springframework.core.retry.RetryListener;
+import org.springframework.core.retry.RetryPolicy;
+import org.springframework.core.retry.RetryTemplate;
+import org.springframework.core.retry.Retryable;
 
 /**
  * Repeats one step of a backup or restore after a short disruption, such as a restart of the API server, the object
@@ -19,8 +23,13 @@ public final class Disruptions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Disruptions.class);
     private static final int MAX_RETRIES = 5;
-    private static final ExponentialBackoff BACKOFF =
-            ExponentialBackoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(16));
+
+    private static final RetryListener FAIL_WHEN_INTERRUPTED = new RetryListener() {
+        @Override
+        public void onRetryPolicyInterruption(RetryPolicy policy, Retryable<?> step, RetryException failure) {
+            throw new BackupException("Interrupted", "interrupted while waiting to retry", failure);
+        }
+    };
 
     /** Work that can be repeated. */
     public interface Step<T, E extends Exception> {
@@ -50,24 +59,39 @@ public final class Disruptions {
 
     /** @param repeatable whether the step can still be repeated after a failure */
     public static <T, E extends Exception> T retry(Step<T, E> step, BooleanSupplier repeatable) throws E {
-        for (int retries = 0; ; retries++) {
-            try {
-                return step.run();
-            } catch (Exception e) {
-                if (retries == MAX_RETRIES
-                        || Thread.currentThread().isInterrupted()
-                        || !isDisruption(e)
-                        || !repeatable.getAsBoolean()) {
-                    throw e;
-                }
-                LOG.info("Retrying after a disruption: {}", FailureCause.describe(e));
+        return retry(
+                RetryPolicy.builder()
+                        .maxRetries(MAX_RETRIES)
+                        .delay(Duration.ofSeconds(1))
+                        .multiplier(2)
+                        .predicate(failure -> isRetryable(failure, repeatable))
+                        .build(),
+                step);
+    }
+
+    /** Runs the step for as long as the policy allows, and throws its last failure. */
+    @SuppressWarnings("unchecked") // The step throws no other checked exception.
+    public static <T, E extends Exception> T retry(RetryPolicy policy, Step<T, E> step) throws E {
+        RetryTemplate template = new RetryTemplate(policy);
+        template.setRetryListener(FAIL_WHEN_INTERRUPTED);
+        try {
+            return template.execute(step::run);
+        } catch (RetryException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
             }
-            try {
-                Thread.sleep(BACKOFF.delayAfter(retries));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new BackupException("Interrupted", "interrupted while waiting to retry", e);
-            }
+            throw (E) e.getCause();
         }
+    }
+
+    private static boolean isRetryable(Throwable failure, BooleanSupplier repeatable) {
+        if (failure instanceof Exception e
+                && !Thread.currentThread().isInterrupted()
+                && isDisruption(e)
+                && repeatable.getAsBoolean()) {
+            LOG.info("A step was disrupted: {}", FailureCause.describe(e));
+            return true;
+        }
+        return false;
     }
 }

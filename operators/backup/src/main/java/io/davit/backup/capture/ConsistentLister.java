@@ -6,15 +6,18 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.SpooledList;
 import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.locations.BackupException;
+import io.davit.locations.Disruptions;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.crypto.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Gatherers;
+import org.springframework.core.retry.RetryPolicy;
 
 /**
  * Reads multiple lists at the same cluster revision.
@@ -29,8 +32,12 @@ final class ConsistentLister {
 
     private static final int CONCURRENCY = 8;
 
-    private static final int MAX_ATTEMPTS = 5;
     private static final int HTTP_GONE = 410;
+    private static final RetryPolicy ON_EXPIRY = RetryPolicy.builder()
+            .maxRetries(4)
+            .delay(Duration.ZERO)
+            .predicate(e -> e instanceof KubernetesClientException api && api.getCode() == HTTP_GONE)
+            .build();
 
     /**
      * Status codes worth a retry at a new revision: no response, resource not found, revision expired, too many
@@ -106,23 +113,18 @@ final class ConsistentLister {
     /** Reads all pages of a list at its own revision; empty if its resource is unavailable. */
     private Optional<ListResult> listAtLatestRevision(ListRequest request) {
         String resource = ObjectPath.resource(request.resource());
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return Optional.of(readAllPages(request, ""));
-            } catch (KubernetesClientException e) {
-                if (ExtensionResources.isUnavailable(resource, e)) {
-                    missingResources.putIfAbsent(
-                            resource, new MissingResource(resource, String.valueOf(e.getMessage())));
-                    return Optional.empty();
-                }
-                if (e.getCode() != HTTP_GONE || attempt == MAX_ATTEMPTS) {
-                    throw new BackupException(
-                            "Unreadable",
-                            "%s cannot be listed: %s. Repair the API service that serves them, or add %s to excludedResources"
-                                    .formatted(request, e.getMessage(), resource),
-                            e);
-                }
+        try {
+            return Optional.of(Disruptions.retry(ON_EXPIRY, () -> readAllPages(request, "")));
+        } catch (KubernetesClientException e) {
+            if (ExtensionResources.isUnavailable(resource, e)) {
+                missingResources.putIfAbsent(resource, new MissingResource(resource, String.valueOf(e.getMessage())));
+                return Optional.empty();
             }
+            throw new BackupException(
+                    "Unreadable",
+                    "%s cannot be listed: %s. Repair the API service that serves them, or add %s to excludedResources"
+                            .formatted(request, e.getMessage(), resource),
+                    e);
         }
     }
 

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.FieldDiff;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
+import io.davit.locations.Disruptions;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
 import io.davit.repository.run.Verification.Unrestorable;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.retry.RetryPolicy;
 
 /**
  * Recreates the objects of a run in an empty API server, and compares each response with the backup.
@@ -36,7 +39,12 @@ public final class TrialRestore {
     private static final String OWNER_REFERENCES_FIELD = "ownerReferences";
     private static final int CONCURRENCY = 8;
     private static final int BATCH_SIZE = 1_000;
-    private static final int MAX_ATTEMPTS = 3;
+    private static final RetryPolicy ON_TRANSIENT_FAILURE = RetryPolicy.builder()
+            .maxRetries(2)
+            .delay(Duration.ofMillis(100))
+            .multiplier(2)
+            .predicate(e -> e instanceof KubernetesClientException api && isTransient(api))
+            .build();
     private static final int MAX_CAUSE_LENGTH = 400;
 
     private final RunReader runReader;
@@ -181,26 +189,27 @@ public final class TrialRestore {
             path = path.withName("source");
             desired.withObject("/metadata").put("name", path.name());
         }
-        for (int attempt = 1; ; attempt++) {
-            try {
-                ObjectNode created = normalize(item.resource(), createOrReplace(server, path, desired));
-                List<String> lost =
-                        FieldDiff.lostFields(desired, created, item.resource().equals("secrets"));
-                return lost.isEmpty() ? Optional.empty() : Optional.of("differs: " + String.join(", ", lost));
-            } catch (KubernetesClientException e) {
-                boolean transientFailure = e.getCode() < 400 || e.getCode() == 429 || e.getCode() == 504;
-                if (!transientFailure) {
-                    return Optional.of(
-                            e.getCode() == ClusterObjectClient.HTTP_NOT_FOUND
-                                    ? notServedReason(item)
-                                    : String.valueOf(e.getMessage()));
-                }
-                if (attempt == MAX_ATTEMPTS) {
-                    throw e;
-                }
-                ClusterObjectClient.sleep(100L * attempt);
+        ObjectPath target = path;
+        try {
+            ObjectNode created = normalize(
+                    item.resource(),
+                    Disruptions.retry(ON_TRANSIENT_FAILURE, () -> createOrReplace(server, target, desired)));
+            List<String> lost =
+                    FieldDiff.lostFields(desired, created, item.resource().equals("secrets"));
+            return lost.isEmpty() ? Optional.empty() : Optional.of("differs: " + String.join(", ", lost));
+        } catch (KubernetesClientException e) {
+            if (isTransient(e)) {
+                throw e;
             }
+            return Optional.of(
+                    e.getCode() == ClusterObjectClient.HTTP_NOT_FOUND
+                            ? notServedReason(item)
+                            : String.valueOf(e.getMessage()));
         }
+    }
+
+    private static boolean isTransient(KubernetesClientException e) {
+        return e.getCode() < 400 || e.getCode() == 429 || e.getCode() == 504;
     }
 
     private String notServedReason(ObjectEntry item) {

@@ -9,6 +9,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import org.springframework.core.retry.RetryException;
+import org.springframework.core.retry.RetryPolicy;
+import org.springframework.core.retry.RetryTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,9 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ReviewClient implements AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-
-    /** A pooled connection may have been closed by the peer. */
-    private static final int MAX_ATTEMPTS = 2;
 
     private final WebhookTarget target;
     private final Duration timeout;
@@ -57,22 +57,25 @@ public final class ReviewClient implements AutoCloseable {
             request.header("Authorization", "Bearer " + target.token());
         }
         long deadlineNanos = System.nanoTime() + callTimeout.toNanos();
-        for (int attempt = 1; ; attempt++) {
-            try {
-                Duration remaining = Duration.ofNanos(deadlineNanos - System.nanoTime());
-                return Json.parse(BoundedHttpCall.send(client, request.build(), remaining))
-                        .path("status");
-            } catch (ApiException e) {
-                throw createFailure(target.server() + " returned invalid JSON: " + e.message(), e);
-            } catch (IOException e) {
-                if (attempt == MAX_ATTEMPTS || System.nanoTime() - deadlineNanos >= 0) {
-                    throw createFailure(String.valueOf(e.getMessage()), e);
-                }
-            }
+        // A pooled connection may have been closed by the peer.
+        RetryPolicy onceMore = RetryPolicy.builder()
+                .maxRetries(1)
+                .delay(Duration.ZERO)
+                .predicate(e -> e instanceof IOException && System.nanoTime() - deadlineNanos < 0)
+                .build();
+        try {
+            return Json.parse(new RetryTemplate(onceMore)
+                            .execute(() -> BoundedHttpCall.send(
+                                    client, request.build(), Duration.ofNanos(deadlineNanos - System.nanoTime()))))
+                    .path("status");
+        } catch (ApiException e) {
+            throw createFailure(target.server() + " returned invalid JSON: " + e.message(), e);
+        } catch (RetryException e) {
+            throw createFailure(String.valueOf(e.getCause().getMessage()), e.getCause());
         }
     }
 
-    private static UncheckedIOException createFailure(String message, Exception cause) {
+    private static UncheckedIOException createFailure(String message, Throwable cause) {
         return new UncheckedIOException(message, new IOException(message, cause));
     }
 

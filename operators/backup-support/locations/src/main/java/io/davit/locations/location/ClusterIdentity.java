@@ -1,5 +1,6 @@
 package io.davit.locations.location;
 
+import io.davit.locations.Disruptions;
 import io.davit.model.internal.ClusterAnnotations;
 import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
@@ -11,12 +12,14 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.retry.RetryPolicy;
 
 /**
  * Identifies a cluster by the UID of its {@code kube-system} namespace.
@@ -42,7 +45,11 @@ public final class ClusterIdentity {
     /** Some stores use nanoseconds as resource versions, whose gaps mean nothing. A restore continues far below, at microseconds. */
     private static final long MIN_TIMESTAMP_REVISION = 100_000_000_000_000_000L;
 
-    private static final int MAX_ATTEMPTS = 3;
+    private static final RetryPolicy ON_CONFLICT = RetryPolicy.builder()
+            .maxRetries(2)
+            .delay(Duration.ZERO)
+            .predicate(e -> e instanceof KubernetesClientException api && api.getCode() == 409)
+            .build();
 
     private final ClusterClient api;
     private final String namespace;
@@ -69,15 +76,7 @@ public final class ClusterIdentity {
      * @param runs runs that were read before this call
      */
     public Origin identify(List<Run> runs) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return identifyOnce(runs);
-            } catch (KubernetesClientException e) {
-                if (e.getCode() != 409 || attempt == MAX_ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
+        return Disruptions.retry(ON_CONFLICT, () -> identifyOnce(runs));
     }
 
     private Origin identifyOnce(List<Run> runs) {
