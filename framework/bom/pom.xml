@@ -46,6 +46,7 @@
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <zt-exec.version>1.13.0</zt-exec.version>
     <re2j.version>1.9</re2j.version>
     <smithy.version>1.74.0</smithy.version>
     <jgit.version>8.0.0.202612020050-r</jgit.version>
@@ -418,6 +419,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.zeroturnaround</groupId>
+        <artifactId>zt-exec</artifactId>
+        <version>${zt-exec.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

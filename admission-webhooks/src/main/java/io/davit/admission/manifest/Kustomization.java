@@ -1,8 +1,8 @@
 package io.davit.admission.manifest;
 
 import io.davit.kinds.codec.YamlBody;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.zeroturnaround.exec.InvalidExitValueException;
+import org.zeroturnaround.exec.ProcessExecutor;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -218,51 +220,38 @@ final class Kustomization {
         String directory = directory().toAbsolutePath().toString();
         for (List<String> command :
                 List.of(List.of("kustomize", "build", directory), List.of("kubectl", "kustomize", directory))) {
-            Optional<Process> process = start(command);
-            if (process.isPresent()) {
-                return readOutput(process.get());
+            try {
+                return run(command);
+            } catch (IOException e) {
+                // It is not installed.
             }
         }
         throw new BuildException("neither kustomize nor kubectl is on the PATH");
     }
 
-    private static Optional<Process> start(List<String> command) {
+    private static byte[] run(List<String> command) throws BuildException, IOException {
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
         try {
-            return Optional.of(new ProcessBuilder(command).start());
-        } catch (IOException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static byte[] readOutput(Process process) throws BuildException {
-        FutureTask<byte[]> out = readAsync(process.getInputStream());
-        FutureTask<byte[]> err = readAsync(process.getErrorStream());
-        try {
-            if (!process.waitFor(BUILD_TIMEOUT)) {
-                throw new BuildException("Kustomize did not finish in " + BUILD_TIMEOUT.toSeconds() + " seconds");
-            }
-            if (process.exitValue() != 0) {
-                throw new BuildException(String.join(
-                        " ",
-                        new String(err.get(), StandardCharsets.UTF_8)
-                                .lines()
-                                .filter(line -> !line.startsWith("# Warning"))
-                                .toList()));
-            }
-            return out.get();
-        } catch (ExecutionException e) {
-            throw new BuildException("cannot read the output of Kustomize: " + e.getCause());
+            return new ProcessExecutor(command)
+                    .readOutput(true)
+                    .redirectError(errors)
+                    .exitValueNormal()
+                    .timeout(BUILD_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .stopper(Process::destroyForcibly)
+                    .execute()
+                    .output();
+        } catch (InvalidExitValueException e) {
+            throw new BuildException(String.join(
+                    " ",
+                    errors.toString(StandardCharsets.UTF_8)
+                            .lines()
+                            .filter(line -> !line.startsWith("# Warning"))
+                            .toList()));
+        } catch (TimeoutException e) {
+            throw new BuildException("Kustomize did not finish in " + BUILD_TIMEOUT.toSeconds() + " seconds");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BuildException("interrupted");
-        } finally {
-            process.destroyForcibly();
         }
-    }
-
-    private static FutureTask<byte[]> readAsync(InputStream stream) {
-        FutureTask<byte[]> bytes = new FutureTask<>(stream::readAllBytes);
-        Thread.ofPlatform().daemon().start(bytes);
-        return bytes;
     }
 }

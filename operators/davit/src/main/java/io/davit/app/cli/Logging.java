@@ -55,6 +55,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
         // The Azure SDK logs failed requests, whose URL may contain a SAS token. The caller reports them.
         loggers.getLogger("com.azure").setLevel(Level.OFF);
         loggers.getLogger("com.microsoft.aad").setLevel(Level.OFF);
+        // It logs the broken pipe of a program that fails before it has read its input.
+        loggers.getLogger("org.zeroturnaround.exec").setLevel(Level.OFF);
         loggers.getLogger("io.davit").setLevel(logLevelFor(Integer.getInteger(VERBOSITY_PROPERTY, 0)));
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }

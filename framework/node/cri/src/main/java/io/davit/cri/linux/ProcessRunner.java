@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +13,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.zeroturnaround.exec.ProcessExecutor;
+import org.zeroturnaround.exec.ProcessResult;
 
 /** Runs external programs, never through a shell. */
 public final class ProcessRunner {
@@ -49,19 +51,22 @@ public final class ProcessRunner {
 
     /** Runs a program with a stream as standard input. */
     public static String run(InputStream input, List<String> command) {
-        Process process = start(command, true);
         try {
-            Thread.ofVirtual().start(() -> copyToStdin(input, process));
-            var _ = process.onExit()
-                    .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    .exceptionally(late -> process.destroyForcibly());
-            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-            if (process.waitFor() != 0) {
-                throw new NodeException(command.getFirst() + " failed: " + output.strip());
+            ProcessResult result = new ProcessExecutor(resolve(command))
+                    .redirectInput(input)
+                    .readOutput(true)
+                    .timeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .stopper(Process::destroyForcibly)
+                    .execute();
+            if (result.getExitValue() != 0) {
+                throw new NodeException(
+                        command.getFirst() + " failed: " + result.outputUTF8().strip());
             }
-            return output;
+            return result.outputUTF8();
         } catch (IOException e) {
-            throw NodeException.of("cannot read from " + command.getFirst(), e);
+            throw NodeException.of("cannot run " + command.getFirst(), e);
+        } catch (TimeoutException e) {
+            throw new NodeException(command.getFirst() + " did not finish in " + TIMEOUT.toMinutes() + " minutes", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NodeException(command.getFirst() + " was interrupted", e);
@@ -70,10 +75,17 @@ public final class ProcessRunner {
 
     /** Starts a program and returns its standard output as a stream. */
     public static InputStream startAndStreamOutput(String... command) {
-        return start(List.of(command), false).getInputStream();
+        try {
+            return new ProcessBuilder(resolve(List.of(command)))
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .getInputStream();
+        } catch (IOException e) {
+            throw NodeException.of("cannot run " + command[0], e);
+        }
     }
 
-    private static Process start(List<String> command, boolean mergeStderr) {
+    private static List<String> resolve(List<String> command) {
         List<String> resolved = new ArrayList<>(command);
         String name = command.getFirst();
         resolved.set(
@@ -81,21 +93,6 @@ public final class ProcessRunner {
                 findExecutable(name)
                         .orElseThrow(() -> new NodeException("the program " + name + " is not installed"))
                         .toString());
-        try {
-            return new ProcessBuilder(resolved)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .redirectErrorStream(mergeStderr)
-                    .start();
-        } catch (IOException e) {
-            throw NodeException.of("cannot run " + name, e);
-        }
-    }
-
-    private static void copyToStdin(InputStream input, Process process) {
-        try (OutputStream to = process.getOutputStream()) {
-            input.transferTo(to);
-        } catch (IOException e) {
-            // The program has exited or gets truncated input; its exit code reports that.
-        }
+        return resolved;
     }
 }
