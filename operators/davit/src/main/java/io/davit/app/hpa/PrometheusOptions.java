@@ -86,7 +86,7 @@ final class PrometheusOptions {
 
     private static Instant parseTime(CommandSpec spec, String option, String text, Instant now) {
         if (!text.contains("-")) {
-            return now.minus(DurationFlag.parseWithDays(spec, option, text, Duration.ZERO));
+            return now.minus(DurationFlag.parse(spec, option, text, Duration.ZERO));
         }
         try {
             return Instant.parse(text.contains("T") ? text : text + "T00:00:00Z");

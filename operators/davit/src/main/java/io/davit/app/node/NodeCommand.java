@@ -70,7 +70,7 @@ public final class NodeCommand implements Runnable {
                             description = "Prints a kubeadm join command, for a machine with the Kubernetes kubelet.")
                     boolean kubeadm) {
         Logging.setVerbosity(0);
-        Duration valid = DurationFlag.parseWithDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
+        Duration valid = DurationFlag.parse(spec, "--ttl", ttl, Duration.ofSeconds(1));
         ClientConfig clientConfig =
                 kubeconfig.loadConfigAndPrintCluster(spec.commandLine().getErr());
         if (clientConfig.caCertificates().isEmpty()) {

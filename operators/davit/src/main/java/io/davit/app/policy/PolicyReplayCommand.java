@@ -69,7 +69,7 @@ final class PolicyReplayCommand implements Callable<Integer> {
         Logging.setVerbosity(0);
         Instant first = since == null
                 ? Instant.MIN
-                : Instant.now().minus(DurationFlag.parseWithDays(spec, "--since", since, Duration.ZERO));
+                : Instant.now().minus(DurationFlag.parse(spec, "--since", since, Duration.ZERO));
         AuditLogReplay replay =
                 new AuditLogReplay(selection.compile(policyOption.policies), policyOption.scope(), first);
         AuditLogReader log = new AuditLogReader(AuditLogReplay.AUDIT_EVENT_FIELDS, replay::replayEvent);

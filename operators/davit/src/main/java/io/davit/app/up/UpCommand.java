@@ -210,7 +210,7 @@ public final class UpCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "--open-damaged only applies to a store in a data directory, not to etcd or PostgreSQL");
         }
-        Duration events = DurationFlag.parseWithDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
+        Duration events = DurationFlag.parse(spec, "--event-ttl", eventTtl, Duration.ZERO);
         UnaryOperator<DavitServerOptions> customizer = accessOptions.toCustomizer();
         UnaryOperator<DavitServerOptions> settings =
                 options -> customizer.apply(runtimeFlags.usesRealNodes() ? options.withBootstrapTokens() : options);
@@ -239,7 +239,7 @@ public final class UpCommand implements Callable<Integer> {
                 inMemory,
                 port,
                 kubeconfig,
-                DurationFlag.parseWithDays(spec, "--keep-history", keepHistory, Duration.ofSeconds(1)),
+                DurationFlag.parse(spec, "--keep-history", keepHistory, Duration.ofSeconds(1)),
                 running,
                 backupFlags.defaultLocation(directory, shared != null),
                 salvage,

@@ -49,10 +49,12 @@ public final class Durations {
     private static final Pattern NUMBER_AND_UNIT_PATTERN = Pattern.compile("([0-9]++)[\\t\\n\\f\\r ]*+([A-Za-zµ]++)");
 
     private final String input;
+    private final boolean allowsDays;
     private int position;
 
-    private Durations(String input) {
+    private Durations(String input, boolean allowsDays) {
         this.input = input;
+        this.allowsDays = allowsDays;
     }
 
     private record NamedUnit(long nanos, List<String> names) {
@@ -69,7 +71,12 @@ public final class Durations {
 
     /** Parses a Go duration such as {@code 1h30m}, {@code -1.5s} or {@code 0}. Spaces are not allowed. */
     public static Duration parse(String text) throws UnreadableException {
-        return new Durations(text).parseDuration();
+        return new Durations(text, /* allowsDays= */ false).parseDuration();
+    }
+
+    /** Like {@link #parse}, with the unit {@code d} for 24 hours, which the Kubernetes API does not accept. */
+    public static Duration parseWithDays(String text) throws UnreadableException {
+        return new Durations(text, /* allowsDays= */ true).parseDuration();
     }
 
     /**
@@ -196,6 +203,9 @@ public final class Durations {
             throw new UnreadableException("time: missing unit in duration " + Timestamp.quote(input));
         }
         String name = input.substring(start, position);
+        if (allowsDays && name.equals("d")) {
+            return 24 * NANOS_PER_HOUR;
+        }
         Long unit = NANOS_BY_UNIT.get(name);
         if (unit == null) {
             throw new UnreadableException(

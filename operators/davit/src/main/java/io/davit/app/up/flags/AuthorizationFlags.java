@@ -159,6 +159,6 @@ final class AuthorizationFlags {
             return;
         }
         Duration duration = DurationFlag.parse("--authorization-webhook-cache-…", value);
-        settings.put(ttlField, value).put(enabledField, !duration.isZero());
+        settings.put(ttlField, duration.toNanos() + "ns").put(enabledField, !duration.isZero());
     }
 }
