@@ -3,6 +3,7 @@ package io.davit.maven;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.davit.model.internal.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +19,6 @@ import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The CDS archive of some JARs for one JDK. A test run records the classes that it loads, a background process archives
@@ -73,7 +72,7 @@ final class CdsArchive {
                 UUID.nameUUIDFromBytes(inputs.toString().getBytes(UTF_8)).toString());
         CdsArchive archive = new CdsArchive(directory);
         if (!Files.isExecutable(archive.java())) {
-            deleteRecursively(parent);
+            FileTrees.delete(Files.createDirectories(parent));
             Files.createDirectories(directory.resolve("bin"));
             Files.write(
                     directory.resolve("jars"), jars.stream().map(Path::toString).toList());
@@ -85,16 +84,6 @@ final class CdsArchive {
             writeScript("test-jvm.sh", archive.java());
         }
         return archive;
-    }
-
-    private static void deleteRecursively(Path root) throws IOException {
-        if (Files.exists(root)) {
-            try (Stream<Path> files = Files.walk(root)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        }
     }
 
     private static void writeScript(String resource, Path file) throws IOException {

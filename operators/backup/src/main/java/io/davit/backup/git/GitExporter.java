@@ -8,7 +8,6 @@ import io.davit.backup.content.ResourceFilter;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.locations.BackupException;
-import io.davit.model.internal.FileTrees;
 import io.davit.operator.client.KubernetesClients;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
@@ -49,6 +48,7 @@ import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevWalk;
 import org.eclipse.jgit.treewalk.TreeWalk;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Writes each object of a run as a file into a directory named after the Backup's namespace and name, and commits the
@@ -247,7 +247,7 @@ public final class GitExporter implements RunWriter {
     public void close() {
         git.close();
         try {
-            FileTrees.delete(workDirectory);
+            FileSystemUtils.deleteRecursively(workDirectory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

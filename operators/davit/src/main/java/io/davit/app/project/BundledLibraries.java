@@ -21,11 +21,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+import javax.xml.xpath.XPathNodes;
 import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
 
 /**
  * Writes Davit's libraries as a Maven repository, for projects that use an unpublished version. They are the jars on this
@@ -36,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 final class BundledLibraries {
 
     private static final String SNAPSHOT_SUFFIX = "-SNAPSHOT";
-    private static final Pattern DEPENDENCY_PATTERN = Pattern.compile(
-            "(?s)<dependency>\\s*<groupId>io\\.davit</groupId>\\s*<artifactId>(.+?)</artifactId>(.*?)</dependency>");
+    private static final String DEPENDENCIES_XPATH =
+            "/project/dependencies/dependency[groupId='io.davit' and not(scope='test' or scope='provided')]/artifactId";
     private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd.HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -98,12 +103,21 @@ final class BundledLibraries {
         byte[] jar = read(embedded != null ? embedded : enclosingJarUrl(requireResource("/" + path)));
         byte[] pom = readJarEntry(jar, path);
         writeArtifact(repository, artifact, pom, jar);
-        // The build section has only the dependencies of plugins.
-        Matcher dependency = DEPENDENCY_PATTERN.matcher(new String(pom, UTF_8).split("<build>", 2)[0]);
-        while (dependency.find()) {
-            if (!dependency.group(2).matches("(?s).*<scope>(test|provided)</scope>.*")) {
-                writeWithDependencies(repository, dependency.group(1));
-            }
+        for (Node dependency : findDependencies(pom)) {
+            writeWithDependencies(repository, dependency.getTextContent());
+        }
+    }
+
+    private static XPathNodes findDependencies(byte[] pom) throws IOException {
+        try {
+            Node project = DocumentBuilderFactory.newDefaultInstance()
+                    .newDocumentBuilder()
+                    .parse(new ByteArrayInputStream(pom));
+            return XPathFactory.newDefaultInstance()
+                    .newXPath()
+                    .evaluateExpression(DEPENDENCIES_XPATH, project, XPathNodes.class);
+        } catch (ParserConfigurationException | SAXException | XPathExpressionException e) {
+            throw new IOException("this build of Davit has an invalid POM", e);
         }
     }
 

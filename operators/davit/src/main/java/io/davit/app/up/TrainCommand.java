@@ -2,7 +2,6 @@ package io.davit.app.up;
 
 import io.davit.app.cli.Logging;
 import io.davit.app.server.RunningServer;
-import io.davit.model.internal.FileTrees;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.pki.Pem;
 import io.davit.storage.embedded.NativeLibrary;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -62,7 +62,7 @@ public final class TrainCommand implements Callable<Integer> {
             var _ = runningServer.awaitReady();
             exerciseApi(client);
         } finally {
-            FileTrees.delete(directory);
+            FileSystemUtils.deleteRecursively(directory);
         }
         return ExitCode.OK;
     }

@@ -2,63 +2,48 @@ package io.davit.operator.runtime.management;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.AntPathMatcher;
 import org.springframework.util.StringUtils;
 
 /** The path of an endpoint's operation, in which <code>{name}</code> matches one segment, and <code>{*name}</code> the rest. */
-record PathTemplate(List<String> segments) {
+record PathTemplate(String pattern, @Nullable String restVariable) {
+
+    private static final AntPathMatcher MATCHER = new AntPathMatcher();
 
     static PathTemplate of(String template) {
-        return new PathTemplate(split(template));
+        String path = normalize(template);
+        int rest = path.indexOf("{*");
+        return rest < 0
+                ? new PathTemplate(path, null)
+                : new PathTemplate(path.substring(0, rest) + "**", path.substring(rest + 2, path.length() - 1));
     }
 
-    /**
-     * Returns the decoded segments of a request's path.
-     *
-     * @throws IllegalArgumentException if its percent-encoding is invalid
-     */
-    static List<String> decodeSegments(String path) {
-        return split(path).stream()
-                .map(segment -> StringUtils.uriDecode(segment, StandardCharsets.UTF_8))
-                .toList();
-    }
-
-    private static List<String> split(String path) {
-        return List.of(StringUtils.tokenizeToStringArray(path, "/"));
-    }
-
-    /** Returns the values of the variables if the path matches. */
-    Optional<Map<String, Object>> match(List<String> path) {
-        if (path.size() < segments.size()) {
+    /** Returns the decoded values of the variables if a request's path, whose percent-encoding is valid, matches. */
+    Optional<Map<String, Object>> match(String requestPath) {
+        String path = normalize(requestPath);
+        if (!MATCHER.match(pattern, path)) {
             return Optional.empty();
         }
         Map<String, Object> variables = new HashMap<>();
-        for (int i = 0; i < segments.size(); i++) {
-            String segment = segments.get(i);
-            if (segment.startsWith("{*")) {
-                variables.put(
-                        segment.substring(2, segment.length() - 1),
-                        path.subList(i, path.size()).toArray(String[]::new));
-                return Optional.of(variables);
-            } else if (segment.startsWith("{")) {
-                variables.put(segment.substring(1, segment.length() - 1), path.get(i));
-            } else if (!segment.equals(path.get(i))) {
-                return Optional.empty();
-            }
+        MATCHER.extractUriTemplateVariables(pattern, path).forEach((name, value) -> variables.put(name, decode(value)));
+        if (restVariable != null) {
+            String[] rest = StringUtils.tokenizeToStringArray(MATCHER.extractPathWithinPattern(pattern, path), "/");
+            variables.put(
+                    restVariable, Stream.of(rest).map(PathTemplate::decode).toArray(String[]::new));
         }
-        return path.size() == segments.size() ? Optional.of(variables) : Optional.empty();
+        return Optional.of(variables);
     }
 
-    /** Returns the {@code uri} tag of request metrics, as Spring's web frameworks format it. */
-    @Override
-    public String toString() {
-        return "/"
-                + String.join(
-                        "/",
-                        segments.stream()
-                                .map(each -> each.startsWith("{*") ? "**" : each)
-                                .toList());
+    /** @throws IllegalArgumentException if the percent-encoding is invalid */
+    static String decode(String text) {
+        return StringUtils.uriDecode(text, StandardCharsets.UTF_8);
+    }
+
+    private static String normalize(String path) {
+        return "/" + String.join("/", StringUtils.tokenizeToStringArray(path, "/"));
     }
 }

@@ -84,9 +84,9 @@ final class RequestDispatcher {
 
     private WebEndpointResponse<?> invokeMatchingRoute(
             HttpServerRequest request, Buffer body, Observation observation) {
-        List<String> path;
+        String path = Objects.requireNonNullElse(request.path(), "");
         try {
-            path = PathTemplate.decodeSegments(Objects.requireNonNullElse(request.path(), ""));
+            PathTemplate.decode(path);
             request.params();
         } catch (IllegalArgumentException e) {
             return new WebEndpointResponse<>("invalid percent-encoding in the URL", 400, MimeTypeUtils.TEXT_PLAIN);
@@ -99,7 +99,7 @@ final class RequestDispatcher {
             Optional<Map<String, Object>> variables = route.path().match(path);
             if (variables.isPresent()) {
                 if (route.method().equals(method)) {
-                    observation.lowCardinalityKeyValue("uri", route.path().toString());
+                    observation.lowCardinalityKeyValue("uri", route.path().pattern());
                     return route.handler().handle(request, variables.get(), body);
                 }
                 status = 405;
