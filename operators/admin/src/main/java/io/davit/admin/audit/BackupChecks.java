@@ -1,6 +1,7 @@
 package io.davit.admin.audit;
 
 import io.davit.backup.capture.NamespacePatterns;
+import io.davit.model.json.Json;
 import io.davit.model.selector.LabelSelector;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks for backup and recovery. Davit and Velero schedules both count, unless suspended. */
 final class BackupChecks {
@@ -90,17 +92,34 @@ final class BackupChecks {
                                 .asString("") + "-" + statefulSet.object().name() + "-"));
     }
 
-    /** Returns whether the {@code volumes} of a scheduled Backup select the PVC. */
+    /** Returns whether a scheduled Backup finds the PVC in its namespaces. */
     private static boolean isSelectedByScheduledBackup(Cluster cluster, ClusterObject pvc) {
         return !"true"
                         .equals(ClusterObject.toStringMap(pvc.at("/metadata/annotations"))
                                 .get("davit.io/exclude-volume-data"))
                 && activeSchedules(cluster, AuditedResource.BACKUPS)
-                        .anyMatch(backup -> backup.elementsAt("/spec/sources")
-                                .anyMatch(source -> source.has("volumes")
+                        .anyMatch(backup -> sources(backup)
+                                .anyMatch(source -> includesVolumes(source)
                                         && matchesSelector(source.path("selector"), pvc)
                                         && matchesSelector(source.at("/volumes/selector"), pvc)
                                         && coversNamespace(cluster, source, backup.namespace(), pvc.namespace())));
+    }
+
+    /** Returns all sources, including the {@code source} shorthand. */
+    private static Stream<JsonNode> sources(ClusterObject backup) {
+        ObjectNode shorthand = Json.object();
+        shorthand.putArray("namespaces").add(backup.textAt("/spec/source"));
+        return Stream.concat(Stream.of(shorthand), backup.elementsAt("/spec/sources"));
+    }
+
+    private static boolean includesVolumes(JsonNode source) {
+        JsonNode resources = source.path("resources");
+        return source.has("volumes")
+                || (!source.has("volume")
+                        && !source.has("command")
+                        && (resources.isEmpty() || ClusterObject.containsAny(resources, "persistentvolumeclaims"))
+                        && !ClusterObject.containsAny(
+                                source.path("excludedResources"), "persistentvolumeclaims", "volumes"));
     }
 
     private static boolean coversNamespace(Cluster cluster, JsonNode source, String backupNamespace, String namespace) {

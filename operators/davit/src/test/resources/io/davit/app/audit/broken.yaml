@@ -107,7 +107,7 @@ spec: {groups: [{name: cpu, rules: [{record: cpu, expr: "sum(apiserver_cpu)"}]}]
 apiVersion: davit.io/v1
 kind: Backup
 metadata: {name: nightly, namespace: shop}
-spec: {source: shop, schedule: "0 3 * * *"}
+spec: {sources: [{namespaces: [shop], excludedResources: [volumes]}], schedule: "0 3 * * *"}
 ---
 apiVersion: davit.io/v1
 kind: EtcdSnapshotSchedule

@@ -178,7 +178,7 @@ spec:
 apiVersion: davit.io/v1
 kind: Backup
 metadata: {name: nightly, namespace: shop}
-spec: {schedule: "0 3 * * *", sources: [{cluster: true}, {namespaces: ["sh*"], volumes: {}}]}
+spec: {schedule: "0 3 * * *", source: "sh*", sources: [{cluster: true, excludedResources: [volumes]}]}
 status: {lastVerifiedTime: "2026-01-01T03:00:00Z"}
 ---
 apiVersion: davit.io/v1
