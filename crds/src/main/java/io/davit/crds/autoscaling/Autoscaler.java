@@ -108,41 +108,7 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
             @JsonPropertyDescription(
                     "The replica count to restore when the Autoscaler is deleted, if the workload has fewer.")
             @Nullable
-            Integer replicasOnDeletion) {
-
-        /** Creates a spec with the default polling interval, which restores no replicas. */
-        public Spec(
-                ScaleTargetRef scaleTargetRef,
-                int minReplicas,
-                int maxReplicas,
-                @Nullable List<Metric> metrics,
-                @Nullable List<Trigger> triggers,
-                @Nullable List<Schedule> schedules,
-                @Nullable HorizontalPodAutoscalerBehavior behavior,
-                Duration cooldownPeriod,
-                @Nullable Fallback fallback,
-                boolean paused,
-                @Nullable Integer pausedReplicas,
-                boolean recommendOnly,
-                boolean safeMode) {
-            this(
-                    scaleTargetRef,
-                    minReplicas,
-                    maxReplicas,
-                    metrics,
-                    triggers,
-                    schedules,
-                    behavior,
-                    cooldownPeriod,
-                    fallback,
-                    paused,
-                    pausedReplicas,
-                    recommendOnly,
-                    safeMode,
-                    null,
-                    null);
-        }
-    }
+            Integer replicasOnDeletion) {}
 
     public record ScaleTargetRef(
             @Default("apps/v1")
@@ -297,15 +263,9 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
             @JsonPropertyDescription("What may be a mistake in the trigger, although its value is used.") @Nullable
             String warning) {
 
-        /** Creates a status without {@code activeReason} and {@code warning}. */
-        public TriggerStatus(
-                String name, @Nullable String value, @Nullable String message, @Nullable Integer maxReplicas) {
-            this(name, value, message, maxReplicas, null, null);
-        }
-
         /** Creates the status of a trigger whose load any number of replicas can share. */
         public TriggerStatus(String name, @Nullable String value, @Nullable String message) {
-            this(name, value, message, null);
+            this(name, value, message, null, null, null);
         }
     }
 }

@@ -80,48 +80,6 @@ public record Trigger(
         @Nullable
         Redis redis) {
 
-    /** Creates a trigger without {@code redis}. */
-    public Trigger(
-            String name,
-            @Nullable Prometheus prometheus,
-            @Nullable Http http,
-            @Nullable Custom custom,
-            @Nullable String url,
-            @Nullable Map<String, String> headers,
-            @Nullable LocalObjectReference secretRef,
-            Target target,
-            @Nullable Quantity activationThreshold,
-            @Nullable Kafka kafka,
-            @Nullable Map<String, String> secretKeys) {
-        this(
-                name,
-                prometheus,
-                http,
-                custom,
-                url,
-                headers,
-                secretRef,
-                target,
-                activationThreshold,
-                kafka,
-                secretKeys,
-                null);
-    }
-
-    /** Creates a trigger without {@code kafka} and {@code secretKeys}. */
-    public Trigger(
-            String name,
-            @Nullable Prometheus prometheus,
-            @Nullable Http http,
-            @Nullable Custom custom,
-            @Nullable String url,
-            @Nullable Map<String, String> headers,
-            @Nullable LocalObjectReference secretRef,
-            Target target,
-            @Nullable Quantity activationThreshold) {
-        this(name, prometheus, http, custom, url, headers, secretRef, target, activationThreshold, null, null);
-    }
-
     public record Prometheus(
             @NotBlank
             @Size(max = 8192)
@@ -130,13 +88,7 @@ public record Trigger(
 
             @JsonPropertyDescription("If true, NaN and infinite values count as zero instead of as missing data.")
             @Nullable
-            Boolean nonFiniteAsZero) {
-
-        /** Creates a query whose NaN and infinite values count as missing data. */
-        public Prometheus(String query) {
-            this(query, null);
-        }
-    }
+            Boolean nonFiniteAsZero) {}
 
     public record Http(
             @NotNull

@@ -128,168 +128,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
             @JsonPropertyDescription("Regularly restores the newest run into a scratch namespace and checks its data.")
             @Nullable
-            DrillSchedule drill) {
-
-        /** Creates a spec without drills. */
-        public Spec(
-                @Nullable String source,
-                @Nullable List<Source> sources,
-                @Nullable String schedule,
-                @Nullable String timeZone,
-                boolean suspend,
-                ConcurrencyPolicy concurrencyPolicy,
-                @Nullable Long startingDeadlineSeconds,
-                @Nullable Integer retention,
-                @Nullable Gfs gfs,
-                @Nullable LocalObjectReference locationRef,
-                @Nullable Takeover takeover,
-                @Nullable Hooks hooks,
-                @Nullable Integer retentionDays,
-                @Nullable Integer activeDeadlineSeconds,
-                @Nullable Snapshots snapshots,
-                @Nullable Integer scrubPeriodDays) {
-            this(
-                    source,
-                    sources,
-                    schedule,
-                    timeZone,
-                    suspend,
-                    concurrencyPolicy,
-                    startingDeadlineSeconds,
-                    retention,
-                    gfs,
-                    locationRef,
-                    takeover,
-                    hooks,
-                    retentionDays,
-                    activeDeadlineSeconds,
-                    snapshots,
-                    scrubPeriodDays,
-                    null);
-        }
-
-        /** Creates a spec with the default scrub period. */
-        public Spec(
-                @Nullable String source,
-                @Nullable List<Source> sources,
-                @Nullable String schedule,
-                @Nullable String timeZone,
-                boolean suspend,
-                ConcurrencyPolicy concurrencyPolicy,
-                @Nullable Long startingDeadlineSeconds,
-                @Nullable Integer retention,
-                @Nullable Gfs gfs,
-                @Nullable LocalObjectReference locationRef,
-                @Nullable Takeover takeover,
-                @Nullable Hooks hooks,
-                @Nullable Integer retentionDays,
-                @Nullable Integer activeDeadlineSeconds,
-                @Nullable Snapshots snapshots) {
-            this(
-                    source,
-                    sources,
-                    schedule,
-                    timeZone,
-                    suspend,
-                    concurrencyPolicy,
-                    startingDeadlineSeconds,
-                    retention,
-                    gfs,
-                    locationRef,
-                    takeover,
-                    hooks,
-                    retentionDays,
-                    activeDeadlineSeconds,
-                    snapshots,
-                    null);
-        }
-
-        /** Creates a spec without expiry by age, with the default deadline and snapshot settings. */
-        public Spec(
-                @Nullable String source,
-                @Nullable List<Source> sources,
-                @Nullable String schedule,
-                @Nullable String timeZone,
-                boolean suspend,
-                ConcurrencyPolicy concurrencyPolicy,
-                @Nullable Long startingDeadlineSeconds,
-                @Nullable Integer retention,
-                @Nullable Gfs gfs,
-                @Nullable LocalObjectReference locationRef,
-                @Nullable Takeover takeover,
-                @Nullable Hooks hooks) {
-            this(
-                    source,
-                    sources,
-                    schedule,
-                    timeZone,
-                    suspend,
-                    concurrencyPolicy,
-                    startingDeadlineSeconds,
-                    retention,
-                    gfs,
-                    locationRef,
-                    takeover,
-                    hooks,
-                    null,
-                    null,
-                    null);
-        }
-
-        /** Creates a spec without hooks. */
-        public Spec(
-                @Nullable String source,
-                @Nullable List<Source> sources,
-                @Nullable String schedule,
-                @Nullable String timeZone,
-                boolean suspend,
-                ConcurrencyPolicy concurrencyPolicy,
-                @Nullable Long startingDeadlineSeconds,
-                @Nullable Integer retention,
-                @Nullable Gfs gfs,
-                @Nullable LocalObjectReference locationRef,
-                @Nullable Takeover takeover) {
-            this(
-                    source,
-                    sources,
-                    schedule,
-                    timeZone,
-                    suspend,
-                    concurrencyPolicy,
-                    startingDeadlineSeconds,
-                    retention,
-                    gfs,
-                    locationRef,
-                    takeover,
-                    null);
-        }
-
-        /** Creates a spec without a takeover. */
-        public Spec(
-                @Nullable String source,
-                @Nullable List<Source> sources,
-                @Nullable String schedule,
-                @Nullable String timeZone,
-                boolean suspend,
-                ConcurrencyPolicy concurrencyPolicy,
-                @Nullable Long startingDeadlineSeconds,
-                @Nullable Integer retention,
-                @Nullable Gfs gfs,
-                @Nullable LocalObjectReference locationRef) {
-            this(
-                    source,
-                    sources,
-                    schedule,
-                    timeZone,
-                    suspend,
-                    concurrencyPolicy,
-                    startingDeadlineSeconds,
-                    retention,
-                    gfs,
-                    locationRef,
-                    null);
-        }
-    }
+            DrillSchedule drill) {}
 
     public record Snapshots(
             @Size(max = 20)
@@ -488,25 +327,6 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
         public Volumes {
             image = Objects.requireNonNullElse(image, DEFAULT_IMAGE);
         }
-
-        /** Creates settings for a data mover that runs as root where it may. */
-        public Volumes(
-                io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
-                @Nullable VolumeMethod method,
-                @Nullable String cloneStorageClassName,
-                String image,
-                @Nullable List<String> excludedPaths) {
-            this(selector, method, cloneStorageClassName, image, excludedPaths, null);
-        }
-
-        /** Selects volumes with all their files. */
-        public Volumes(
-                io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
-                VolumeMethod method,
-                @Nullable String cloneStorageClassName,
-                String image) {
-            this(selector, method, cloneStorageClassName, image, null);
-        }
     }
 
     public record Volume(
@@ -532,32 +352,6 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
         public Volume {
             image = Objects.requireNonNullElse(image, DEFAULT_IMAGE);
-        }
-
-        /** Creates settings for a data mover that runs as root where it may. */
-        public Volume(
-                @Nullable String namespace,
-                String claimName,
-                String image,
-                @Nullable VolumeMethod method,
-                @Nullable String cloneStorageClassName,
-                @Nullable List<String> excludedPaths) {
-            this(namespace, claimName, image, method, cloneStorageClassName, excludedPaths, null);
-        }
-
-        /** Creates a volume with all its files. */
-        public Volume(
-                @Nullable String namespace,
-                String claimName,
-                String image,
-                @Nullable VolumeMethod method,
-                @Nullable String cloneStorageClassName) {
-            this(namespace, claimName, image, method, cloneStorageClassName, null);
-        }
-
-        /** Creates a volume with the default method. */
-        public Volume(@Nullable String namespace, String claimName, String image) {
-            this(namespace, claimName, image, null, null);
         }
     }
 
@@ -622,50 +416,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
                     "If true, an interrupted restore command runs again without an approval. Set it only"
                             + " if the command replaces what it finds, even while its interrupted run is still going on.")
             @Nullable
-            Boolean repeatable) {
-
-        /** Creates a command that is not repeatable. */
-        public Command(
-                String name,
-                @Nullable String namespace,
-                io.fabric8.kubernetes.api.model.@Nullable LabelSelector podSelector,
-                @Nullable String container,
-                @Nullable String image,
-                @Nullable List<io.fabric8.kubernetes.api.model.EnvVar> env,
-                List<String> dump,
-                @Nullable List<String> restore,
-                @Nullable List<String> claimNames,
-                @Nullable List<String> prerequisites) {
-            this(name, namespace, podSelector, container, image, env, dump, restore, claimNames, prerequisites, null);
-        }
-
-        /** Creates a command that names no prerequisites. */
-        public Command(
-                String name,
-                @Nullable String namespace,
-                io.fabric8.kubernetes.api.model.@Nullable LabelSelector podSelector,
-                @Nullable String container,
-                @Nullable String image,
-                @Nullable List<io.fabric8.kubernetes.api.model.EnvVar> env,
-                List<String> dump,
-                @Nullable List<String> restore,
-                @Nullable List<String> claimNames) {
-            this(name, namespace, podSelector, container, image, env, dump, restore, claimNames, null);
-        }
-
-        /** Creates a command that covers no PVC. */
-        public Command(
-                String name,
-                @Nullable String namespace,
-                io.fabric8.kubernetes.api.model.@Nullable LabelSelector podSelector,
-                @Nullable String container,
-                @Nullable String image,
-                @Nullable List<io.fabric8.kubernetes.api.model.EnvVar> env,
-                List<String> dump,
-                @Nullable List<String> restore) {
-            this(name, namespace, podSelector, container, image, env, dump, restore, null);
-        }
-    }
+            Boolean repeatable) {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(

@@ -73,12 +73,6 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
                 @Nullable Boolean readOnly) {
             this(directory, s3, git, encryption, readOnly, null, null);
         }
-
-        /** Creates the spec of a writable location. */
-        public Spec(
-                @Nullable Directory directory, @Nullable S3 s3, @Nullable Git git, @Nullable Encryption encryption) {
-            this(directory, s3, git, encryption, null);
-        }
     }
 
     public record Directory(
@@ -143,57 +137,7 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @JsonPropertyDescription("Reads a bucket with versioning as it was at this time, such as before its files"
                     + " were deleted or overwritten. Requires readOnly.")
             @Nullable
-            Instant asOf) {
-
-        /** Creates settings for the bucket's current content. */
-        public S3(
-                String bucket,
-                @Nullable String prefix,
-                @Nullable String endpoint,
-                @Nullable String region,
-                @Nullable LocalObjectReference secretRef,
-                @Nullable String caBundle,
-                @Nullable Boolean forcePathStyle,
-                @Nullable String storageClass,
-                @Nullable String serverSideEncryption,
-                @Nullable String kmsKeyId) {
-            this(
-                    bucket,
-                    prefix,
-                    endpoint,
-                    region,
-                    secretRef,
-                    caBundle,
-                    forcePathStyle,
-                    storageClass,
-                    serverSideEncryption,
-                    kmsKeyId,
-                    null);
-        }
-
-        /** Creates settings with the bucket's default storage class and encryption. */
-        public S3(
-                String bucket,
-                @Nullable String prefix,
-                @Nullable String endpoint,
-                @Nullable String region,
-                @Nullable LocalObjectReference secretRef,
-                @Nullable String caBundle,
-                @Nullable Boolean forcePathStyle) {
-            this(bucket, prefix, endpoint, region, secretRef, caBundle, forcePathStyle, null, null, null);
-        }
-
-        /** Creates settings with the default addressing style. */
-        public S3(
-                String bucket,
-                @Nullable String prefix,
-                @Nullable String endpoint,
-                @Nullable String region,
-                @Nullable LocalObjectReference secretRef,
-                @Nullable String caBundle) {
-            this(bucket, prefix, endpoint, region, secretRef, caBundle, null);
-        }
-    }
+            Instant asOf) {}
 
     public record Azure(
             @NotBlank @Pattern(regexp = "^[a-z0-9]{3,24}$") @JsonPropertyDescription("The name of the storage account.")
@@ -275,13 +219,7 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
                     + " Ready, that key no longer opens it, and this field can be removed. A bucket with versioning"
                     + " keeps its file as a noncurrent version.")
             @Nullable
-            LocalObjectReference previousSecretRef) {
-
-        /** Creates settings without a key rotation. */
-        public Encryption(@Nullable LocalObjectReference secretRef, @Nullable Kms kms) {
-            this(secretRef, kms, null);
-        }
-    }
+            LocalObjectReference previousSecretRef) {}
 
     public record Kms(
             @NotBlank @JsonPropertyDescription("The socket of the KMS plugin, such as unix:///run/kms.sock.")
@@ -318,16 +256,5 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @JsonPropertyDescription("The S3 Object Lock that new files get. It is Unknown if the credentials may not"
                     + " read locks. Reported only if versioned is true.")
             @Nullable
-            ObjectLock objectLock) {
-
-        /** Creates the status of a location that does not report versioning. */
-        public Status(@Nullable Long storedBytes, @Nullable Integer runs, @Nullable Boolean deletesDenied) {
-            this(storedBytes, runs, deletesDenied, null, null);
-        }
-
-        /** Creates the status of a location that allows deletes. */
-        public Status(@Nullable Long storedBytes, @Nullable Integer runs) {
-            this(storedBytes, runs, null);
-        }
-    }
+            ObjectLock objectLock) {}
 }

@@ -111,76 +111,6 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
             @Nullable
             Transfer transfer) {
 
-        /** Creates a status without volumes, warnings or a transfer. */
-        public Status(
-                @Nullable String progress,
-                @Nullable Instant startTime,
-                @Nullable Instant completionTime,
-                @Nullable Long objects,
-                @Nullable Long bytes,
-                @Nullable Long storedBytes,
-                @Nullable String revision,
-                @Nullable Long skew,
-                @Nullable Verification verification,
-                @Nullable Failure failure,
-                @Nullable Long unrestorable,
-                @Nullable List<UnrestorableObject> unrestorableObjects,
-                @Nullable Integer restarts,
-                @Nullable List<MissingResource> missing) {
-            this(
-                    progress,
-                    startTime,
-                    completionTime,
-                    objects,
-                    bytes,
-                    storedBytes,
-                    revision,
-                    skew,
-                    verification,
-                    failure,
-                    unrestorable,
-                    unrestorableObjects,
-                    restarts,
-                    missing,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null);
-        }
-
-        /** Creates a status without missing resources. */
-        public Status(
-                @Nullable String progress,
-                @Nullable Instant startTime,
-                @Nullable Instant completionTime,
-                @Nullable Long objects,
-                @Nullable Long bytes,
-                @Nullable Long storedBytes,
-                @Nullable String revision,
-                @Nullable Long skew,
-                @Nullable Verification verification,
-                @Nullable Failure failure,
-                @Nullable Long unrestorable,
-                @Nullable List<UnrestorableObject> unrestorableObjects,
-                @Nullable Integer restarts) {
-            this(
-                    progress,
-                    startTime,
-                    completionTime,
-                    objects,
-                    bytes,
-                    storedBytes,
-                    revision,
-                    skew,
-                    verification,
-                    failure,
-                    unrestorable,
-                    unrestorableObjects,
-                    restarts,
-                    null);
-        }
-
         /** Creates a status without unrestorable objects or restarts. */
         public Status(
                 @Nullable String progress,
@@ -204,6 +134,12 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
                     skew,
                     verification,
                     failure,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
                     null,
                     null,
                     null);

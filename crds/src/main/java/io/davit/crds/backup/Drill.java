@@ -66,17 +66,5 @@ public record Drill(
             @JsonPropertyDescription("If true, the command starts without that test. In a cluster that does not enforce"
                     + " NetworkPolicies, it can then reach production.")
             @Nullable
-            Boolean skipNetworkProbe) {
-
-        /** Creates a check of volumes, with the default timeout and network probe. */
-        public Check(
-                String name,
-                String image,
-                List<String> command,
-                @Nullable List<String> claimNames,
-                @Nullable Long runAsUser,
-                @Nullable List<Toleration> tolerations) {
-            this(name, image, command, claimNames, runAsUser, tolerations, null, null, null, null);
-        }
-    }
+            Boolean skipNetworkProbe) {}
 }

@@ -66,13 +66,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @JsonPropertyDescription("What starts before the dumps, in addition to the prerequisites that their sources"
                     + " name and in the same format, such as deployments.apps/operators/postgres.")
             @Nullable
-            List<@NotBlank String> prerequisites) {
-
-        /** Creates stages that add no prerequisites. */
-        public Stages(@Nullable Stage stopAfter, @Nullable List<String> deferredData, boolean requireStoppedClients) {
-            this(stopAfter, deferredData, requireStoppedClients, null);
-        }
-    }
+            List<@NotBlank String> prerequisites) {}
 
     @ValidationRule(
             value = "!has(self.hooks) || !has(self.stages) || !has(self.stages.stopAfter)",
@@ -186,169 +180,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     + " use by another cluster, or * for all. They get the reclaim policy Retain. By default,"
                     + " their PVCs get new volumes.")
             @Nullable
-            List<@NotBlank String> reusePersistentVolumes) {
-
-        /** Creates a spec that carries out all stages, and reuses no PersistentVolume. */
-        public Spec(
-                String backup,
-                @Nullable String run,
-                @Nullable LocalObjectReference locationRef,
-                @Nullable List<String> namespaces,
-                @Nullable Map<String, String> namespaceMapping,
-                @Nullable LabelSelector selector,
-                @Nullable List<String> resources,
-                @Nullable List<String> excludedResources,
-                ConflictPolicy conflictPolicy,
-                @Nullable Map<String, ConflictPolicy> conflictPolicies,
-                @Nullable List<String> statusOf,
-                boolean dryRun,
-                @Nullable List<String> objects,
-                @Nullable Map<String, String> storageClassMapping,
-                @Nullable Map<String, String> imageRegistryMapping,
-                @Nullable List<RestorePatch> patches,
-                @Nullable RestoreHooks hooks,
-                @Nullable Integer activeDeadlineSeconds,
-                @Nullable Drill drill) {
-            this(
-                    backup,
-                    run,
-                    locationRef,
-                    namespaces,
-                    namespaceMapping,
-                    selector,
-                    resources,
-                    excludedResources,
-                    conflictPolicy,
-                    conflictPolicies,
-                    statusOf,
-                    dryRun,
-                    objects,
-                    storageClassMapping,
-                    imageRegistryMapping,
-                    patches,
-                    hooks,
-                    activeDeadlineSeconds,
-                    drill,
-                    null,
-                    null);
-        }
-
-        /** Creates a spec that is not a drill. */
-        public Spec(
-                String backup,
-                @Nullable String run,
-                @Nullable LocalObjectReference locationRef,
-                @Nullable List<String> namespaces,
-                @Nullable Map<String, String> namespaceMapping,
-                @Nullable LabelSelector selector,
-                @Nullable List<String> resources,
-                @Nullable List<String> excludedResources,
-                ConflictPolicy conflictPolicy,
-                @Nullable Map<String, ConflictPolicy> conflictPolicies,
-                @Nullable List<String> statusOf,
-                boolean dryRun,
-                @Nullable List<String> objects,
-                @Nullable Map<String, String> storageClassMapping,
-                @Nullable Map<String, String> imageRegistryMapping,
-                @Nullable List<RestorePatch> patches,
-                @Nullable RestoreHooks hooks,
-                @Nullable Integer activeDeadlineSeconds) {
-            this(
-                    backup,
-                    run,
-                    locationRef,
-                    namespaces,
-                    namespaceMapping,
-                    selector,
-                    resources,
-                    excludedResources,
-                    conflictPolicy,
-                    conflictPolicies,
-                    statusOf,
-                    dryRun,
-                    objects,
-                    storageClassMapping,
-                    imageRegistryMapping,
-                    patches,
-                    hooks,
-                    activeDeadlineSeconds,
-                    null);
-        }
-
-        /** Creates a spec without a deadline. */
-        public Spec(
-                String backup,
-                @Nullable String run,
-                @Nullable LocalObjectReference locationRef,
-                @Nullable List<String> namespaces,
-                @Nullable Map<String, String> namespaceMapping,
-                @Nullable LabelSelector selector,
-                @Nullable List<String> resources,
-                @Nullable List<String> excludedResources,
-                ConflictPolicy conflictPolicy,
-                @Nullable Map<String, ConflictPolicy> conflictPolicies,
-                @Nullable List<String> statusOf,
-                boolean dryRun,
-                @Nullable List<String> objects,
-                @Nullable Map<String, String> storageClassMapping,
-                @Nullable Map<String, String> imageRegistryMapping,
-                @Nullable List<RestorePatch> patches,
-                @Nullable RestoreHooks hooks) {
-            this(
-                    backup,
-                    run,
-                    locationRef,
-                    namespaces,
-                    namespaceMapping,
-                    selector,
-                    resources,
-                    excludedResources,
-                    conflictPolicy,
-                    conflictPolicies,
-                    statusOf,
-                    dryRun,
-                    objects,
-                    storageClassMapping,
-                    imageRegistryMapping,
-                    patches,
-                    hooks,
-                    null);
-        }
-
-        /** Creates a spec that restores objects as they were backed up, without hooks. */
-        public Spec(
-                String backup,
-                @Nullable String run,
-                @Nullable LocalObjectReference locationRef,
-                @Nullable List<String> namespaces,
-                @Nullable Map<String, String> namespaceMapping,
-                @Nullable LabelSelector selector,
-                @Nullable List<String> resources,
-                @Nullable List<String> excludedResources,
-                ConflictPolicy conflictPolicy,
-                @Nullable Map<String, ConflictPolicy> conflictPolicies,
-                @Nullable List<String> statusOf,
-                boolean dryRun) {
-            this(
-                    backup,
-                    run,
-                    locationRef,
-                    namespaces,
-                    namespaceMapping,
-                    selector,
-                    resources,
-                    excludedResources,
-                    conflictPolicy,
-                    conflictPolicies,
-                    statusOf,
-                    dryRun,
-                    null,
-                    null,
-                    null,
-                    null,
-                    null);
-        }
-    }
+            List<@NotBlank String> reusePersistentVolumes) {}
 
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -407,37 +239,6 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @JsonPropertyDescription("The result of each hook. Set once the objects and data have been restored.")
             @Nullable
             List<RestoreHooks.Status> hooks) {
-
-        /** Creates a status without transfer progress and hooks. */
-        public Status(
-                @Nullable String progress,
-                @Nullable String run,
-                @Nullable Long total,
-                @Nullable Long created,
-                @Nullable Long updated,
-                @Nullable Long skipped,
-                @Nullable Long failed,
-                @Nullable List<Change> changes,
-                @Nullable Instant completionTime,
-                @Nullable Failure failure,
-                @Nullable Integer restarts,
-                @Nullable List<String> warnings) {
-            this(
-                    progress,
-                    run,
-                    total,
-                    created,
-                    updated,
-                    skipped,
-                    failed,
-                    changes,
-                    completionTime,
-                    failure,
-                    restarts,
-                    warnings,
-                    null,
-                    null);
-        }
 
         /** Returns a copy with the given transfer progress. */
         public Status withTransfer(@Nullable Transfer current) {
@@ -515,34 +316,6 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     hooks);
         }
 
-        /** Creates a status without warnings. */
-        public Status(
-                @Nullable String progress,
-                @Nullable String run,
-                @Nullable Long total,
-                @Nullable Long created,
-                @Nullable Long updated,
-                @Nullable Long skipped,
-                @Nullable Long failed,
-                @Nullable List<Change> changes,
-                @Nullable Instant completionTime,
-                @Nullable Failure failure,
-                @Nullable Integer restarts) {
-            this(
-                    progress,
-                    run,
-                    total,
-                    created,
-                    updated,
-                    skipped,
-                    failed,
-                    changes,
-                    completionTime,
-                    failure,
-                    restarts,
-                    null);
-        }
-
         /** Returns a copy with the given warnings. */
         public Status withWarnings(@Nullable List<String> all) {
             return new Status(
@@ -560,21 +333,6 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     all == null || all.isEmpty() ? null : all,
                     transfer,
                     hooks);
-        }
-
-        /** Creates a status without restarts. */
-        public Status(
-                @Nullable String progress,
-                @Nullable String run,
-                @Nullable Long total,
-                @Nullable Long created,
-                @Nullable Long updated,
-                @Nullable Long skipped,
-                @Nullable Long failed,
-                @Nullable List<Change> changes,
-                @Nullable Instant completionTime,
-                @Nullable Failure failure) {
-            this(progress, run, total, created, updated, skipped, failed, changes, completionTime, failure, null);
         }
 
         /** Returns a copy with the given restart count. */
@@ -606,7 +364,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                 @Nullable Long skipped,
                 @Nullable Long failed,
                 @Nullable List<Change> changes) {
-            this(progress, run, total, created, updated, skipped, failed, changes, null, null);
+            this(progress, run, total, created, updated, skipped, failed, changes, null, null, null, null, null, null);
         }
 
         /** Returns a copy that is marked as completed at the given time. */
@@ -633,11 +391,5 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @JsonPropertyDescription("The first 20 fields that storageClassMapping, imageRegistryMapping and patches"
                     + " changed, with their new and old values. The values of Secrets are omitted.")
             @Nullable
-            List<String> fields) {
-
-        /** Creates a change without mapped or patched fields. */
-        public Change(String object, String action, @Nullable String detail) {
-            this(object, action, detail, null);
-        }
-    }
+            List<String> fields) {}
 }

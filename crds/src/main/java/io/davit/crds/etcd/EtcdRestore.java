@@ -89,21 +89,7 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
                     "Restores up to this time, such as 2026-03-01T12:00:00Z, and omits later changes."
                             + " The restore fails if the state at that time was not recorded. Mutually exclusive with toRevision.")
             @Nullable
-            Instant toTime) {
-
-        /** Creates a spec without {@code toTime}. */
-        public Spec(
-                @Nullable String schedule,
-                @Nullable String snapshot,
-                @Nullable Long toRevision,
-                @Nullable LocalObjectReference locationRef,
-                @Nullable EtcdConnection etcd,
-                List<Member> members,
-                boolean overwrite,
-                String image) {
-            this(schedule, snapshot, toRevision, locationRef, etcd, members, overwrite, image, null);
-        }
-    }
+            Instant toTime) {}
 
     public record Member(
             @NotBlank @Size(max = 253) @JsonPropertyDescription("The name of the member, as in etcd's --name flag.")
@@ -162,29 +148,6 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
                     + " state, such as 2026-03-01T12:00:00Z. It has a warning if toTime may not have been met.")
             @Nullable
             String restoredState) {
-
-        /** Creates a status without the continued revision and the restored state. */
-        public Status(
-                @Nullable String progress,
-                @Nullable String snapshot,
-                @Nullable Long revision,
-                @Nullable List<String> members,
-                @Nullable Instant completionTime,
-                @Nullable Failure failure,
-                @Nullable Integer restarts) {
-            this(progress, snapshot, revision, members, completionTime, failure, restarts, null, null);
-        }
-
-        /** Creates a status without restarts. */
-        public Status(
-                @Nullable String progress,
-                @Nullable String snapshot,
-                @Nullable Long revision,
-                @Nullable List<String> members,
-                @Nullable Instant completionTime,
-                @Nullable Failure failure) {
-            this(progress, snapshot, revision, members, completionTime, failure, null);
-        }
 
         /** Returns a copy with the given restart count. */
         public Status withRestarts(int count) {

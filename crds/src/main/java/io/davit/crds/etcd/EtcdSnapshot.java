@@ -76,30 +76,6 @@ public class EtcdSnapshot extends CustomResource<EtcdSnapshot.Spec, EtcdSnapshot
             @Nullable
             Integer restarts) {
 
-        /** Creates a status without restarts. */
-        public Status(
-                @Nullable String progress,
-                @Nullable Instant startTime,
-                @Nullable Instant completionTime,
-                @Nullable Long revision,
-                @Nullable Long bytes,
-                @Nullable Long storedBytes,
-                @Nullable String endpoint,
-                BackupRun.@Nullable Verification verification,
-                @Nullable Failure failure) {
-            this(
-                    progress,
-                    startTime,
-                    completionTime,
-                    revision,
-                    bytes,
-                    storedBytes,
-                    endpoint,
-                    verification,
-                    failure,
-                    null);
-        }
-
         /** Returns a copy with the given restart count. */
         public Status withRestarts(int count) {
             return new Status(

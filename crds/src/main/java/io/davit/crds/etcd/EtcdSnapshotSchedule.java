@@ -57,20 +57,7 @@ public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Sp
             @JsonPropertyDescription("Extends retention to snapshots that other clusters wrote to the location. By"
                     + " default, those snapshots are never deleted.")
             @Nullable
-            Takeover takeover) {
-
-        /** Creates a spec without a takeover. */
-        public Spec(
-                @Nullable EtcdConnection etcd,
-                String schedule,
-                @Nullable String timeZone,
-                boolean suspend,
-                int retention,
-                boolean keepChanges,
-                @Nullable LocalObjectReference locationRef) {
-            this(etcd, schedule, timeZone, suspend, retention, keepChanges, locationRef, null);
-        }
-    }
+            Takeover takeover) {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Status(
@@ -99,16 +86,5 @@ public class EtcdSnapshotSchedule extends CustomResource<EtcdSnapshotSchedule.Sp
             @JsonPropertyDescription(
                     "The time the spec last changed. Earlier failures do not count against the current spec.")
             @Nullable
-            Instant specChangeTime) {
-
-        /** Creates a status that does not describe the location. */
-        public Status(
-                @Nullable Instant lastVerifiedTime,
-                @Nullable Instant lastScheduleTime,
-                @Nullable Instant nextScheduleTime,
-                @Nullable Long restorableRevision,
-                long missedSnapshots) {
-            this(lastVerifiedTime, lastScheduleTime, nextScheduleTime, restorableRevision, missedSnapshots, null, null);
-        }
-    }
+            Instant specChangeTime) {}
 }

@@ -55,7 +55,7 @@ public final class BackupLocationController {
             Optional<Condition> unlisted = storedRunSynchronizer.synchronize(location);
             if (location.getSpec().git() != null) {
                 gitLocations.check(location);
-                return new CheckResult(new BackupLocation.Status(null, null), unlisted);
+                return new CheckResult(new BackupLocation.Status(null, null, null, null, null), unlisted);
             }
             collectGarbage(location);
             return new CheckResult(locationResolver.check(location), unlisted);

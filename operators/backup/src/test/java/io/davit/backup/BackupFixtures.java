@@ -18,7 +18,7 @@ public final class BackupFixtures {
                 .withNamespace("default")
                 .withName("nightly")
                 .build());
-        backup.setSpec(new Backup.Spec(
+        backup.setSpec(TestSpecs.backupSpec(
                 null, List.of(sources), null, null, false, Backup.ConcurrencyPolicy.Forbid, null, null, null, null));
         return backup;
     }
@@ -37,7 +37,14 @@ public final class BackupFixtures {
     }
 
     public static Source volumeSource(String namespace, String pvcName) {
-        return new Source(null, false, null, null, null, new Backup.Volume(namespace, pvcName, "busybox"), null);
+        return new Source(
+                null,
+                false,
+                null,
+                null,
+                null,
+                new Backup.Volume(namespace, pvcName, "busybox", null, null, null, null),
+                null);
     }
 
     public static Source commandSource(Backup.Command command) {

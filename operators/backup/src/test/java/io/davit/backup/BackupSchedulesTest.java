@@ -25,7 +25,7 @@ class BackupSchedulesTest {
     private static Backup hourlyBackup(String created, Backup.@Nullable Status status) {
         Backup backup = new Backup();
         backup.getMetadata().setCreationTimestamp(created);
-        backup.setSpec(new Backup.Spec(
+        backup.setSpec(TestSpecs.backupSpec(
                 "shop", null, "0 * * * *", null, false, ConcurrencyPolicy.Forbid, null, null, null, null));
         backup.setStatus(status);
         return backup;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RestoreTaskTest {
 
-    private static final Change DATABASE_RESTORED_CHANGE = new Change("commands/shop/database", "Restored", null);
+    private static final Change DATABASE_RESTORED_CHANGE = new Change("commands/shop/database", "Restored", null, null);
 
     private static Restore.Status statusWithChanges(@Nullable List<Change> changes) {
         return new Restore.Status("works", "nightly-1", null, null, null, null, null, changes);
@@ -32,11 +32,11 @@ class RestoreTaskTest {
 
     @Test
     void preservesCompletedCommandsAcrossAttempts() {
-        Restore.Status before =
-                statusWithChanges(List.of(new Change("secrets/shop/a", "Created", null), DATABASE_RESTORED_CHANGE));
-        Change skipped = new Change(DATABASE_RESTORED_CHANGE.object(), "Skipped", "it is in use");
-        Change failed = new Change(DATABASE_RESTORED_CHANGE.object(), "Failed", "no disk");
-        Change other = new Change("secrets/shop/b", "Created", null);
+        Restore.Status before = statusWithChanges(
+                List.of(new Change("secrets/shop/a", "Created", null, null), DATABASE_RESTORED_CHANGE));
+        Change skipped = new Change(DATABASE_RESTORED_CHANGE.object(), "Skipped", "it is in use", null);
+        Change failed = new Change(DATABASE_RESTORED_CHANGE.object(), "Failed", "no disk", null);
+        Change other = new Change("secrets/shop/b", "Created", null, null);
 
         assertThat(RestoreTask.mergePreviousAttempts(before, statusWithChanges(null))
                         .changes())

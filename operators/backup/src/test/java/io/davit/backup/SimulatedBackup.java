@@ -65,7 +65,7 @@ final class SimulatedBackup {
     }
 
     void schedule(@Nullable String cron, String zone) {
-        backup.setSpec(new Backup.Spec(
+        backup.setSpec(TestSpecs.backupSpec(
                 "shop",
                 null,
                 cron,

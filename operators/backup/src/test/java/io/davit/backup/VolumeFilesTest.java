@@ -480,7 +480,7 @@ spec:
         InMemoryRun run = backUp(
                 BackupFixtures.namespaceSource(namespace),
                 BackupFixtures.volumeSource(namespace, "data-db-0"),
-                BackupFixtures.commandSource(new Backup.Command(
+                BackupFixtures.commandSource(TestSpecs.command(
                         "rows",
                         namespace,
                         new LabelSelector(List.of(), Map.of("app", "db")),

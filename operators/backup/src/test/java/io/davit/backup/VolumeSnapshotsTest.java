@@ -50,7 +50,7 @@ class VolumeSnapshotsTest {
             null,
             null,
             null,
-            new Backup.Volume("shop", "files", "busybox", Backup.VolumeMethod.Snapshot, null),
+            new Backup.Volume("shop", "files", "busybox", Backup.VolumeMethod.Snapshot, null, null, null),
             null);
 
     @RegisterExtension
@@ -149,7 +149,7 @@ class VolumeSnapshotsTest {
     private static Restore restoreInto(String namespace, List<String> selected) {
         Restore restore = new Restore();
         restore.setMetadata(new ObjectMetaBuilder().withName("copy").build());
-        restore.setSpec(new Restore.Spec(
+        restore.setSpec(TestSpecs.restoreSpec(
                 "nightly",
                 null,
                 null,
@@ -207,7 +207,7 @@ class VolumeSnapshotsTest {
             CompletableFuture<Void> first = CompletableFuture.runAsync(() -> completeFirstSnapshot(api));
             Backup incomplete = BackupFixtures.backupOf(
                     SNAPSHOT_SOURCE,
-                    BackupFixtures.commandSource(new Backup.Command(
+                    BackupFixtures.commandSource(TestSpecs.command(
                             "none", "shop", new LabelSelector(), null, null, null, List.of("true"), null)));
             assertThatThrownBy(() -> capture.captureWithoutBackupRun(incomplete, new InMemoryRun(), any -> {}))
                     .hasMessageContaining("no pod in namespace shop");

@@ -70,8 +70,8 @@ public final class EtcdRestoreController {
                 return previous.get();
             }
             String name = restore.getSpec().members().getFirst().name();
-            return completedStatus(
-                    new EtcdRestore.Status(memberReplacement.replace(restore), null, null, List.of(name), null, null));
+            return completedStatus(new EtcdRestore.Status(
+                    memberReplacement.replace(restore), null, null, List.of(name), null, null, null, null, null));
         } catch (Waiting e) {
             throw e;
         } catch (IOException | RuntimeException e) {
@@ -105,7 +105,7 @@ public final class EtcdRestoreController {
         Failure failure = new Failure(now(), failureCause.reason(), failureCause.message());
         String progress = "failed: " + failureCause.message();
         return before == null
-                ? new EtcdRestore.Status(progress, null, null, null, null, failure)
+                ? new EtcdRestore.Status(progress, null, null, null, null, failure, null, null, null)
                 : new EtcdRestore.Status(
                         progress,
                         before.snapshot(),

@@ -96,7 +96,8 @@ final class RestoreHistory {
                         previous.reason(),
                         "an EtcdRestore with this name and spec failed at %s (%s); %s"
                                 .formatted(previous.time(), previous.message(), RESTORE_AGAIN_HINT));
-        return new EtcdRestore.Status("not run again: " + failure.message(), null, null, null, null, failure);
+        return new EtcdRestore.Status(
+                "not run again: " + failure.message(), null, null, null, null, failure, null, null, null);
     }
 
     /**

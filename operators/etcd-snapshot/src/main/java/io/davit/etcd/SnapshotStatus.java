@@ -21,7 +21,7 @@ final class SnapshotStatus {
     private SnapshotStatus() {}
 
     static Status of(String progress) {
-        return new Status(progress, null, null, null, null, null, null, null, null);
+        return new Status(progress, null, null, null, null, null, null, null, null, null);
     }
 
     static Status of(Run run) {
@@ -39,6 +39,7 @@ final class SnapshotStatus {
                 run.storedBytes(),
                 metadata.endpoint(),
                 test.map(result -> toVerificationStatus(result, caveat)).orElse(null),
+                null,
                 null);
     }
 
@@ -61,11 +62,12 @@ final class SnapshotStatus {
                 before.storedBytes(),
                 before.endpoint(),
                 new BackupRun.Verification(now.truncatedTo(ChronoUnit.SECONDS), false, 0, message),
+                null,
                 null);
     }
 
     static Status failedStatus(Failure failure) {
-        return new Status("failed: " + failure.message(), null, null, null, null, null, null, null, failure);
+        return new Status("failed: " + failure.message(), null, null, null, null, null, null, null, failure, null);
     }
 
     /** Returns the status of a task that failed without returning one, for example because it was cancelled. */

@@ -72,7 +72,7 @@ class RestoredPvcTest {
                 .withName("again")
                 .withUid("again")
                 .build());
-        restore.setSpec(new EtcdRestore.Spec(null, "last", null, null, null, List.of(MEMBER), false, "busybox"));
+        restore.setSpec(new EtcdRestore.Spec(null, "last", null, null, null, List.of(MEMBER), false, "busybox", null));
         return restore;
     }
 
@@ -153,8 +153,8 @@ class RestoredPvcTest {
         DefaultLocation defaultLocation = new DefaultLocation(folder.resolve("backups"), folder.resolve("key"));
         RestoreHistory history = new RestoreHistory(new LocationResolver(
                 api, (_, _, _, _) -> {}, defaultLocation, cluster.namespace(), FileBlobStore::new, clock));
-        EtcdRestore.Status completed =
-                new EtcdRestore.Status("restored", "last", 7L, List.of("etcd-0"), Instant.EPOCH, null);
+        EtcdRestore.Status completed = new EtcdRestore.Status(
+                "restored", "last", 7L, List.of("etcd-0"), Instant.EPOCH, null, null, null, null);
         assertThat(history.findPreviousResult(newRestore(cluster), clock.instant()))
                 .isEmpty();
 

@@ -38,7 +38,7 @@ final class VolumeSelector {
     static final String EXCLUDE_ANNOTATION = "davit.io/exclude-volume-data";
 
     private static final String PVCS_RESOURCE = "persistentvolumeclaims";
-    private static final Volumes DEFAULT_SETTINGS = new Volumes(null, null, null, DataMover.BUSYBOX_IMAGE, null);
+    private static final Volumes DEFAULT_SETTINGS = new Volumes(null, null, null, DataMover.BUSYBOX_IMAGE, null, null);
 
     private final ClusterClient api;
     private final String backupNamespace;

@@ -63,7 +63,7 @@ record RestoreFilter(
                 Objects.requireNonNullElse(spec.conflictPolicies(), Map.of()),
                 Set.copyOf(Objects.requireNonNullElse(spec.statusOf(), List.of())),
                 Set.copyOf(Objects.requireNonNullElse(spec.reusePersistentVolumes(), List.of())),
-                Objects.requireNonNullElse(spec.stages(), new Restore.Stages(null, null, false)));
+                Objects.requireNonNullElse(spec.stages(), new Restore.Stages(null, null, false, null)));
     }
 
     /** Returns whether the user has asked for a PV, whatever has become of its disk. */

@@ -81,7 +81,7 @@ public final class RestoreSpecBuilder {
      */
     public RestoreSpecBuilder stages(Restore.@Nullable Stage stopAfter, Collection<DataPath> deferred) {
         stages = new Restore.Stages(
-                stopAfter, deferred.stream().map(DataPath::toString).toList(), true);
+                stopAfter, deferred.stream().map(DataPath::toString).toList(), true, null);
         return this;
     }
 
@@ -153,7 +153,7 @@ public final class RestoreSpecBuilder {
     }
 
     private Restore.@Nullable Stages buildStages() {
-        Restore.Stages base = Objects.requireNonNullElse(stages, new Restore.Stages(null, null, false));
+        Restore.Stages base = Objects.requireNonNullElse(stages, new Restore.Stages(null, null, false, null));
         return prerequisites.isEmpty()
                 ? stages
                 : new Restore.Stages(

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.BackupFixtures;
 import io.davit.backup.InMemoryRun;
+import io.davit.backup.TestSpecs;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.crds.backup.Backup;
@@ -266,8 +267,7 @@ class BackupCaptureTest {
 
     @Test
     void rejectsDuplicateCommandNames() {
-        Backup.Command dump =
-                new Backup.Command("orders", null, null, null, "postgres", null, List.of("pg_dump"), null);
+        Backup.Command dump = TestSpecs.command("orders", null, null, null, "postgres", null, List.of("pg_dump"), null);
 
         assertThatThrownBy(() -> new BackupCapture(client, api)
                         .captureWithoutBackupRun(

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.BackupFixtures;
 import io.davit.backup.InMemoryRun;
+import io.davit.backup.TestSpecs;
 import io.davit.backup.capture.BackupCapture;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
@@ -111,8 +112,8 @@ class ClusterRestorerTest {
                 .withName("back")
                 .withCreationTimestamp(Instant.now().minusSeconds(1).toString())
                 .build());
-        restore.setSpec(
-                new Restore.Spec("nightly", null, null, null, mapping, null, null, null, policy, null, null, dryRun));
+        restore.setSpec(TestSpecs.restoreSpec(
+                "nightly", null, null, null, mapping, null, null, null, policy, null, null, dryRun));
         return restore;
     }
 
@@ -344,7 +345,7 @@ class ClusterRestorerTest {
         cluster.apply("apiVersion: v1\nkind: Namespace\nmetadata: {name: chosen, labels: {team: support}}");
         Restore restore = newRestore(ConflictPolicy.Update, null, false);
         LabelSelector web = new LabelSelector(List.of(), Map.of("app", "web"));
-        restore.setSpec(new Restore.Spec(
+        restore.setSpec(TestSpecs.restoreSpec(
                 "nightly", null, null, null, null, web, null, null, ConflictPolicy.Update, null, null, false));
 
         new ClusterRestorer(client, api).restore(restore, run, any -> {});
@@ -388,7 +389,8 @@ class ClusterRestorerTest {
                 .isEqualTo(new Change(
                         "wrecks.example.org/partly/vasa",
                         "Failed",
-                        "the cluster has no wrecks.example.org: install its CRD or API service, then restore again"));
+                        "the cluster has no wrecks.example.org: install its CRD or API service, then restore again",
+                        null));
         assertThat(cluster.in("partly").get(ConfigMap.class, "prices").getData())
                 .containsEntry("tea", "3");
     }
@@ -425,7 +427,7 @@ class ClusterRestorerTest {
                 client,
                 BackupFixtures.namespaceSource("data"),
                 BackupFixtures.volumeSource("data", "files"),
-                BackupFixtures.commandSource(new Backup.Command(
+                BackupFixtures.commandSource(TestSpecs.command(
                         "table", "data", db, null, null, null, List.of("cat", "/table"), List.of("tee", "/table"))));
         assertThat(new String(run.get("commands/data/table/data"), StandardCharsets.UTF_8))
                 .isEqualTo("42\n");

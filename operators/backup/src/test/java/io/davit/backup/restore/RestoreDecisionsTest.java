@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.TestSpecs;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.FieldDiff;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.PlannedAction.Action;
-import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
@@ -53,13 +53,13 @@ class RestoreDecisionsTest {
     }
 
     private static RestoreFilter filterForNamespaces(@Nullable List<String> namespaces) {
-        return RestoreFilter.of(new Restore.Spec(
+        return RestoreFilter.of(TestSpecs.restoreSpec(
                 "nightly", null, null, namespaces, null, null, null, null, ConflictPolicy.Skip, null, null, false));
     }
 
     @Test
     void neverRecreatesObjectsWhoseDeletionCascades() {
-        RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
+        RestoreFilter restoreFilter = RestoreFilter.of(TestSpecs.restoreSpec(
                 "nightly",
                 null,
                 null,
@@ -87,7 +87,7 @@ class RestoreDecisionsTest {
 
     @Test
     void onlyAnExplicitPolicyOverwritesData() {
-        RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
+        RestoreFilter restoreFilter = RestoreFilter.of(TestSpecs.restoreSpec(
                 "nightly",
                 null,
                 null,
@@ -110,7 +110,7 @@ class RestoreDecisionsTest {
     @Test
     void filtersPvcDataByLabelSelector() {
         LabelSelector web = new LabelSelector(List.of(), Map.of("app", "web"));
-        RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
+        RestoreFilter restoreFilter = RestoreFilter.of(TestSpecs.restoreSpec(
                 "nightly", null, null, null, null, web, null, null, ConflictPolicy.Skip, null, null, false));
         Set<String> restored = Set.of("persistentvolumeclaims/shop/files");
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.backup.BackupFixtures;
+import io.davit.backup.TestSpecs;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.RestoreHooks;
@@ -189,7 +190,7 @@ class RestoreHooksTest {
 
     private Backup.Source dumpSource(String name, List<String> restore) {
         LabelSelector pods = new LabelSelector(List.of(), Map.of("app", "db"));
-        return BackupFixtures.commandSource(new Backup.Command(
+        return BackupFixtures.commandSource(TestSpecs.command(
                 name, scenario.sourceNamespace, pods, null, null, null, List.of("echo", "12345"), restore));
     }
 

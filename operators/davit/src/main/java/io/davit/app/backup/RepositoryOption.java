@@ -116,7 +116,7 @@ public final class RepositoryOption {
         LocalObjectReference reference = new LocalObjectReference(secretName);
         return new LocationAccess(
                 objectStoreOptions.toReadOnlySpec(
-                        url, new BackupLocation.Encryption(reference, null), withCredentials ? reference : null),
+                        url, new BackupLocation.Encryption(reference, null, null), withCredentials ? reference : null),
                 data);
     }
 

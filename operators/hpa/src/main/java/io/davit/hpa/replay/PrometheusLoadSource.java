@@ -56,7 +56,8 @@ public record PrometheusLoadSource(Prometheus server, Instant from, Instant to, 
                                             .formatted(
                                                     namespace,
                                                     autoscaler.getMetadata().getName(),
-                                                    trigger.name())));
+                                                    trigger.name()),
+                                    null));
         }
         return read(namespace, AutoscalerSpecs.asHpa(autoscaler.getSpec()), customQueries, requests);
     }

@@ -44,10 +44,15 @@ class ObjectStoresRegionTest {
                 "http://127.0.0.1:" + server.getAddress().getPort(),
                 null,
                 new LocalObjectReference("login"),
+                null,
+                null,
+                null,
+                null,
+                null,
                 null);
 
         try (BlobStore store = new ObjectStores(_ -> login, Map.of("AWS_REGION", "eu-north-1"))
-                .open(new BackupLocation.Spec(null, s3, null, null))
+                .open(new BackupLocation.Spec(null, s3, null, null, null, null, null))
                 .orElseThrow()) {
             assertThat(store.list("")).isEmpty();
         } finally {
