@@ -24,13 +24,34 @@ final class LastAcceptedSpec {
     private static final ExponentialBackoff RETRY_DELAYS =
             ExponentialBackoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(5));
 
+    /** How the resource's revisions relate to the spec in memory. */
+    private sealed interface State {
+
+        /** Returns the last generation that this process has accepted. */
+        @Nullable
+        Long generation();
+    }
+
+    /** This process has accepted no spec. A stored one may still belong to the resource from before a restore. */
+    private record Unadopted() implements State {
+        @Override
+        public @Nullable Long generation() {
+            return null;
+        }
+    }
+
+    private record Unstored(@Nullable Long generation, HasMetadata accepted) implements State {}
+
+    private record Stored(@Nullable Long generation) implements State {}
+
+    private record Retry(int failures, Instant at) {
+        static final Retry AT_ONCE = new Retry(0, Instant.MIN);
+    }
+
     private final @Nullable SpecRevisions revisions;
     private @Nullable Object spec;
-    private @Nullable Long generation;
-    private @Nullable HasMetadata unstored;
-    private boolean settled;
-    private int failures;
-    private Instant retryAt = Instant.MIN;
+    private State state = new Unadopted();
+    private Retry retry = Retry.AT_ONCE;
 
     /** @param revisions null if the operator stores none */
     LastAcceptedSpec(@Nullable SpecRevisions revisions) {
@@ -40,42 +61,39 @@ final class LastAcceptedSpec {
     /** {@link #store} must follow. */
     void remember(HasMetadata accepted) {
         keep(accepted);
-        if (revisions != null && !Objects.equals(accepted.getMetadata().getGeneration(), generation)) {
-            generation = accepted.getMetadata().getGeneration();
-            unstored = accepted;
-            settled = false;
-            failures = 0;
-            retryAt = Instant.MIN;
+        Long generation = accepted.getMetadata().getGeneration();
+        if (revisions != null && !Objects.equals(generation, state.generation())) {
+            state = new Unstored(generation, accepted);
+            retry = Retry.AT_ONCE;
         }
     }
 
     /** Brings the resource's revisions up to date. A failure stops nothing, and the result says when to try again. */
     Requeue store(HasMetadata resource, Instant now) {
-        if (revisions == null || settled) {
+        if (revisions == null || state instanceof Stored) {
             return Requeue.NEVER;
         }
-        if (now.isBefore(retryAt)) {
-            return Requeue.at(retryAt);
+        if (now.isBefore(retry.at())) {
+            return Requeue.at(retry.at());
         }
-        if (unstored == null && spec == null) {
+        if (state instanceof Unadopted && spec == null) {
             return backOff(now); // a restore may create the revision after the resource, and nothing watches those
         }
         try {
-            if (unstored == null) {
-                revisions.adopt(resource);
+            if (state instanceof Unstored unstored) {
+                revisions.store(unstored.accepted());
             } else {
-                revisions.store(unstored);
+                revisions.adopt(resource);
             }
         } catch (KubernetesClientException e) {
-            LOG.atLevel(failures == 0 ? Level.WARN : Level.DEBUG)
+            LOG.atLevel(retry.failures() == 0 ? Level.WARN : Level.DEBUG)
                     .log(
                             "The spec of {} could not be stored for failovers after a rejected edit: {}",
                             Kind.describe(resource),
                             e.getMessage());
             return backOff(now);
         }
-        unstored = null;
-        settled = true;
+        state = new Stored(state.generation());
         return Requeue.NEVER;
     }
 
@@ -93,8 +111,8 @@ final class LastAcceptedSpec {
     }
 
     private Requeue backOff(Instant now) {
-        retryAt = now.plus(RETRY_DELAYS.delayAfter(failures++));
-        return Requeue.at(retryAt);
+        retry = new Retry(retry.failures() + 1, now.plus(RETRY_DELAYS.delayAfter(retry.failures())));
+        return Requeue.at(retry.at());
     }
 
     boolean isKnown() {
