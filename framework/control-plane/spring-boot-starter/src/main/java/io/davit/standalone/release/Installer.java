@@ -4,6 +4,7 @@ import io.davit.apiserver.published.ServerManagedObject;
 import io.davit.assembly.BundledManifests;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.registry.Registry;
@@ -11,6 +12,8 @@ import io.davit.registry.meta.Conditions;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.write.DeleteRequest;
+import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
 import java.time.Duration;
 import java.util.List;
@@ -139,12 +142,31 @@ public final class Installer {
                         .cache()
                         .list(resource.storage().prefix())
                         .objects()) {
-                    if (!keys.contains(stored.key())
-                            && Meta.of(stored.tree()).annotations().containsKey(RELEASE_ANNOTATION)) {
-                        requireInstalled();
-                        resource.storage().store().compareAndSet(stored.key(), stored.revision(), null);
+                    if (!keys.contains(stored.key())) {
+                        deleteIfInstalled(ResourceTarget.of(
+                                resource, "", Meta.of(stored.tree()).name()));
                     }
                 }
+            }
+        }
+    }
+
+    private void deleteIfInstalled(ResourceTarget target) {
+        while (true) {
+            CachedObject stored = find(target);
+            if (stored == null || !Meta.of(stored.tree()).annotations().containsKey(RELEASE_ANNOTATION)) {
+                return;
+            }
+            requireInstalled();
+            Precondition unchanged = new Precondition("", Long.toString(stored.revision()));
+            try {
+                registry.deleter().delete(target, new DeleteRequest(null, null, unchanged), WRITE);
+                return;
+            } catch (ApiException e) {
+                if (e.reason() != Reason.CONFLICT && e.reason() != Reason.NOT_FOUND) {
+                    throw e;
+                }
+                registry.catchUp();
             }
         }
     }
