@@ -45,9 +45,8 @@ final class StandaloneDefaults implements EnvironmentPostProcessor {
             overrides.put("davit.operator.leader-election.lease-name", ApplicationAccount.NAME);
             overrides.put("davit.operator.leader-election.lease-namespace", ApplicationAccount.NAMESPACE);
             if (isTrainingRun(environment)) {
-                // The image must contain no store and no keys.
-                overrides.putAll(Map.of(
-                        DATA, "false", POSTGRESQL, false, "davit.server.port", 0, "davit.server.address", "127.0.0.1"));
+                overrides.putAll(
+                        Map.of(POSTGRESQL, false, "davit.server.port", 0, "davit.server.address", "127.0.0.1"));
                 EXTERNAL_SERVER_PROPERTIES.forEach(name -> overrides.put("davit.server." + name, ""));
             } else if (environment.getProperty(TEST_MARKER, Boolean.class, false)) {
                 defaults.put("davit.server.port", 0);

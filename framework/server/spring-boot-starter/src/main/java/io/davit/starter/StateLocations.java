@@ -16,7 +16,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * Spring's AOT processing would evaluate during the build.
  *
  * <p>A {@code @SpringBootTest} uses only the locations that it names itself, because configuration files and variables
- * may name those of production.
+ * may name those of production. A training run uses none, because an image must contain no store and no keys.
  *
  * @param data the directory for the keys, and for the objects unless a shared store has them
  */
@@ -41,10 +41,13 @@ record StateLocations(
     }
 
     static StateLocations of(DavitServerProperties properties, ConfigurableEnvironment environment) {
+        if ("onRefresh".equalsIgnoreCase(environment.getProperty("spring.context.exit"))) {
+            return new StateLocations(Engine.MEMORY, null, null);
+        }
         Predicate<String> applies = environment.getProperty(TEST_MARKER, Boolean.class, false)
                 ? property -> isSetByTest(property, environment)
                 : property -> true;
-        Path data = !environment.getProperty(DATA, "false").equalsIgnoreCase("false") && applies.test(DATA)
+        Path data = environment.containsProperty(DATA) && applies.test(DATA)
                 ? Objects.requireNonNullElse(properties.data(), Path.of(""))
                 : null;
         Path kubeconfig = properties.kubeconfig() != null && applies.test(KUBECONFIG) ? properties.kubeconfig() : null;

@@ -71,6 +71,15 @@ class StateLocationsTest {
         }
     }
 
+    @Test
+    void aTrainingRunUsesNoLocation() {
+        runner.withPropertyValues("spring.context.exit=onRefresh", "davit.server.data=" + temp.resolve("data"))
+                .run(context -> {
+                    assertThat(context.getBean(Store.class)).isInstanceOf(MemoryStore.class);
+                    assertThat(temp).isEmptyDirectory();
+                });
+    }
+
     /** Spring's AOT processing fixes the bean definitions during the build. */
     @ParameterizedTest
     @ValueSource(strings = {"postgresql.enabled=true", "etcd.servers=http://127.0.0.1", "data=data"})
