@@ -16,7 +16,6 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -246,20 +245,9 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     private void rotateLogs() throws IOException {
         for (CriClient.ContainerSummary container : cri.listContainers("")) {
             if (container.phase() == CriClient.Phase.RUNNING) {
-                Path file = Path.of(container.name(), container.attempt() + ".log");
-                // A container that an earlier release started still logs to the pod's directory.
-                Path legacy = nodeContext
-                        .directory()
-                        .podDirectory(container.owner())
-                        .resolve("logs")
-                        .resolve(file);
-                boolean isLegacy = Files.exists(legacy) || Files.exists(new CriLogFile(legacy).rotatedPath());
-                new CriLogFile(
-                                isLegacy
-                                        ? legacy
-                                        : PodLogs.podLogDirectory(container.owner())
-                                                .resolve(file))
-                        .rotate(() -> cri.reopenLog(container.id()));
+                Path log = PodLogs.locate(
+                        nodeContext.directory(), container.owner(), container.name(), container.attempt());
+                new CriLogFile(log).rotate(() -> cri.reopenLog(container.id()));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.davit.cri.pods;
 
 import io.davit.cri.api.CriClient.PodIdentity;
 import io.davit.cri.linux.Mounts;
+import io.davit.cri.volumes.NodeDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,15 @@ final class PodLogs {
 
     static Path podLogDirectory(PodIdentity owner) {
         return POD_LOG_DIRECTORY.resolve(owner.directoryName());
+    }
+
+    /** Returns the log of a running container. One that an earlier release started still logs to the pod's directory. */
+    static Path locate(NodeDirectory directory, PodIdentity owner, String container, int attempt) {
+        Path file = Path.of(container, attempt + ".log");
+        Path earlier = directory.podDirectory(owner).resolve("logs").resolve(file);
+        return Files.exists(earlier) || Files.exists(new CriLogFile(earlier).rotatedPath())
+                ? earlier
+                : podLogDirectory(owner).resolve(file);
     }
 
     /** Links a log from {@code /var/log/containers}. The container runs even if that fails. */
