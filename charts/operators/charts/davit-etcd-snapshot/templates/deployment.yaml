@@ -44,9 +44,7 @@ spec:
         {{- include "davit.container" . | nindent 8 }}
         env:
         - name: JAVA_TOOL_OPTIONS
-          {{- /* helm upgrade --reuse-values keeps the former default, with which the JVM exceeds the default limit. */}}
-          {{- $former := and (eq (toString .Values.javaOptions) "-XX:MaxRAMPercentage=70") (eq (toString ((.Values.resources).limits).memory) "512Mi") }}
-          value: {{ ternary "-XX:MaxRAMPercentage=50" .Values.javaOptions $former | quote }}
+          value: {{ .Values.javaOptions | quote }}
         - name: DAVIT_OPERATOR_NAMESPACES
           value: {{ join "," .Values.watchNamespaces | quote }}
         {{- with .Values.watchNamespaceSelector }}

@@ -113,10 +113,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
         return phase == Phase.REINVOKED;
     }
 
-    /**
-     * Reinvocation ignores failed calls, because replicas of earlier releases do not serve its path during an upgrade.
-     * An outage already fails the first phase.
-     */
+    /** Reinvocation ignores failed calls, because an outage already fails the first phase and the validation. */
     @Override
     public List<ValidatingWebhook> entries() {
         List<PolicyScope> scopes = mutates()

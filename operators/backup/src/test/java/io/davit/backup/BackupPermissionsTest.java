@@ -129,7 +129,7 @@ class BackupPermissionsTest {
                 Optional.empty(),
                 ControllerTokens.NONE);
         return new OperatorCluster(
-                "rights",
+                "permissions",
                 client,
                 json,
                 settings,

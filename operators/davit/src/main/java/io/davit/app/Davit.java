@@ -77,7 +77,6 @@ public final class Davit implements Runnable {
             NodeCommand.class,
             ImageCommand.class,
             PermissionsCommand.class,
-            PermissionsCommand.DeprecatedAlias.class,
             SnapshotCommand.class,
             StoreCommand.class,
             EnvtestCommand.class,

@@ -46,15 +46,6 @@ class DavitTest {
     }
 
     @Test
-    void keepsTheDeprecatedPermissionsCommandOutOfTheHelp() {
-        run("--help");
-        assertThat(out.toString()).contains("  permissions ").doesNotContain("  rights ");
-
-        assertThat(run("rights", "compare", "--help")).isZero();
-        assertThat(out.toString()).contains("Usage: davit rights compare");
-    }
-
-    @Test
     void helpListsSubcommands() {
         run("--help");
 

@@ -13,7 +13,7 @@ import io.davit.locations.command.DataMover;
 import io.davit.locations.location.LocationResolver;
 import io.davit.repository.Repository;
 import io.davit.repository.run.RunId;
-import io.davit.storage.RestoredRevisions;
+import io.davit.storage.restore.RestoredRevisions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.davit.cel;
 
 import io.davit.cel.value.Equality;
-import io.davit.cel.value.JsonList;
+import io.davit.cel.value.JsonBacked;
 import io.davit.cel.value.ListValue;
 import io.davit.cel.value.MapValue;
 import io.davit.cel.value.Null;
@@ -15,13 +15,24 @@ import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 
 /** A JSON array. Equality and concatenation follow its {@code x-kubernetes-list-type}. */
-final class TypedList extends JsonList {
+final class TypedList extends ListValue implements JsonBacked {
 
+    private final ArrayNode node;
     private final Type type;
 
     TypedList(ArrayNode node, Type type) {
-        super(node);
+        this.node = node;
         this.type = type;
+    }
+
+    @Override
+    public ArrayNode node() {
+        return node;
+    }
+
+    @Override
+    public int size() {
+        return node.size();
     }
 
     @Override

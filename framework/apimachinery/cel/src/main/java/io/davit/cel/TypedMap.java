@@ -2,7 +2,7 @@ package io.davit.cel;
 
 import io.davit.cel.value.Equality;
 import io.davit.cel.value.Failure;
-import io.davit.cel.value.JsonMap;
+import io.davit.cel.value.JsonBacked;
 import io.davit.cel.value.MapValue;
 import io.davit.model.json.Json;
 import java.util.ArrayList;
@@ -16,13 +16,24 @@ import tools.jackson.databind.node.ObjectNode;
  * Exposes a JSON object as a CEL map or, if the schema declares its fields, as a CEL object with escaped field names in
  * which nulls count as absent.
  */
-final class TypedMap extends JsonMap {
+final class TypedMap extends MapValue implements JsonBacked {
 
+    private final ObjectNode node;
     private final Type type;
 
     TypedMap(ObjectNode node, Type type) {
-        super(node);
+        this.node = node;
         this.type = type;
+    }
+
+    @Override
+    public ObjectNode node() {
+        return node;
+    }
+
+    @Override
+    public int size() {
+        return node.size();
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.davit.cel.value.Null;
 import io.davit.cel.value.ToJson;
 import io.davit.cel.value.TypeName;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -48,14 +47,6 @@ public final class Value {
      */
     public JsonNode toJson() {
         return ToJson.of(content);
-    }
-
-    /**
-     * Returns the content of a CEL optional, or empty for {@code optional.none()}. Any other value is returned
-     * unchanged.
-     */
-    public Optional<Value> unwrapped() {
-        return content instanceof Optional<?> optional ? optional.map(Value::new) : Optional.of(this);
     }
 
     /**

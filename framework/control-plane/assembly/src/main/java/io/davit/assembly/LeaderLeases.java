@@ -1,7 +1,7 @@
 package io.davit.assembly;
 
 import io.davit.operator.runtime.cluster.Settings;
-import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;

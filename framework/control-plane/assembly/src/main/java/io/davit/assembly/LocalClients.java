@@ -1,6 +1,7 @@
 package io.davit.assembly;
 
 import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.ServerInternals;
 import io.davit.operator.runtime.connection.LocalClientFactory;
 import io.davit.pki.Pem;
 import io.fabric8.kubernetes.client.Config;
@@ -30,14 +31,14 @@ public final class LocalClients {
     }
 
     public static HttpClient.Factory factory(DavitServer server, Config config) {
-        return new LocalClientFactory(server.localCalls(), withTlsServerName(server, config));
+        return new LocalClientFactory(ServerInternals.of(server).localCalls(), withTlsServerName(server, config));
     }
 
     private static Config withTlsServerName(DavitServer server, Config config) {
-        return server.tlsServerName().isEmpty()
+        return ServerInternals.of(server).tlsServerName().isEmpty()
                 ? config
                 : new ConfigBuilder(config)
-                        .withTlsServerName(server.tlsServerName())
+                        .withTlsServerName(ServerInternals.of(server).tlsServerName())
                         .build();
     }
 }

@@ -312,13 +312,6 @@ public final class ControlPlane implements AutoCloseable {
         return cluster.isIdle();
     }
 
-    /** @deprecated use {@link #isIdle} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public boolean isQuiet() {
-        return isIdle();
-    }
-
     @Override
     public void close() {
         closedLatch.countDown();

@@ -1,6 +1,7 @@
 package io.davit.standalone;
 
 import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.ServerInternals;
 import io.davit.apiserver.discovery.HealthCheck;
 import io.davit.operator.runtime.Operators;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class StandaloneLifecycle implements SmartLifecycle, AutoCloseable {
             // Replicas of another release now depend on the webhooks of this one, so they must not wait for its caches.
             boolean opensEarly = standalone.parts().releases().hasOtherReleases();
             if (opensEarly) {
-                server.openPort();
+                ServerInternals.of(server).openPort();
             }
             CompletableFuture<List<String>> controllers =
                     standalone.parts().assembly().startControllers(CompletableFuture.completedFuture(List.of()));
@@ -53,7 +54,7 @@ final class StandaloneLifecycle implements SmartLifecycle, AutoCloseable {
                 if (!missing.isEmpty()) {
                     LOG.warn("The startup of the controllers is incomplete. Missing: {}", String.join(", ", missing));
                 }
-                server.openPort();
+                ServerInternals.of(server).openPort();
             }
             releaseWatcher.start();
         } catch (InterruptedException e) {
@@ -90,7 +91,7 @@ final class StandaloneLifecycle implements SmartLifecycle, AutoCloseable {
     @Override
     public void stop() {
         stopped.countDown();
-        server.closePort();
+        ServerInternals.of(server).closePort();
         try {
             releaseWatcher.join();
         } catch (InterruptedException e) {

@@ -105,34 +105,4 @@ public final class Connections {
                                 new NodeProxyRules(networkState, entry.node()).render(entry.serviceKey(), format)))
                 .orElse("\nNo node has rules for this connection.\n");
     }
-
-    /** @deprecated use {@link #trace(String, String, String, String)} */
-    @Deprecated
-    public Way way(String from, String to, String namespace, String protocol) {
-        return Way.of(trace(from, to, namespace, protocol));
-    }
-
-    /** @deprecated use {@link #trace(Pod, String)} */
-    @Deprecated
-    public Way way(Pod from, String to) {
-        return Way.of(trace(from, to));
-    }
-
-    /** @deprecated use {@link #trace(String, Request)} */
-    @Deprecated
-    public Way way(String client, Request request) {
-        return Way.of(trace(client, request));
-    }
-
-    /** @deprecated use {@link #trace(String, Request, IngressMatcher)} */
-    @Deprecated
-    public Way way(String client, Request request, IngressMatcher matcher) {
-        return Way.of(trace(client, request, matcher));
-    }
-
-    /** @deprecated use {@link #rules(ConnectionTrace, RuleFormat)} */
-    @Deprecated
-    public String rules(Way way, RuleFormat format) {
-        return rules(way.toTrace(), format);
-    }
 }

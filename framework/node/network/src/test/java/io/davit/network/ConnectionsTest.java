@@ -91,22 +91,6 @@ class ConnectionsTest {
                 .contains(each.reason());
     }
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("cases")
-    @SuppressWarnings("deprecation")
-    void returnsSameTraceThroughDeprecatedWayApi(DocumentedCase each) {
-        String[] to = each.to().split("/(?=UDP$)");
-        String protocol = to.length > 1 ? to[1] : "TCP";
-        Connections connections = new Connections(each.network());
-
-        Way way = connections.way(each.from(), to[0], "shop", protocol);
-
-        assertThat(way.reach().name()).isEqualTo(each.reachability().name());
-        assertThat(way)
-                .hasToString(
-                        connections.trace(each.from(), to[0], "shop", protocol).toString());
-    }
-
     @Test
     void rejectsUnknownSourceAndMalformedTarget() throws IOException {
         Connections connections = new Connections(

@@ -69,10 +69,6 @@ public interface DavitExtension {
     /** The optional file of RBAC permissions recorded by tests. */
     RegularFileProperty getPermissions();
 
-    /** @deprecated use {@link #getPermissions} */
-    @Deprecated
-    RegularFileProperty getRights();
-
     /** The directory with the CRDs of the last release. */
     DirectoryProperty getBaseline();
 

@@ -61,7 +61,7 @@ public final class DavitPlugin implements Plugin<Project> {
                     project.files(davit.getManifestValues()),
                     "bundleFiles",
                     project.files(davit.getBundleFiles()),
-                    "rights",
+                    "permissions",
                     project.files(davit.getPermissions()),
                     "baseline",
                     project.files(davit.getBaseline()),
@@ -138,10 +138,7 @@ public final class DavitPlugin implements Plugin<Project> {
         davit.getChartFiles().convention(sources.dir("chart"));
         davit.getManifestValues().convention(sources.file("manifest-values.yaml"));
         davit.getBundleFiles().convention(sources.dir("bundle"));
-        davit.getRights().convention(sources.file("rights.yaml"));
-        davit.getPermissions()
-                .convention(davit.getRights()
-                        .map(file -> file.getAsFile().exists() ? file : sources.file("permissions.yaml")));
+        davit.getPermissions().convention(sources.file("permissions.yaml"));
         davit.getBaseline().convention(sources.dir("crds"));
         davit.getSkip().convention(booleanProperty(providers, "davit.skip"));
         davit.getSkipManifests().convention(booleanProperty(providers, "davit.skipManifests"));

@@ -95,14 +95,9 @@ public final class GenerateMojo extends AbstractMojo {
     @Parameter(defaultValue = "${project.basedir}/src/main/bundle")
     File bundleFiles;
 
-    /** The optional file of RBAC permissions recorded by tests. The default is {@code src/main/permissions.yaml}. */
-    @Parameter
+    /** The optional file of RBAC permissions recorded by tests. */
+    @Parameter(defaultValue = "${project.basedir}/src/main/permissions.yaml")
     File permissions;
-
-    /** @deprecated use {@code permissions} */
-    @Deprecated
-    @Parameter(defaultValue = "${project.basedir}/src/main/rights.yaml")
-    File rights;
 
     /** The application's image without a tag. The tag is the project version. */
     @Parameter(property = "davit.image", defaultValue = "${project.artifactId}")
@@ -175,7 +170,7 @@ public final class GenerateMojo extends AbstractMojo {
         if (namespace != null) {
             settings.put("namespace", namespace);
         }
-        settings.put("rights", permissionsFile().getPath());
+        settings.put("permissions", permissions.getPath());
         settings.put("baseline", baseline.getPath());
         settings.put("update", String.valueOf(updateBaseline));
         settings.put("name", project.getArtifactId());
@@ -201,12 +196,5 @@ public final class GenerateMojo extends AbstractMojo {
             throw new MojoFailureException("the CRD changes would break stored objects; " + advice);
         }
         getLog().warn(advice);
-    }
-
-    private File permissionsFile() {
-        if (permissions != null) {
-            return permissions;
-        }
-        return rights.exists() ? rights : new File(rights.getParentFile(), "permissions.yaml");
     }
 }

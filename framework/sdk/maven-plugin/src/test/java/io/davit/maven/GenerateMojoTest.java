@@ -54,7 +54,7 @@ class GenerateMojoTest {
         mojo.definitions = projectDir.resolve("definitions").toFile();
         mojo.chart = projectDir.resolve("chart").toFile();
         mojo.chartFiles = projectDir.resolve("src/main/chart").toFile();
-        mojo.rights = projectDir.resolve("src/main/rights.yaml").toFile();
+        mojo.permissions = projectDir.resolve("src/main/permissions.yaml").toFile();
         mojo.baseline = projectDir.resolve("src/main/crds").toFile();
         mojo.manifests = projectDir.resolve("manifests").toFile();
         mojo.manifestValues =
@@ -68,16 +68,12 @@ class GenerateMojoTest {
     }
 
     @Test
-    void resolvesPermissionsFileInPrecedenceOrder() throws IOException {
+    void readsTheConfiguredPermissionsFile() throws IOException {
         Path sources = Files.createDirectories(projectDir.resolve("src/main"));
         String malformed = "unknown: []";
         Files.writeString(sources.resolve("permissions.yaml"), malformed);
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
         assertThat(logLines).anyMatch(line -> line.contains("permissions.yaml: unknown field"));
-
-        Files.writeString(sources.resolve("rights.yaml"), malformed);
-        assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
-        assertThat(logLines).anyMatch(line -> line.contains("rights.yaml: unknown field"));
 
         mojo.permissions =
                 Files.writeString(sources.resolve("custom.yaml"), malformed).toFile();

@@ -6,20 +6,16 @@ import io.davit.apiserver.metrics.Exposition;
 import io.davit.apiserver.published.KubernetesEndpoints;
 import io.davit.apiserver.published.KubernetesEndpoints.Address;
 import io.davit.apiserver.replicas.ServerLease;
-import io.davit.apiserver.server.LocalCalls;
 import io.davit.apiserver.server.ServerPort;
-import io.davit.apiserver.server.ServerTls;
 import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;
 import io.davit.pki.PkiException;
 import io.davit.registry.Registry;
 import io.davit.registry.network.AllocationRepairController;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +30,7 @@ public final class DavitServer implements AutoCloseable {
     private final ConfigurableApplicationContext context;
     private final CertificateRenewal certificateRenewal;
     private final ServerPort port;
-    private final CompletableFuture<Void> listening = new CompletableFuture<>();
+    private final ServerInternals internals;
     private @Nullable ServerLease lease;
     private @Nullable AllocationRepairController allocationRepair;
 
@@ -42,6 +38,7 @@ public final class DavitServer implements AutoCloseable {
         this.options = options;
         this.context = context;
         this.port = context.getBean(ServerPort.class);
+        this.internals = new ServerInternals(options, context);
         this.certificateRenewal = CertificateRenewal.start(options.keyring());
     }
 
@@ -50,7 +47,7 @@ public final class DavitServer implements AutoCloseable {
         DavitServer server = new DavitServer(options, ServerContext.start(options));
         try {
             if (options.application() == null) {
-                server.openPort();
+                server.internals.openPort();
             } else {
                 server.port.reserve();
             }
@@ -60,22 +57,6 @@ public final class DavitServer implements AutoCloseable {
             server.close();
             throw e;
         }
-    }
-
-    /** Accepts connections. Internal API, for a hosted application. */
-    public void openPort() {
-        port.start();
-        listening.complete(null);
-    }
-
-    /** Disconnects all clients but those in the process. Internal API, for a hosted application. */
-    public void closePort() {
-        port.stop();
-    }
-
-    /** Runs an action as soon as the port is open. Internal API. */
-    public void whenListening(Runnable action) {
-        var unused = listening.thenRun(action);
     }
 
     private void publishAddress() {
@@ -95,11 +76,8 @@ public final class DavitServer implements AutoCloseable {
         allocationRepair = registry().freeUnused(() -> currentLease == null || currentLease.isLeader());
     }
 
-    /** Publishes a relay as the endpoint of the {@code kubernetes} Service, if this is a single server on loopback. Internal API. */
-    public void advertiseRelay(InetSocketAddress relay) {
-        if (lease == null && options.advertised().isEmpty()) {
-            KubernetesEndpoints.publish(registry(), List.of(new Address(relay.getHostString(), relay.getPort())));
-        }
+    ServerInternals internals() {
+        return internals;
     }
 
     public int port() {
@@ -134,12 +112,8 @@ public final class DavitServer implements AutoCloseable {
 
     private Kubeconfig createKubeconfig(URI address) {
         Keyring keyring = options.keyring();
-        return new Kubeconfig(address, keyring.authority(), keyring.administrator(), "default", tlsServerName());
-    }
-
-    /** Returns the name that a client of the server's own CA must request; empty if any will do. Internal API. */
-    public String tlsServerName() {
-        return options.publicCredential() == null ? "" : ServerTls.INTERNAL_NAME;
+        return new Kubeconfig(
+                address, keyring.authority(), keyring.administrator(), "default", internals.tlsServerName());
     }
 
     /**
@@ -170,11 +144,6 @@ public final class DavitServer implements AutoCloseable {
 
     public Registry registry() {
         return context.getBean(Registry.class);
-    }
-
-    /** Returns the in-process transport for controllers. Internal API, like the registry. */
-    public LocalCalls localCalls() {
-        return context.getBean(LocalCalls.class);
     }
 
     /** Returns the health checks of the server and of the components that run with it. */

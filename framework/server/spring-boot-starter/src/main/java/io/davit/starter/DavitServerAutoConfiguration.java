@@ -2,6 +2,7 @@ package io.davit.starter;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.ServerInternals;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.apiserver.files.TokenFile;
 import io.davit.apiserver.replicas.StoredKeys;
@@ -12,6 +13,7 @@ import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.extension.AdmissionStep;
+import io.davit.starter.launch.ServerLauncher;
 import io.davit.storage.SharedStore;
 import io.davit.storage.Store;
 import io.davit.storage.compaction.CompactionSchedule;
@@ -272,8 +274,10 @@ public final class DavitServerAutoConfiguration {
 
     private static void writeKubeconfigAndLogUrl(DavitServer server, @Nullable Path kubeconfig) {
         if (kubeconfig == null) {
-            server.whenListening(() -> LOG.info(
-                    "The Kubernetes API is at {}; set davit.server.kubeconfig to write a kubeconfig", server.url()));
+            ServerInternals.of(server)
+                    .whenListening(() -> LOG.info(
+                            "The Kubernetes API is at {}; set davit.server.kubeconfig to write a kubeconfig",
+                            server.url()));
             return;
         }
         Path file = kubeconfig.toAbsolutePath().normalize();
@@ -281,8 +285,9 @@ public final class DavitServerAutoConfiguration {
             server.keepKubeconfig(file, server.url());
             return file;
         });
-        server.whenListening(
-                () -> LOG.info("The Kubernetes API is at {}; for kubectl: {}", server.url(), Kubeconfig.export(file)));
+        ServerInternals.of(server)
+                .whenListening(() -> LOG.info(
+                        "The Kubernetes API is at {}; for kubectl: {}", server.url(), Kubeconfig.export(file)));
     }
 
     /** Applies if Spring Boot's health support is on the class path. */

@@ -64,7 +64,7 @@ public interface Store extends AutoCloseable {
         return true;
     }
 
-    /** Whether the revision also jumps without a restore, such as after a failover. See {@link Lineage}. */
+    /** Whether the revision also jumps without a restore, such as after a failover. See {@code Lineage}. */
     default boolean skipsRevisions() {
         return false;
     }

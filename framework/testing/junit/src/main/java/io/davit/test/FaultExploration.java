@@ -5,7 +5,6 @@ import io.davit.test.ending.Ending;
 import io.davit.test.ending.ExpectedEnding;
 import io.davit.test.ending.RunHistory;
 import io.davit.test.fault.ExplorationBudget;
-import io.davit.test.fault.FaultNames;
 import io.davit.test.fault.FaultPlan;
 import io.davit.test.fault.PlannedFault;
 import io.davit.test.fault.Write;
@@ -262,7 +261,7 @@ final class FaultExploration {
                 .forEach(kind -> all.addAll(other.optionalFaults().plan(kind)));
         for (String each : selectedFaultNames) {
             remainingFaults.add(all.stream()
-                    .filter(fault -> FaultNames.of(fault).contains(each))
+                    .filter(fault -> each.equals(fault.toString()) || each.equals(fault.seed()))
                     .findFirst()
                     .orElseThrow(() -> new AssertionError(
                             "@ExploreFaults names \"%s\", which cannot happen in this test. Possible faults:%s"

@@ -171,14 +171,12 @@ final class HttpTestCluster implements TestCluster {
     }
 
     @Override
-    @Deprecated
-    public void awaitGone(HasMetadata object) {
+    public void awaitDeleted(HasMetadata object) {
         waiter.awaitExpectation(objectRef(object), Expectation.deleted(object), "still exists");
     }
 
     @Override
-    @Deprecated
-    public void awaitQuiet() {
+    public void awaitIdle() {
         waiter.awaitIdle();
         testRun.invariants().check();
     }
@@ -189,8 +187,7 @@ final class HttpTestCluster implements TestCluster {
     }
 
     @Override
-    @Deprecated
-    public <T extends HasMetadata> T pretendReady(Class<T> kind, String name) {
+    public <T extends HasMetadata> T simulateReady(Class<T> kind, String name) {
         T object = await(kind, name);
         if (testRun.runsPods()) {
             return awaitReadyOrJobComplete(kind, object);
@@ -251,8 +248,7 @@ final class HttpTestCluster implements TestCluster {
     }
 
     @Override
-    @Deprecated
-    public List<String> unusedRights() {
+    public List<String> unusedPermissions() {
         return testRun.operators().unusedPermissions();
     }
 

@@ -88,13 +88,6 @@ public final class RoundTrip {
         verify(crd, versions.second(), versions.first());
     }
 
-    /** @deprecated use {@link #verify()} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void losesNothing() {
-        verify();
-    }
-
     private void verify(CustomResourceDefinition crd, Class<?> from, Class<?> to) {
         JSONSchemaProps schema = crd.getSpec().getVersions().stream()
                 .filter(version -> version.getName().equals(HasMetadata.getVersion(from)))

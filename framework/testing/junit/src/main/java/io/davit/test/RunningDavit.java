@@ -2,6 +2,7 @@ package io.davit.test;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.ServerInternals;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.model.internal.ApiTransport;
 import io.davit.model.text.YamlTabs;
@@ -141,7 +142,7 @@ public final class RunningDavit implements AutoCloseable {
     }
 
     ApiTransport transport() {
-        return server.localCalls();
+        return ServerInternals.of(server).localCalls();
     }
 
     Catalog catalog() {

@@ -9,7 +9,7 @@ import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.connection.HttpClients;
 import io.davit.operator.runtime.connection.LocalClientFactory;
-import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.test.fault.FaultInjector;

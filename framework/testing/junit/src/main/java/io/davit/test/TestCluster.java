@@ -79,22 +79,10 @@ public interface TestCluster {
     <T extends HasMetadata> T await(Class<T> kind, String name, Predicate<T> until);
 
     /** Waits until the object no longer exists. */
-    default void awaitDeleted(HasMetadata object) {
-        awaitGone(object);
-    }
-
-    /** @deprecated use {@link #awaitDeleted} */
-    @Deprecated
-    void awaitGone(HasMetadata object);
+    void awaitDeleted(HasMetadata object);
 
     /** Waits until the operators have seen every change and are idle. */
-    default void awaitIdle() {
-        awaitQuiet();
-    }
-
-    /** @deprecated use {@link #awaitIdle} */
-    @Deprecated
-    void awaitQuiet();
+    void awaitIdle();
 
     /**
      * Requires that a condition holds now and after every write, by any client, until the test method ends. A violation
@@ -114,13 +102,7 @@ public interface TestCluster {
      * of a ready Deployment, a complete Job or a running Pod. If the cluster has controllers, it waits for them
      * instead; if that cluster has no nodes, it reports the workload's pods as ready or succeeded meanwhile.
      */
-    default <T extends HasMetadata> T simulateReady(Class<T> kind, String name) {
-        return pretendReady(kind, name);
-    }
-
-    /** @deprecated use {@link #simulateReady} */
-    @Deprecated
-    <T extends HasMetadata> T pretendReady(Class<T> kind, String name);
+    <T extends HasMetadata> T simulateReady(Class<T> kind, String name);
 
     /**
      * Advances the clock and runs whatever becomes due in the operators and, if the cluster runs in this JVM, in the
@@ -136,13 +118,7 @@ public interface TestCluster {
      * If the list is empty after all tests of a class, the chart grants no more than is needed. It omits those with
      * which Davit itself explains problems and paces rollouts.
      */
-    default List<String> unusedPermissions() {
-        return unusedRights();
-    }
-
-    /** @deprecated use {@link #unusedPermissions} */
-    @Deprecated
-    List<String> unusedRights();
+    List<String> unusedPermissions();
 
     /**
      * Returns a view of the same cluster with another default namespace. If the test has created that namespace with

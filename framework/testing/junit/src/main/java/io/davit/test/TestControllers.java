@@ -47,13 +47,7 @@ public interface TestControllers {
     interface Running extends AutoCloseable {
 
         /** Returns whether the controllers are idle. */
-        default boolean isIdle() {
-            return isQuiet();
-        }
-
-        /** @deprecated use {@link #isIdle} */
-        @Deprecated
-        boolean isQuiet();
+        boolean isIdle();
 
         @Override
         void close();

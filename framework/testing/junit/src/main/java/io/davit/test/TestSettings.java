@@ -34,7 +34,6 @@ record TestSettings(
     private static final String KUBECONFIG_PROPERTY = "davit.test.kubeconfig";
     private static final String K3S_PROPERTY = "davit.test.k3s";
     private static final String PERMISSIONS_PROPERTY = "davit.permissions";
-    private static final String DEPRECATED_PERMISSIONS_PROPERTY = "davit.rights";
     private static final String NODES_PROPERTY = "davit.test.nodes";
     private static final String TIMEOUT_PROPERTY = "davit.test.timeout";
 
@@ -49,13 +48,10 @@ record TestSettings(
 
     static boolean recordsPermissions(
             Function<String, @Nullable String> properties, Function<String, @Nullable String> environment) {
-        String name = readSetting(PERMISSIONS_PROPERTY, properties, environment).isPresent()
-                ? PERMISSIONS_PROPERTY
-                : DEPRECATED_PERMISSIONS_PROPERTY;
-        Optional<String> mode = readSetting(name, properties, environment);
+        Optional<String> mode = readSetting(PERMISSIONS_PROPERTY, properties, environment);
         if (mode.isPresent() && !mode.get().equals("update")) {
             throw new IllegalArgumentException(
-                    "%s is '%s': the only supported value is 'update'".formatted(name, mode.get()));
+                    "%s is '%s': the only supported value is 'update'".formatted(PERMISSIONS_PROPERTY, mode.get()));
         }
         return mode.isPresent();
     }

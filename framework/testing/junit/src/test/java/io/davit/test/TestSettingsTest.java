@@ -74,10 +74,8 @@ class TestSettingsTest {
     }
 
     @Test
-    void recordsPermissionsWithTheCurrentOrTheDeprecatedProperty() {
+    void recordsPermissionsOnlyOnRequest() {
         assertThat(TestSettings.recordsPermissions(Map.of("davit.permissions", "update")::get, name -> null))
-                .isTrue();
-        assertThat(TestSettings.recordsPermissions(Map.of("davit.rights", "update")::get, name -> null))
                 .isTrue();
         assertThat(TestSettings.recordsPermissions(name -> null, name -> null)).isFalse();
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         subcommands = PermissionsCompareCommand.class,
         synopsisSubcommandLabel = "compare")
-public sealed class PermissionsCommand implements Runnable {
+public final class PermissionsCommand implements Runnable {
 
     @Spec
     private CommandSpec spec;
@@ -21,8 +21,4 @@ public sealed class PermissionsCommand implements Runnable {
     public void run() {
         throw new ParameterException(spec.commandLine(), "missing subcommand: compare");
     }
-
-    /** The deprecated name. Unlike a picocli alias, a hidden command stays out of the help. */
-    @Command(name = "rights", hidden = true, description = "Deprecated: use davit permissions.")
-    public static final class DeprecatedAlias extends PermissionsCommand {}
 }

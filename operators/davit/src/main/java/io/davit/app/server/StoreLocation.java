@@ -2,15 +2,15 @@ package io.davit.app.server;
 
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.cli.CommandException;
-import io.davit.storage.Lineage;
 import io.davit.storage.Store;
-import io.davit.storage.StoreCopier;
 import io.davit.storage.embedded.EmbeddedStore;
 import io.davit.storage.etcd.EtcdOptions;
 import io.davit.storage.etcd.EtcdStore;
 import io.davit.storage.memory.MemoryStore;
 import io.davit.storage.postgresql.PostgresqlOptions;
 import io.davit.storage.postgresql.PostgresqlStore;
+import io.davit.storage.restore.Lineage;
+import io.davit.storage.restore.StoreCopier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.ToLongFunction;

@@ -1,6 +1,6 @@
 package io.davit.app.snapshot;
 
-import io.davit.storage.RestoredRevisions;
+import io.davit.storage.restore.RestoredRevisions;
 import java.time.Instant;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -2,7 +2,7 @@ package io.davit.hpa.application;
 
 import io.davit.hpa.http.EndpointAllowlist;
 import io.davit.hpa.operator.AutoscalerController;
-import io.davit.hpa.trigger.TriggerReader;
+import io.davit.hpa.reading.TriggerReader;
 import io.davit.hpa.trigger.TriggerSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;

@@ -6,7 +6,7 @@ import static java.net.HttpURLConnection.HTTP_OK;
 
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.decision.HpaSettings;
-import io.davit.hpa.trigger.TriggerReader;
+import io.davit.hpa.reading.TriggerReader;
 import io.davit.operator.ControllerFor;
 import io.davit.operator.RbacRule;
 import io.davit.operator.cache.Cache;

@@ -3,7 +3,7 @@ package io.davit.hpa.operator;
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.autoscaler.AutoscalerSpecs;
 import io.davit.hpa.decision.HpaSettings;
-import io.davit.hpa.trigger.TriggerReader;
+import io.davit.hpa.reading.TriggerReader;
 import io.davit.operator.cache.Key;
 import io.davit.operator.client.Messages;
 import io.davit.operator.controller.Cluster;

@@ -15,16 +15,6 @@ public abstract class MapValue {
     /** Returns the value of a key, an error value, or null if the key is absent. */
     public abstract @Nullable Object find(Object key);
 
-    /**
-     * The value of a field.
-     *
-     * @deprecated use {@link #find}, which unescapes the name itself
-     */
-    @Deprecated
-    public @Nullable Object field(String name, @Nullable String unescaped) {
-        return find(name);
-    }
-
     /** Implements {@code in}, for maps whose {@code find} also returns values for absent keys. */
     public boolean has(Object key) {
         return true;

@@ -27,10 +27,6 @@ public final class FieldErrors {
         add("FieldValueInvalid", "Invalid value", detail, field);
     }
 
-    public void typeInvalid(FieldPath field, @Nullable Object value, String detail) {
-        add("FieldValueTypeInvalid", "Invalid value: " + formatValue(value), detail, field);
-    }
-
     /**
      * Adds a NotSupported error that lists the supported values in the given order. A string value is quoted as JSON,
      * as Kubernetes does for enums.

@@ -49,13 +49,6 @@ public final class Names {
             "my_name",
             "MY_NAME",
             "MyName");
-    private static final NamePattern ENV_VAR_NAME_PATTERN = NamePattern.of(
-            "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start"
-                    + " with a digit",
-            "[-._a-zA-Z][-._a-zA-Z0-9]*",
-            "my.env-name",
-            "MY_ENV.NAME",
-            "MyEnvName1");
     private static final NamePattern CONFIG_KEY_PATTERN = NamePattern.of(
             "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
             "[-._a-zA-Z0-9]+",
@@ -123,16 +116,6 @@ public final class Names {
 
     public static List<String> cIdentifier(String value) {
         return validateLengthAndPattern(value, Integer.MAX_VALUE, C_IDENTIFIER_PATTERN);
-    }
-
-    /**
-     * Validates an environment variable name with the legacy strict rule. {@link #relaxedEnvVarName} is the current
-     * rule.
-     */
-    public static List<String> envVarName(String value) {
-        List<String> problems = validateLengthAndPattern(value, Integer.MAX_VALUE, ENV_VAR_NAME_PATTERN);
-        problems.addAll(validateDotSegments(value));
-        return problems;
     }
 
     /** Validates an environment variable name: printable ASCII without {@code =}. */

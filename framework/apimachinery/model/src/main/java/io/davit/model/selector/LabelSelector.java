@@ -100,10 +100,6 @@ public final class LabelSelector {
         return selectable && requirements.isEmpty();
     }
 
-    public boolean isNothing() {
-        return !selectable;
-    }
-
     /** Returns the requirements, sorted by key. */
     public List<Requirement> requirements() {
         return requirements;

@@ -176,46 +176,4 @@ public final class NetworkState {
     public Optional<Secret> secret(Key key) {
         return secrets.get(key);
     }
-
-    /** @deprecated use {@link #remove(Class, Key)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void remove(Class<? extends HasMetadata> kind, io.davit.operator.runtime.watch.Key key) {
-        remove(kind, new Key(key.namespace(), key.name()));
-    }
-
-    /** @deprecated use {@link #pod(Key)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Optional<Pod> pod(io.davit.operator.runtime.watch.Key key) {
-        return pod(new Key(key.namespace(), key.name()));
-    }
-
-    /** @deprecated use {@link #service(Key)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Optional<Service> service(io.davit.operator.runtime.watch.Key key) {
-        return service(new Key(key.namespace(), key.name()));
-    }
-
-    /** @deprecated use {@link #slicesOf(Key)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public List<EndpointSlice> slicesOf(io.davit.operator.runtime.watch.Key key) {
-        return slicesOf(new Key(key.namespace(), key.name()));
-    }
-
-    /** @deprecated use {@link #secret(Key)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Optional<Secret> secret(io.davit.operator.runtime.watch.Key key) {
-        return secret(new Key(key.namespace(), key.name()));
-    }
-
-    /** @deprecated use {@link #serviceKey} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static Optional<io.davit.operator.runtime.watch.Key> serviceOf(EndpointSlice slice) {
-        return serviceKey(slice).map(key -> new io.davit.operator.runtime.watch.Key(key.namespace(), key.name()));
-    }
 }

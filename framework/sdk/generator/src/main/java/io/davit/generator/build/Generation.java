@@ -62,7 +62,7 @@ public final class Generation {
      * <tr><td>{@code namespace}</td><td>the namespace of the plain manifests</td></tr>
      * <tr><td>{@code manifestValues}</td><td>a file of chart values for the plain manifests and the bundle</td></tr>
      * <tr><td>{@code bundleFiles}</td><td>a directory of additional metadata for the bundle</td></tr>
-     * <tr><td>{@code rights}</td><td>the file of permissions recorded by tests</td></tr>
+     * <tr><td>{@code permissions}</td><td>the file of permissions recorded by tests</td></tr>
      * <tr><td>{@code baseline}</td><td>a directory with the CRDs of the last release</td></tr>
      * <tr><td>{@code update}</td><td>{@code true} rewrites the baseline</td></tr>
      * <tr><td>{@code name}, {@code version}, {@code description}, {@code image}</td><td>application metadata</td></tr>

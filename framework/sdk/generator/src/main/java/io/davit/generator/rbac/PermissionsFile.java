@@ -91,10 +91,9 @@ public final class PermissionsFile {
         }
     }
 
-    /** Returns a project's file. A project that has one with the deprecated name keeps using it. */
+    /** Returns a project's file. */
     public static Path locate(Path project) {
-        Path deprecated = project.resolve(SOURCE_DIRECTORY + "rights.yaml");
-        return Files.exists(deprecated) ? deprecated : deprecated.resolveSibling("permissions.yaml");
+        return project.resolve(SOURCE_DIRECTORY + "permissions.yaml");
     }
 
     /**

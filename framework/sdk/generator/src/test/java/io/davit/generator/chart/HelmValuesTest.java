@@ -352,18 +352,6 @@ class HelmValuesTest {
     }
 
     @Test
-    void lowersLegacyMaxRamPercentageAtDefaultMemoryLimit() throws Exception {
-        String former = "javaOptions: -XX:MaxRAMPercentage=70\n";
-        String options = POD_SPEC_POINTER + "/containers/0/env/0/value";
-
-        assertThat(renderFirstOfKind("Deployment", former).at(options).asText()).isEqualTo("-XX:MaxRAMPercentage=50");
-        assertThat(renderFirstOfKind("Deployment", former + "resources: {limits: {memory: 2Gi}}")
-                        .at(options)
-                        .asText())
-                .isEqualTo("-XX:MaxRAMPercentage=70");
-    }
-
-    @Test
     void rendersNumericNamespaceAsString() throws Exception {
         assertThat(helm.template(chartDirectory, "watchNamespaces: ['456']", "--namespace", "123"))
                 .flatMap(object -> object.findValues("namespace"))

@@ -142,13 +142,4 @@ class RecordedPermissionsTest {
         Files.writeString(file, "# nothing yet\n");
         assertThat(PermissionsFile.read(file)).isEqualTo(RecordedPermissions.NONE);
     }
-
-    @Test
-    void keepsUsingAFileWithTheDeprecatedName(@TempDir Path project) throws IOException {
-        Path sources = Files.createDirectories(project.resolve("src/main"));
-        assertThat(PermissionsFile.locate(project)).isEqualTo(sources.resolve("permissions.yaml"));
-
-        Path deprecated = Files.createFile(sources.resolve("rights.yaml"));
-        assertThat(PermissionsFile.locate(project)).isEqualTo(deprecated);
-    }
 }

@@ -12,7 +12,6 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.operator.client.ResourceController;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -27,8 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -127,26 +124,6 @@ class ControllerTest {
         }
     }
 
-    @SuppressWarnings("deprecation")
-    static class LegacyController implements io.davit.operator.runtime.controller.Controller {
-
-        final Set<String> values = ConcurrentHashMap.newKeySet();
-
-        @Override
-        public String name() {
-            return "released";
-        }
-
-        @Override
-        public Reconcile start(io.davit.operator.runtime.controller.Cluster cluster) {
-            InformerCache<Item> items = cluster.watch(Item.class, io.davit.operator.runtime.watch.Key::of);
-            return key -> {
-                items.get(key).ifPresent(item -> values.add(item.value()));
-                return Next.change();
-            };
-        }
-    }
-
     @Operator(selector = "for=caller")
     static class Caller {
 
@@ -174,7 +151,6 @@ class ControllerTest {
                         SameIndexNameController.class,
                         SecretCopyController.class,
                         CountingController.class,
-                        LegacyController.class,
                         Caller.class),
                 "davit.operator.retry.initial-interval=50ms");
         TestServer.await("started", application.getBean(Operators.class)::isStarted);
@@ -260,14 +236,5 @@ class ControllerTest {
         assertThat(output.toString(StandardCharsets.UTF_8))
                 .containsPattern("] \\[Item default/shop [0-9a-f]{16}] \\S+ +: calling the service")
                 .containsPattern("main] \\S+ +: outside");
-    }
-
-    @Test
-    void runsControllerWithDeprecatedInterface() {
-        items.apply("nobody", "released", "seen");
-
-        TestServer.await(
-                "reconciled",
-                () -> application.getBean(LegacyController.class).values.contains("seen"));
     }
 }

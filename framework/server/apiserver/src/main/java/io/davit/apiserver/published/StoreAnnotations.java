@@ -7,9 +7,9 @@ import io.davit.registry.Registry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.watchcache.CachedObject;
 import io.davit.storage.Entry;
-import io.davit.storage.Lineage;
 import io.davit.storage.Outcome;
 import io.davit.storage.Store;
+import io.davit.storage.restore.Lineage;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -50,13 +50,6 @@ public final class AdmissionRequest {
         return matchesResource(group, resource) && resource().version().equals(version);
     }
 
-    /** @deprecated use {@link #matchesResource(String, String)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public boolean isAbout(String group, String resource) {
-        return matchesResource(group, resource);
-    }
-
     /** Returns the subresource, such as {@code scale}; empty for the main resource. */
     public String subresource() {
         return versionedRequest.subresource();
@@ -108,12 +101,6 @@ public final class AdmissionRequest {
     /** Returns an exception to throw. The client gets a 403 that names the object and the reason. */
     public ApiException forbidden(String reason) {
         return attributes.forbidden(reason);
-    }
-
-    /** @deprecated use {@link #forbidden} */
-    @Deprecated
-    public ApiException refusal(String reason) {
-        return forbidden(reason);
     }
 
     /** Makes this step's changes visible to later steps. */

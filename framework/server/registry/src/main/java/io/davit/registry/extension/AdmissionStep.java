@@ -41,13 +41,6 @@ public interface AdmissionStep {
      * subresources such as {@code status} and {@code scale}.
      */
     default boolean handles(AdmissionRequest request) {
-        return concerns(request);
-    }
-
-    /** @deprecated use {@link #handles} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    default boolean concerns(AdmissionRequest request) {
         return request.subresource().isEmpty()
                 && (request.operation() == Operation.CREATE || request.operation() == Operation.UPDATE);
     }

@@ -1,11 +1,11 @@
 package io.davit.storage.embedded;
 
 import io.davit.storage.Archive;
-import io.davit.storage.Lineage;
-import io.davit.storage.RestoredRevisions;
-import io.davit.storage.StoreCopier;
 import io.davit.storage.StoreException;
 import io.davit.storage.memory.MemoryStore;
+import io.davit.storage.restore.Lineage;
+import io.davit.storage.restore.RestoredRevisions;
+import io.davit.storage.restore.StoreCopier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.davit.storage.embedded;
 
 import io.davit.storage.Archive;
-import io.davit.storage.RestoredRevisions;
 import io.davit.storage.StoreException;
+import io.davit.storage.restore.RestoredRevisions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.davit.storage.Entry;
-import io.davit.storage.Lineage;
 import io.davit.storage.Page;
 import io.davit.storage.StoreException;
+import io.davit.storage.restore.Lineage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.davit.storage.CompactedException;
 import io.davit.storage.Entry;
-import io.davit.storage.Lineage;
 import io.davit.storage.Outcome;
 import io.davit.storage.RecordingWatchListener;
 import io.davit.storage.StoreException;
+import io.davit.storage.restore.Lineage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.davit.storage.postgresql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.storage.Lineage;
 import io.davit.storage.postgresql.Origin.Move;
+import io.davit.storage.restore.Lineage;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;

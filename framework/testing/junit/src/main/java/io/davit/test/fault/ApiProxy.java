@@ -53,25 +53,6 @@ public final class ApiProxy implements AutoCloseable {
         this.endpoint = new HttpEndpoint(transport);
     }
 
-    /** @param onCrash called once, when the plan crashes the process */
-    public ApiProxy(ApiServer server, String testNamespace, FaultPlan plan, Runnable onCrash) {
-        this(server, testNamespace, plan, crashObserver(onCrash));
-    }
-
-    private static RunObserver crashObserver(Runnable onCrash) {
-        return new RunObserver() {
-            @Override
-            public void died() {
-                onCrash.run();
-            }
-        };
-    }
-
-    /** Switches to a run that observes only the crash. */
-    public void follow(FaultPlan plan, Runnable onCrash) {
-        follow(plan, crashObserver(onCrash));
-    }
-
     /** Switches to another run in the same namespace. Call only while the operator is idle. */
     public void follow(FaultPlan plan, RunObserver observer) {
         faults.follow(plan, observer);

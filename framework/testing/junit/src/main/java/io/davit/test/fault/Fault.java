@@ -10,16 +10,16 @@ public enum Fault {
     DEATH_AFTER("the operator dies after %s"),
 
     /** The write fails with a conflict, and the retry succeeds. */
-    CONFLICT("%s fails with a conflict", "a conflict refuses %s"),
+    CONFLICT("%s fails with a conflict"),
 
     /** The write succeeds, but the client gets a timeout. */
-    LOST_ANSWER("the response to %s is lost", "the answer to %s is lost"),
+    LOST_ANSWER("the response to %s is lost"),
 
     /** The watch event is delayed, so caches are stale. */
-    LATE_WATCH("the watch event for %s is delayed", "the watch is late to tell of %s"),
+    LATE_WATCH("the watch event for %s is delayed"),
 
     /** All watches are closed and resume from their last {@code resourceVersion}. */
-    ENDED_WATCHES("all watches are closed at %s", "all watches end at %s"),
+    ENDED_WATCHES("all watches are closed at %s"),
 
     /** All watches get 410 Gone and must relist. */
     EXPIRED_WATCHES("all watches expire at %s"),
@@ -49,15 +49,9 @@ public enum Fault {
     LOST_RESULT("the result of %s is lost");
 
     private final String description;
-    private final String originalDescription;
 
     Fault(String description) {
-        this(description, description);
-    }
-
-    Fault(String description, String originalDescription) {
         this.description = description;
-        this.originalDescription = originalDescription;
     }
 
     /** Whether it happens at a write of the operators. */
@@ -78,10 +72,5 @@ public enum Fault {
     /** Describes the fault. Tests identify faults by this text, so it must not change. */
     String describe(String write, String kind) {
         return description.formatted(write, kind);
-    }
-
-    /** Returns the first released description, which remains an alias and determines the seed. */
-    String describeOriginally(String write, String kind) {
-        return originalDescription.formatted(write, kind);
     }
 }

@@ -35,8 +35,7 @@ public record PlannedFault(Fault fault, Write write, int nth) {
 
     /** Returns the ID that selects this fault on the command line. It is the same in every run and on every machine. */
     public String seed() {
-        return Integer.toUnsignedString(
-                fault.describeOriginally(describeWrite(), write.kind()).hashCode());
+        return Integer.toUnsignedString(toString().hashCode());
     }
 
     /**
@@ -48,7 +47,7 @@ public record PlannedFault(Fault fault, Write write, int nth) {
         return fault.describe(describeWrite(), write.kind());
     }
 
-    String describeWrite() {
+    private String describeWrite() {
         return (nth == 1 ? "" : "the " + ordinal() + " ") + "'" + write + "'";
     }
 

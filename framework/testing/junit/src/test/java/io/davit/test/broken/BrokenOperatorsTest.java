@@ -168,8 +168,7 @@ class BrokenOperatorsTest {
     @OperatorTest(BelievesItsCache.class)
     static class StaleCacheScenario {
 
-        /** Uses the fault's name from earlier releases. */
-        @ExploreFaults("the watch is late to tell of 'create ConfigMap tea-*'")
+        @ExploreFaults("the watch event for 'create ConfigMap tea-*' is delayed")
         void createsAnInvoice(TestCluster cluster) {
             applyOrder(cluster);
         }

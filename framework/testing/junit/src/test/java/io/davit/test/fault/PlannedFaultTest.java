@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class PlannedFaultTest {
 
@@ -23,20 +21,6 @@ class PlannedFaultTest {
                         "the operator dies after 'apply Secret login'",
                         "the operator dies after the 2nd 'apply Secret login'",
                         "the response to 'apply Secret login' is lost");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "CONFLICT, a conflict refuses %s",
-        "LOST_ANSWER, the answer to %s is lost",
-        "LATE_WATCH, the watch is late to tell of %s",
-        "ENDED_WATCHES, all watches end at %s"
-    })
-    void keepsReleasedNamesAndSeeds(Fault fault, String template) {
-        String name = template.formatted("the 2nd 'apply Secret login'");
-
-        assertThat(FaultNames.of(new PlannedFault(fault, write("apply", "login"), 2)))
-                .contains(name, Integer.toUnsignedString(name.hashCode()));
     }
 
     @Test

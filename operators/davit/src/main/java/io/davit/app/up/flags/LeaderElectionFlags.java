@@ -5,7 +5,7 @@ import io.davit.app.cli.DurationFlag;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
 import io.davit.assembly.LeaderLeases;
-import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import picocli.CommandLine.Option;
 
 /** The leader election options, with kube-controller-manager's flag names and defaults. */

@@ -2,6 +2,7 @@ package io.davit.app.up.flags;
 
 import io.davit.admin.client.ClientConfig;
 import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.ServerInternals;
 import io.davit.app.kubeadm.AddonController;
 import io.davit.app.kubeadm.KubeadmManifests;
 import io.davit.app.network.ClusterCidrs;
@@ -147,7 +148,7 @@ public final class RuntimeFlags {
                             settings,
                             identity,
                             () -> NodeCommand.printReady(out, settings),
-                            server.server()::advertiseRelay)
+                            ServerInternals.of(server.server())::advertiseRelay)
                     .run(identity.joinWithLocalSigner(
                             ClientConfig.read(server.kubeconfig()),
                             server.server().options().keyring().signer(),

@@ -5,7 +5,7 @@ import io.davit.apiserver.DavitServerOptions;
 import io.davit.app.cli.CommandException;
 import io.davit.app.server.ServerAddresses;
 import io.davit.app.server.SharedStoreSettings;
-import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.storage.etcd.EtcdOptions;
 import java.io.PrintWriter;
 import java.nio.file.Path;

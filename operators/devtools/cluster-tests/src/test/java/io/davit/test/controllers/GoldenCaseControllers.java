@@ -24,8 +24,7 @@ public final class GoldenCaseControllers implements TestControllers {
         ControlPlane controllers = ControlPlane.start(administrator, workloads, clock);
         return new Running() {
             @Override
-            @Deprecated
-            public boolean isQuiet() {
+            public boolean isIdle() {
                 return controllers.isIdle();
             }
 

@@ -81,8 +81,7 @@ public final class ControlPlaneOfTests implements TestControllers {
     private record RunningControlPlane(ControlPlane controllers) implements Running {
 
         @Override
-        @Deprecated
-        public boolean isQuiet() {
+        public boolean isIdle() {
             return controllers.isIdle();
         }
 

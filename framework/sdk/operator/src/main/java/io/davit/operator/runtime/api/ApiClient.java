@@ -445,13 +445,6 @@ public final class ApiClient {
         reachabilityProbe.awaitResponse(sinceNanos, () -> readBytes("/version", JSON_MEDIA_TYPE));
     }
 
-    /** @deprecated use {@link #awaitReachable} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void awaitAnswer(long sinceNanos) throws InterruptedException {
-        awaitReachable(sinceNanos);
-    }
-
     /** Replaces the object's managed fields with a digest of the fields that the manager applied. */
     public <T extends HasMetadata> T observed(T object, String manager) {
         ObservedMeta meta = ObservedMeta.of(object);
@@ -498,13 +491,6 @@ public final class ApiClient {
     /** Sends a mutating request without parsing the response. */
     public void sendIgnoringResponse(String method, String path, String contentType, @Nullable Object body) {
         requestSender.sendForBytes(method, path, contentType, body);
-    }
-
-    /** @deprecated use {@link #sendIgnoringResponse} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void tell(String method, String path, String contentType, @Nullable Object body) {
-        sendIgnoringResponse(method, path, contentType, body);
     }
 
     private static String urlEncode(String text) {

@@ -6,7 +6,7 @@ import io.davit.operator.runtime.cluster.MissingKinds;
 import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
-import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.schedule.Platform;

@@ -1,6 +1,6 @@
 package io.davit.operator.runtime.cluster;
 
-import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import java.time.Duration;
 import java.util.Optional;

@@ -127,13 +127,6 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         return strictReadsEnabled ? getOrPlaceholder(key).map(Unreadable::requireReadable) : getLatest(key);
     }
 
-    /** @deprecated use {@link #get(Key)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Optional<T> get(io.davit.operator.runtime.watch.Key key) {
-        return get(new Key(key.namespace(), key.name()));
-    }
-
     @Override
     public Optional<T> getOrPlaceholder(Key key) {
         if (isForbidden(key.namespace())) {
@@ -216,13 +209,6 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         } finally {
             recentWrites.endWrite(key).forEach(this::notifyListeners);
         }
-    }
-
-    /** @deprecated use {@link #write(Key, Supplier)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public T write(io.davit.operator.runtime.watch.Key key, Supplier<T> request) {
-        return write(new Key(key.namespace(), key.name()), request);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.davit.operator.runtime.leaderelection;
 
-import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;

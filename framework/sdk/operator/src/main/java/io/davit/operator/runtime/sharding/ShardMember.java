@@ -1,8 +1,8 @@
 package io.davit.operator.runtime.sharding;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.LeaseHolder;
+import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.operator.runtime.sharding.ShardTable.Replica;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.davit.operator.runtime.sharding;
 
-import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.LeaderElection;
 import io.davit.operator.runtime.leaderelection.Leadership;
 import io.davit.operator.runtime.leaderelection.LeaseHolder;
+import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.operator.runtime.schedule.Platform;
 import io.davit.operator.runtime.sharding.ShardTable.Replica;
 import java.util.function.BiFunction;

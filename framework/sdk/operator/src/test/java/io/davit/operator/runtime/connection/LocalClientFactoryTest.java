@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.ServerInternals;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
@@ -208,7 +209,10 @@ class LocalClientFactoryTest {
                 .withNamespace("default")
                 .withRequestRetryBackoffLimit(0)
                 .build();
-        return Connections.clientBuilder(config, KUBERNETES_JSON, new LocalClientFactory(server.localCalls(), config))
+        return Connections.clientBuilder(
+                        config,
+                        KUBERNETES_JSON,
+                        new LocalClientFactory(ServerInternals.of(server).localCalls(), config))
                 .build();
     }
 }

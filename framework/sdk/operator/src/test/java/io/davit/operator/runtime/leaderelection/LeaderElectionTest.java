@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.operator.runtime.TestServer;
-import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.schedule.ManualTime;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Duration;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.TestServer;
-import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.LeaderElection;
+import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.schedule.ManualTime;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;

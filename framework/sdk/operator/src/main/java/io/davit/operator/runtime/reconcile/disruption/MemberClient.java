@@ -66,7 +66,10 @@ public record MemberClient(String operatorName, ApiClient api, DeletionLog log) 
             return api.list(Kind.of(PodDisruptionBudget.class), Set.of(namespace))
                     .toList();
         } catch (KubernetesClientException e) {
-            return List.of(); // the RBAC rules of earlier releases do not permit it
+            if (e.getCode() != 403) {
+                throw e;
+            }
+            return List.of(); // the budgets only explain the wait
         }
     }
 

@@ -29,7 +29,7 @@ public final class TaskCondition {
     private static final Pattern ATTEMPTS_REASON =
             Pattern.compile("(?:Error|(?<crash>OperatorRestarted)):(?<count>\\d{1,9})");
 
-    /** Release 24e07d52 has only this prefix. It is still written, so that a rollback keeps the count. */
+    /** Marks an outcome as the runtime's. In the conditions of release 24e07d52, it is also the only count. */
     private static final Pattern RELEASED_PREFIX =
             Pattern.compile("^\\[failed attempts: (?<count>\\d{1,9})] (?=(?<crash>the operator stopped )?)");
 

@@ -1,4 +1,4 @@
-package io.davit.hpa.trigger;
+package io.davit.hpa.reading;
 
 import io.davit.crds.autoscaling.Trigger;
 import io.davit.hpa.decision.Metrics.MissingException;

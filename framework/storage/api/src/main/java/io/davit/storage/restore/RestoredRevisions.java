@@ -1,4 +1,4 @@
-package io.davit.storage;
+package io.davit.storage.restore;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,8 +1,12 @@
-package io.davit.storage;
+package io.davit.storage.restore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.model.json.Json;
+import io.davit.storage.Entry;
+import io.davit.storage.Outcome;
+import io.davit.storage.Store;
+import io.davit.storage.StoreException;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;

@@ -1,4 +1,4 @@
-package io.davit.hpa.trigger;
+package io.davit.hpa.reading;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +18,8 @@ import io.davit.hpa.prometheus.PrometheusApi;
 import io.davit.hpa.prometheus.QueryResult;
 import io.davit.hpa.redis.RedisBacklog;
 import io.davit.hpa.redis.RedisConnection;
+import io.davit.hpa.trigger.TriggerRequest;
+import io.davit.hpa.trigger.TriggerSource;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.client.Messages;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.davit.storage;
+package io.davit.storage.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

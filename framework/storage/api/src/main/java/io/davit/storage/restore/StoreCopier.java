@@ -1,5 +1,11 @@
-package io.davit.storage;
+package io.davit.storage.restore;
 
+import io.davit.storage.Entry;
+import io.davit.storage.Outcome;
+import io.davit.storage.Page;
+import io.davit.storage.Store;
+import io.davit.storage.StoreException;
+import io.davit.storage.Subscription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

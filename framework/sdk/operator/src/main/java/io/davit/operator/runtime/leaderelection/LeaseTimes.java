@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.lead;
+package io.davit.operator.runtime.leaderelection;
 
 import java.time.Duration;
 

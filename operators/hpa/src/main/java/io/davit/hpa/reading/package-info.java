@@ -1,0 +1,5 @@
+/** Reads the triggers of Autoscalers. */
+@NullMarked
+package io.davit.hpa.reading;
+
+import org.jspecify.annotations.NullMarked;
