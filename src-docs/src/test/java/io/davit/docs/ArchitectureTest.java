@@ -1,9 +1,8 @@
 package io.davit.docs;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMembers;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
@@ -18,11 +17,6 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -55,6 +49,11 @@ class ArchitectureTest {
     private static final Set<String> REVIEW_ENDPOINT_TYPES = Set.of(
             "io.davit.webhook.review.AdmissionReviews$Answer", "io.davit.webhook.review.MalformedReviewException");
 
+    private static final String PROTOBUF_CLASS = ".*Proto(\\$.*)?";
+
+    /** Reads an annotation that the runtime stores, and that only a restore needs to understand. */
+    private static final String FINISHED_TASKS = "io.davit.operator.runtime.reconcile.task.FinishedTasks";
+
     @ArchTest
     static final ArchRule modulesImportOnlyLowerLayers = classes()
             .should(importOnlyLowerModules())
@@ -66,15 +65,12 @@ class ArchitectureTest {
             .because("two packages that need each other are one package with two names");
 
     @ArchTest
-    static final ArchRule deprecatedClassesAreUnused = noClasses()
-            .that()
-            .areNotAnnotatedWith(Deprecated.class)
-            .and(DescribedPredicate.describe(
-                    "have no deprecated method",
-                    type -> type.getMethods().stream().noneMatch(annotatedWith(Deprecated.class))))
-            .should()
-            .dependOnClassesThat(resideInAPackage("io.davit..").and(annotatedWith(Deprecated.class)))
-            .because("they are there for programs that were compiled against an earlier release");
+    static final ArchRule noClassIsDeprecated =
+            noClasses().should().beAnnotatedWith(Deprecated.class).because("no code is kept only for old programs");
+
+    @ArchTest
+    static final ArchRule noMemberIsDeprecated =
+            noMembers().that().areDeclaredInClassesThat().haveNameNotMatching(PROTOBUF_CLASS).should().beAnnotatedWith(Deprecated.class).because("no code is kept only for old programs");
 
     @ArchTest
     static final ArchRule onlyNetworkPackagesUseReactorAndNetty = noClasses()
@@ -228,18 +224,13 @@ class ArchitectureTest {
 
     /** As in Spring Boot, the name of an auto-configuration class is public, and its content is not. */
     private static DescribedPredicate<JavaClass> areInternalToTheSdk() {
-        List<String> published;
-        try {
-            published = Files.readAllLines(Path.of("../.ci/public-api"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
         return JavaClass.Predicates.resideInAnyPackage(
                         Module.OPERATOR.packagePattern(), "io.davit.operator.plan..", Module.WEBHOOK.packagePattern())
                 .and(DescribedPredicate.describe(
                         "are not public API",
-                        type -> !published.contains(type.getName())
+                        type -> !PublicApi.contains(type.getName())
                                 && !type.getName().endsWith("AutoConfiguration")
+                                && !type.getName().equals(FINISHED_TASKS)
                                 && !REVIEW_ENDPOINT_TYPES.contains(type.getName())));
     }
 

@@ -12,7 +12,6 @@ import com.tngtech.archunit.junit.ArchTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** fabric8 8 uses Jackson 3, so each Jackson 2 type in the public API is an obstacle to upgrading it. */
@@ -22,11 +21,8 @@ class Jackson2ApiTest {
 
     @ArchTest
     static void onlyReleasedMembersExposeJackson2(JavaClasses classes) throws IOException {
-        List<String> entries = Files.readAllLines(Path.of("../.ci/public-api"));
-
         Stream<String> members = classes.stream()
-                .filter(type ->
-                        isVisible(type) && entries.contains(type.getName().split("\\$")[0]))
+                .filter(type -> isVisible(type) && PublicApi.contains(type.getName()))
                 .flatMap(type -> type.getMembers().stream())
                 .filter(member -> isVisible(member)
                         && member.getAllInvolvedRawTypes().stream().anyMatch(ArchitectureTest.resideInJackson2()))

@@ -18,11 +18,7 @@ final class PackageCycles {
 
     private final Map<String, Set<String>> dependenciesByPackage = new TreeMap<>();
 
-    /** A deprecated class only keeps a released name alive; {@code ArchitectureTest} checks that Davit uses none. */
     void addDependencies(JavaClass item) {
-        if (item.isAnnotatedWith(Deprecated.class)) {
-            return;
-        }
         String from = item.getPackageName();
         for (Dependency dependency : item.getDirectDependenciesFromSelf()) {
             JavaClass target = dependency.getTargetClass().getBaseComponentType();

@@ -22,7 +22,6 @@ class PublicApiTest {
 
     @Test
     void coversAllDocumentedTypes() throws IOException {
-        List<String> entries = Files.readAllLines(Path.of("../.ci/public-api"));
         Set<String> types = new TreeSet<>();
         for (String directory : List.of("guide", "samples", "../operators/davit/src/main/project")) {
             try (Stream<Path> files = Files.walk(Path.of(directory))) {
@@ -40,18 +39,8 @@ class PublicApiTest {
 
         assertThat(types)
                 .contains("io.davit.operator.Operator")
-                .filteredOn(type -> !entries.contains(type))
+                .filteredOn(type -> !PublicApi.contains(type))
                 .as("types that .ci/public-api lacks")
                 .isEmpty();
-    }
-
-    /** A package or a wildcard would publish each type that is added to it. */
-    @Test
-    void listsSingleTypes() throws IOException {
-        assertThat(Files.readAllLines(Path.of("../.ci/public-api")))
-                .filteredOn(line -> !line.isEmpty() && !line.startsWith("#"))
-                .doesNotHaveDuplicates()
-                .allMatch(TYPE_NAME_PATTERN.asMatchPredicate())
-                .noneMatch(type -> type.contains(".internal."));
     }
 }

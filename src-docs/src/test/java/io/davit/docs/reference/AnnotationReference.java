@@ -3,6 +3,7 @@ package io.davit.docs.reference;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
+import io.davit.docs.PublicApi;
 import io.davit.generator.reference.MarkdownText;
 import java.util.List;
 import java.util.Locale;
@@ -14,12 +15,12 @@ final class AnnotationReference {
 
     private AnnotationReference() {}
 
-    static String render(List<SourceFile> sources, List<String> publicTypes) {
+    static String render(List<SourceFile> sources) {
         return "[Write an operator](write-an-operator.md) shows them in use.\n\n"
                 + sources.stream()
                         .flatMap(source -> source.topLevelType()
                                 .filter(type -> type.getKind() == Tree.Kind.ANNOTATION_TYPE
-                                        && publicTypes.contains(source.packageName() + "." + type.getSimpleName()))
+                                        && PublicApi.contains(source.packageName() + "." + type.getSimpleName()))
                                 .map(type -> renderSection(source, type)))
                         .collect(Collectors.joining());
     }

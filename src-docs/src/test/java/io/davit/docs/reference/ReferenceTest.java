@@ -48,7 +48,7 @@ class ReferenceTest {
         verifyOrUpdate(
                 "annotations",
                 "Annotations",
-                AnnotationReference.render(sources, Files.readAllLines(Path.of("../.ci/public-api"))),
+                AnnotationReference.render(sources),
                 "## @Desired",
                 "| `every` | `String` | `\"10m\"` |");
     }
