@@ -1,0 +1,6 @@
+package org.example.adoption;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class GreetingsApplication {}
