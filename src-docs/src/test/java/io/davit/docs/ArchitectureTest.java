@@ -69,8 +69,13 @@ class ArchitectureTest {
             noClasses().should().beAnnotatedWith(Deprecated.class).because("no code is kept only for old programs");
 
     @ArchTest
-    static final ArchRule noMemberIsDeprecated =
-            noMembers().that().areDeclaredInClassesThat().haveNameNotMatching(PROTOBUF_CLASS).should().beAnnotatedWith(Deprecated.class).because("no code is kept only for old programs");
+    static final ArchRule noMemberIsDeprecated = noMembers()
+            .that()
+            .areDeclaredInClassesThat()
+            .haveNameNotMatching(PROTOBUF_CLASS)
+            .should()
+            .beAnnotatedWith(Deprecated.class)
+            .because("no code is kept only for old programs");
 
     @ArchTest
     static final ArchRule onlyNetworkPackagesUseReactorAndNetty = noClasses()
