@@ -8,6 +8,8 @@ import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -217,7 +219,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             boolean cluster,
 
             @JsonPropertyDescription("A label selector that restricts the objects to back up.")
-            io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
+            @Nullable LabelSelector selector,
 
             @JsonPropertyDescription("The resources to back up, such as deployments.apps, secrets or *.example.com."
                     + " Defaults to all except those that a cluster regenerates: Events, Leases, Nodes,"
@@ -242,7 +244,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
             @JsonPropertyDescription(
                     "Selects namespaces by their labels. If namespaces is also set, a namespace must match both.")
-            io.fabric8.kubernetes.api.model.@Nullable LabelSelector namespaceSelector,
+            @Nullable LabelSelector namespaceSelector,
 
             @Size(max = 100)
             @JsonPropertyDescription("The namespaces to exclude, in the same format as namespaces.")
@@ -260,7 +262,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
         public Source(
                 @Nullable List<String> namespaces,
                 boolean cluster,
-                io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
+                @Nullable LabelSelector selector,
                 @Nullable List<String> resources,
                 @Nullable List<String> excludedResources,
                 @Nullable Volume volume,
@@ -309,7 +311,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
     public record Volumes(
             @JsonPropertyDescription("A label selector that restricts the PersistentVolumeClaims whose data is backed"
                     + " up, in addition to the source's selector.")
-            io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
+            @Nullable LabelSelector selector,
 
             @JsonPropertyDescription(METHODS_DESCRIPTION) @Nullable
             VolumeMethod method,
@@ -374,7 +376,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
             @JsonPropertyDescription("Selects an existing pod to run the commands in. The first ready pod is used."
                     + " Mutually exclusive with image.")
-            io.fabric8.kubernetes.api.model.@Nullable LabelSelector podSelector,
+            @Nullable LabelSelector podSelector,
 
             @JsonPropertyDescription("The container in the selected pod. Defaults to the one that kubectl exec uses.")
             @Nullable
@@ -386,7 +388,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             String image,
 
             @JsonPropertyDescription("Environment variables for the container of the temporary pod.") @Nullable
-            List<io.fabric8.kubernetes.api.model.EnvVar> env,
+            List<EnvVar> env,
 
             @NotEmpty
             @JsonPropertyDescription(

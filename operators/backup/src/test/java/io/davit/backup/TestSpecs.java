@@ -2,6 +2,7 @@ package io.davit.backup;
 
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.util.List;
@@ -47,10 +48,10 @@ public final class TestSpecs {
     public static Backup.Command command(
             String name,
             @Nullable String namespace,
-            io.fabric8.kubernetes.api.model.@Nullable LabelSelector podSelector,
+            @Nullable LabelSelector podSelector,
             @Nullable String container,
             @Nullable String image,
-            @Nullable List<io.fabric8.kubernetes.api.model.EnvVar> env,
+            @Nullable List<EnvVar> env,
             List<String> dump,
             @Nullable List<String> restore) {
         return new Backup.Command(name, namespace, podSelector, container, image, env, dump, restore, null, null, null);

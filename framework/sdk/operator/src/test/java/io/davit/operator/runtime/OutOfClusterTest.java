@@ -120,6 +120,6 @@ class OutOfClusterTest {
 
     private void awaitCardBy(String build) {
         server.awaitObject(
-                ConfigMap.class, "a", card -> card.getData().get("by").equals(build));
+                ConfigMap.class, "a", card -> build.equals(card.getData().get("by")));
     }
 }
