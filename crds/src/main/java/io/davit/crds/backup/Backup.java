@@ -8,8 +8,8 @@ import io.davit.operator.Reconciled;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
-import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -218,8 +218,8 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @JsonPropertyDescription("If true, backs up all namespaces and all cluster-scoped objects.")
             boolean cluster,
 
-            @JsonPropertyDescription("A label selector that restricts the objects to back up.")
-            @Nullable LabelSelector selector,
+            @JsonPropertyDescription("A label selector that restricts the objects to back up.") @Nullable
+            LabelSelector selector,
 
             @JsonPropertyDescription("The resources to back up, such as deployments.apps, secrets or *.example.com."
                     + " Defaults to all except those that a cluster regenerates: Events, Leases, Nodes,"
@@ -244,7 +244,8 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
             @JsonPropertyDescription(
                     "Selects namespaces by their labels. If namespaces is also set, a namespace must match both.")
-            @Nullable LabelSelector namespaceSelector,
+            @Nullable
+            LabelSelector namespaceSelector,
 
             @Size(max = 100)
             @JsonPropertyDescription("The namespaces to exclude, in the same format as namespaces.")
@@ -311,7 +312,8 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
     public record Volumes(
             @JsonPropertyDescription("A label selector that restricts the PersistentVolumeClaims whose data is backed"
                     + " up, in addition to the source's selector.")
-            @Nullable LabelSelector selector,
+            @Nullable
+            LabelSelector selector,
 
             @JsonPropertyDescription(METHODS_DESCRIPTION) @Nullable
             VolumeMethod method,
@@ -376,7 +378,8 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
             @JsonPropertyDescription("Selects an existing pod to run the commands in. The first ready pod is used."
                     + " Mutually exclusive with image.")
-            @Nullable LabelSelector podSelector,
+            @Nullable
+            LabelSelector podSelector,
 
             @JsonPropertyDescription("The container in the selected pod. Defaults to the one that kubectl exec uses.")
             @Nullable
