@@ -29,9 +29,10 @@ record PrimaryDataSource(Primary primary) implements DataSource {
     @Override
     public void setLogWriter(PrintWriter writer) {}
 
+    /** When the pool is closed, it waits this long for a connection that is being opened, which would otherwise leak. */
     @Override
     public int getLoginTimeout() {
-        return 0;
+        return (int) Deadlines.DEFAULT_TIMEOUT.toSeconds();
     }
 
     @Override
