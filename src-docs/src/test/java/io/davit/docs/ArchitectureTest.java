@@ -51,9 +51,6 @@ class ArchitectureTest {
 
     private static final String PROTOBUF_CLASS = ".*Proto(\\$.*)?";
 
-    /** Reads an annotation that the runtime stores, and that only a restore needs to understand. */
-    private static final String FINISHED_TASKS = "io.davit.operator.runtime.reconcile.task.FinishedTasks";
-
     @ArchTest
     static final ArchRule modulesImportOnlyLowerLayers = classes()
             .should(importOnlyLowerModules())
@@ -235,7 +232,6 @@ class ArchitectureTest {
                         "are not public API",
                         type -> !PublicApi.contains(type.getName())
                                 && !type.getName().endsWith("AutoConfiguration")
-                                && !type.getName().equals(FINISHED_TASKS)
                                 && !REVIEW_ENDPOINT_TYPES.contains(type.getName())));
     }
 

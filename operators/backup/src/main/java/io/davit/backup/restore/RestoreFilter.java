@@ -7,8 +7,8 @@ import io.davit.backup.content.ResourceFilter;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.locations.BackupException;
+import io.davit.model.internal.FinishedTasksAnnotation;
 import io.davit.operator.client.LabelSelectors;
-import io.davit.operator.runtime.reconcile.task.FinishedTasks;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.HashMap;
 import java.util.List;
@@ -94,7 +94,11 @@ record RestoreFilter(
 
     /** Returns whether an object's status is restored. An operator cannot compute the result of a finished task again. */
     boolean includesStatus(String resource, JsonNode object) {
-        return statusResources.contains(resource) || FinishedTasks.needsStatus(object);
+        return statusResources.contains(resource)
+                || object.at("/metadata/annotations")
+                        .propertyStream()
+                        .anyMatch(each -> FinishedTasksAnnotation.needsStatus(
+                                each.getKey(), each.getValue().asText()));
     }
 
     /** Returns whether any policy allows the loss of something that exists. */

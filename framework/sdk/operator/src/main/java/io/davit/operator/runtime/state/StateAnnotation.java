@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.state;
 
+import io.davit.model.internal.FinishedTasksAnnotation;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -35,9 +36,6 @@ public final class StateAnnotation {
     /** The suffix of the annotation with a resource's place in a paced rollout. */
     public static final String ROLLOUT_STATE_SUFFIX = "/rollout-state";
 
-    /** The suffix of the annotation with the outcomes of a resource's tasks. */
-    public static final String FINISHED_TASKS_SUFFIX = "/finished-tasks";
-
     static final String ANNOTATION_SUFFIX = "/external-state";
     private static final String UNRECORDED_SUFFIX = "/unrecorded-calls";
 
@@ -47,7 +45,7 @@ public final class StateAnnotation {
             UNRECORDED_SUFFIX,
             MEMBER_STATE_SUFFIX,
             ROLLOUT_STATE_SUFFIX,
-            FINISHED_TASKS_SUFFIX,
+            FinishedTasksAnnotation.SUFFIX,
             OwnershipMetadata.OWNER_DIGEST_SUFFIX,
             InstallationMark.ANNOTATION_SUFFIX);
 

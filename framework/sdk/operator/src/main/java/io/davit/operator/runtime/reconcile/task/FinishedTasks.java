@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.model.internal.FinishedTasksAnnotation;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.runtime.api.StatusManagers;
 import io.davit.operator.runtime.reconcile.step.Annotations;
-import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -30,19 +30,8 @@ import java.util.TreeMap;
 public record FinishedTasks(OperatorPlan plan) {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    private static final String NEEDS_STATUS_FIELD = "needsStatus";
-
-    /** Returns whether an object's status has the result of a finished task, so that a restore must include it. */
-    public static boolean needsStatus(JsonNode object) {
-        return object.at("/metadata/annotations").properties().stream()
-                .anyMatch(each -> each.getKey().endsWith(StateAnnotation.FINISHED_TASKS_SUFFIX)
-                        && parse(each.getValue().asText())
-                                .path(NEEDS_STATUS_FIELD)
-                                .asBoolean());
-    }
-
     public String annotationKey() {
-        return plan.name() + StateAnnotation.FINISHED_TASKS_SUFFIX;
+        return plan.name() + FinishedTasksAnnotation.SUFFIX;
     }
 
     /** Returns the conditions that a restore has dropped from the stored ones. */
@@ -70,7 +59,7 @@ public record FinishedTasks(OperatorPlan plan) {
                 .put("name", resource.getMetadata().getName())
                 .put("uid", resource.getMetadata().getUid());
         if (plan.steps(Role.TASK).anyMatch(step -> !step.isVoid())) {
-            json.put(NEEDS_STATUS_FIELD, true);
+            json.put(FinishedTasksAnnotation.NEEDS_STATUS_FIELD, true);
         }
         ArrayNode finished = json.putArray("conditions");
         byTask(resource, conditions).forEach((task, current) -> {

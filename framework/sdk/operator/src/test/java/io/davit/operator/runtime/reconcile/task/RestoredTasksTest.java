@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.model.internal.FinishedTasksAnnotation;
 import io.davit.operator.Operator;
 import io.davit.operator.Resources;
 import io.davit.operator.Task;
@@ -93,7 +94,8 @@ class RestoredTasksTest {
         assertThat(namespace.condition("a", "Ready"))
                 .startsWith("False ResultNotRestored")
                 .contains("davit state forget");
-        assertThat(FinishedTasks.needsStatus(TestObjects.API.tree(saved))).isTrue();
+        assertThat(saved.getMetadata().getAnnotations().entrySet())
+                .anyMatch(each -> FinishedTasksAnnotation.needsStatus(each.getKey(), each.getValue()));
 
         namespace.patchStatus(
                 Site.class,
