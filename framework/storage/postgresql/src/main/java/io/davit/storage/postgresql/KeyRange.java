@@ -3,6 +3,7 @@ package io.davit.storage.postgresql;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.storage.Entry;
+import io.davit.storage.Page;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** The keys from {@code start} and before {@code end}, at a revision. They are fetched in parts of a limited size. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record KeyRange(byte[] start, byte[] end, long revision) {
-
-    static final int MAX_BYTES = 4 << 20;
 
     private static final int MAX_FETCH_ROWS = 1000;
 
@@ -74,7 +73,7 @@ record KeyRange(byte[] start, byte[] end, long revision) {
         for (long entries = 0, bytes = 0; entries < maxEntries && bytes < maxBytes; ) {
             long rows = Math.min(maxEntries - entries, MAX_FETCH_ROWS);
             Part part = session.query(
-                    FETCH, Part::of, rest.start, end, revision, rows, Math.min(maxBytes - bytes, MAX_BYTES));
+                    FETCH, Part::of, rest.start, end, revision, rows, Math.min(maxBytes - bytes, Page.MAX_BYTES));
             part.entries().forEach(consumer);
             if (part.candidates() < rows && part.candidates() == part.entries().size()) {
                 return null;

@@ -66,7 +66,7 @@ record VersionReader(Database database, Confirmations confirmations, Supplier<Po
             List<Entry> entries = new ArrayList<>();
             KeyRange rest = limit == 0
                     ? range.read(session, Long.MAX_VALUE, Long.MAX_VALUE, entries::add)
-                    : range.read(session, limit, KeyRange.MAX_BYTES, entries::add);
+                    : range.read(session, limit, Page.MAX_BYTES, entries::add);
             long remaining = rest == null ? 0 : rest.count(session);
             return new Page(entries, range.revision(), remaining > 0, remaining);
         });

@@ -171,7 +171,7 @@ class SharedPostgresqlTest {
         };
         List<String> keys = IntStream.range(10, 22).mapToObj(i -> "/" + i).toList();
         try (PostgresqlStore store = PostgresqlStore.open(counting, "large")) {
-            keys.forEach(key -> store.compareAndSet(key, 0, new byte[KeyRange.MAX_BYTES / 4]));
+            keys.forEach(key -> store.compareAndSet(key, 0, new byte[Page.MAX_BYTES / 4]));
 
             assertThat(store.scan("/", Entry::key).items()).isEqualTo(keys);
             assertThat(fetches).hasValue(3);
