@@ -1,7 +1,9 @@
 package io.davit.kinds.codec;
 
+import io.davit.model.internal.TextDecoder;
 import io.davit.model.json.Json;
 import io.davit.model.text.YamlTabs;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +26,7 @@ import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlVersionException;
 import tools.jackson.databind.JsonNode;
@@ -106,7 +109,12 @@ public final class YamlBody {
     }
 
     private static Iterator<Event> parseEvents(byte[] text) throws InvalidYamlException {
-        String characters = YamlCharset.decode(text);
+        String characters;
+        try {
+            characters = TextDecoder.decode(text);
+        } catch (IOException ignored) {
+            throw new InvalidYamlException("yaml: the text is not in UTF-8: save it again with this encoding");
+        }
         if (YamlFlowDepthScanner.exceedsDepth(Json.MAX_DEPTH, characters)) {
             throw new InvalidYamlException(MAX_DEPTH_MESSAGE);
         }
@@ -141,6 +149,8 @@ public final class YamlBody {
             return nextDocument();
         } catch (MarkedYamlEngineException e) {
             throw new InvalidYamlException(YamlSyntaxErrors.describe(e, lastEvent));
+        } catch (ReaderException e) {
+            throw new InvalidYamlException("yaml: control characters are not allowed");
         } catch (YamlVersionException e) {
             throw new InvalidYamlException("yaml: found incompatible YAML document");
         } catch (YamlEngineException e) {

@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Compares the errors for invalid YAML with those of kube-apiserver. */
 class YamlSyntaxErrorsTest {
 
+    private static final String NOT_UTF_8 = "yaml: the text is not in UTF-8: save it again with this encoding";
+
     @ParameterizedTest
     @MethodSource
     void reportsLibyamlErrorMessages(String yaml, String error) {
@@ -217,11 +219,11 @@ class YamlSyntaxErrorsTest {
 
     @Test
     void rejectsBinaryInput() {
-        assertRejected(new byte[] {'a', ':', ' ', (byte) 0xe9, '}', 'x'}, "yaml: invalid trailing UTF-8 octet");
-        assertRejected(new byte[] {'a', ':', ' ', (byte) 0xe9}, "yaml: incomplete UTF-8 octet sequence");
-        assertRejected(new byte[] {(byte) 0x80}, "yaml: invalid leading UTF-8 octet");
-        assertRejected(new byte[] {(byte) 0xc0, (byte) 0x80}, "yaml: invalid length of a UTF-8 sequence");
-        assertRejected(new byte[] {(byte) 0xed, (byte) 0xa0, (byte) 0x80}, "yaml: invalid Unicode character");
+        assertRejected(new byte[] {'a', ':', ' ', (byte) 0xe9, '}', 'x'}, NOT_UTF_8);
+        assertRejected(new byte[] {'a', ':', ' ', (byte) 0xe9}, NOT_UTF_8);
+        assertRejected(new byte[] {(byte) 0x80}, NOT_UTF_8);
+        assertRejected(new byte[] {(byte) 0xc0, (byte) 0x80}, NOT_UTF_8);
+        assertRejected(new byte[] {(byte) 0xed, (byte) 0xa0, (byte) 0x80}, NOT_UTF_8);
         assertRejected(new byte[] {'a', ':', ' ', 0x7f}, "yaml: control characters are not allowed");
     }
 
@@ -236,11 +238,11 @@ class YamlSyntaxErrorsTest {
 
     @Test
     void rejectsMalformedUtf16() {
-        assertRejected(toUtf16Bytes("a: \uD83C"), "yaml: incomplete UTF-16 surrogate pair");
-        assertRejected(Arrays.copyOf(toUtf16Bytes("a: \uD83C\uDF89"), 11), "yaml: incomplete UTF-16 surrogate pair");
-        assertRejected(Arrays.copyOf(toUtf16Bytes("a: b"), 9), "yaml: incomplete UTF-16 character");
-        assertRejected(toUtf16Bytes("a: \uDF89"), "yaml: unexpected low surrogate area");
-        assertRejected(toUtf16Bytes("a: \uD83Cbc"), "yaml: expected low surrogate area");
+        assertRejected(toUtf16Bytes("a: \uD83C"), NOT_UTF_8);
+        assertRejected(Arrays.copyOf(toUtf16Bytes("a: \uD83C\uDF89"), 11), NOT_UTF_8);
+        assertRejected(Arrays.copyOf(toUtf16Bytes("a: b"), 9), NOT_UTF_8);
+        assertRejected(toUtf16Bytes("a: \uDF89"), NOT_UTF_8);
+        assertRejected(toUtf16Bytes("a: \uD83Cbc"), NOT_UTF_8);
         assertRejected(toUtf16Bytes("a: \u0007"), "yaml: control characters are not allowed");
     }
 

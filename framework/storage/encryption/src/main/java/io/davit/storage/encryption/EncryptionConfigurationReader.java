@@ -4,13 +4,11 @@ import io.davit.model.GroupResource;
 import io.davit.model.configuration.Section;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
+import io.davit.model.internal.TextDecoder;
 import io.davit.model.text.YamlTabs;
 import io.davit.storage.StoreException;
 import io.davit.storage.encryption.provider.Provider;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +23,6 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** Parses an EncryptionConfiguration. Error messages never quote a value that could be a key. */
 final class EncryptionConfigurationReader {
 
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
     private static final YAMLMapper YAML_MAPPER = YAMLMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
@@ -85,7 +82,9 @@ final class EncryptionConfigurationReader {
     @SuppressWarnings("UnusedException")
     private static JsonNode parseTree(Path file, byte[] content) {
         try {
-            return YAML_MAPPER.readTree(YamlTabs.toSpaces(decodeText(file, content)));
+            return YAML_MAPPER.readTree(YamlTabs.toSpaces(TextDecoder.decode(content)));
+        } catch (IOException e) {
+            throw invalidConfigurationError(file, "it is not encoded in UTF-8; save it with that encoding");
         } catch (JacksonException e) {
             TokenStreamLocation at = e.getLocation();
             throw invalidConfigurationError(
@@ -93,21 +92,6 @@ final class EncryptionConfigurationReader {
                     at == null || at.getLineNr() < 1
                             ? "invalid YAML"
                             : "invalid YAML at line " + at.getLineNr() + ", column " + at.getColumnNr());
-        }
-    }
-
-    /** Decodes the file as UTF-8, or as UTF-16 if it has a byte order mark. */
-    private static String decodeText(Path file, byte[] content) {
-        int first = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | (content[1] & 0xff);
-        Charset encoding = first == 0xFEFF || first == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        try {
-            String text = encoding.newDecoder().decode(ByteBuffer.wrap(content)).toString();
-            return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
-        } catch (CharacterCodingException e) {
-            StoreException error =
-                    invalidConfigurationError(file, "it is not encoded in UTF-8; save it with that encoding");
-            error.initCause(e);
-            throw error;
         }
     }
 
