@@ -2,6 +2,7 @@ package io.davit.cri;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.davit.model.internal.TextDecoder;
 import io.davit.model.text.YamlTabs;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Kind;
@@ -90,7 +91,7 @@ final class StaticPods {
     }
 
     private Pod readManifest(Path file, Node node) throws IOException {
-        String text = Files.readString(file).replace("\uFEFF", "").replace("\r\n", "\n");
+        String text = TextDecoder.read(file).replace("\r\n", "\n");
         Object parsed = cluster.client().getKubernetesSerialization().unmarshal(YamlTabs.toSpaces(text));
         if (!(parsed instanceof Pod pod)
                 || pod.getMetadata() == null

@@ -1,11 +1,11 @@
 package io.davit.cri.linux;
 
+import io.davit.model.internal.TextDecoder;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -107,7 +107,7 @@ public final class HostInfo {
     /** Returns a file's trimmed content, or an empty string if it cannot be read. */
     public static String readFileOrEmpty(String file) {
         try {
-            return Files.readString(Path.of(file)).strip();
+            return TextDecoder.read(Path.of(file)).strip();
         } catch (IOException e) {
             return "";
         }

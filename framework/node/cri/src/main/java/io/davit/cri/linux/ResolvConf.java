@@ -19,7 +19,7 @@ public record ResolvConf(List<String> nameservers, List<String> searches, List<S
         List<String> servers = new ArrayList<>();
         List<String> searches = List.of();
         List<String> options = new ArrayList<>();
-        for (String line : text.replace("\uFEFF", "").lines().toList()) {
+        for (String line : text.lines().toList()) {
             List<String> words = List.of(line.replaceAll("[#;].*", "").strip().split("\\s+"));
             List<String> values = words.subList(1, words.size());
             switch (words.getFirst()) {

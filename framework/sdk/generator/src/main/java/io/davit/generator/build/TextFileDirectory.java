@@ -1,5 +1,6 @@
 package io.davit.generator.build;
 
+import io.davit.model.internal.TextDecoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -45,7 +46,7 @@ record TextFileDirectory(Path path) {
     /** Reads a file as LF-terminated lines without a byte order mark, however Git or an editor saved it. */
     static String readText(Path file) {
         try {
-            return Files.readString(file).replaceFirst("\\A\uFEFF", "").replace("\r\n", "\n");
+            return TextDecoder.decode(Files.readAllBytes(file)).replace("\r\n", "\n");
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(file + " is not valid UTF-8 text", e);
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.davit.generator.crd;
 
+import io.davit.model.internal.TextDecoder;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.io.File;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -104,7 +104,7 @@ public final class PackagedCrds {
             }
             return Map.of();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + directory, e);
+            throw new UncheckedIOException("cannot read " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -113,10 +113,9 @@ public final class PackagedCrds {
         if (Files.isDirectory(directory)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[!.]*.{yml,yaml,json}")) {
                 for (Path file : files) {
-                    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
                     texts.put(
                             location.toString().replaceFirst("/?$", "/") + file.getFileName(),
-                            text.replace("\uFEFF", "").replace("\r\n", "\n"));
+                            TextDecoder.read(file).replace("\r\n", "\n"));
                 }
             }
         }
