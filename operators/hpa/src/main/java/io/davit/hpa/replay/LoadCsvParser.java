@@ -6,8 +6,8 @@ import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import io.davit.hpa.recording.LoadSeries;
 import io.davit.hpa.recording.LoadSeries.Point;
+import io.davit.model.internal.TextDecoder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ final class LoadCsvParser {
      * @param requests the per-pod request by metric
      */
     static Map<String, LoadSeries> read(byte[] content, List<String> metrics, Map<String, Long> requests) {
-        String text = decode(content).replaceFirst("^\uFEFF", "").replaceFirst("^\"?sep=.\"?", "");
+        String text = decode(content).replaceFirst("^\"?sep=.\"?", "");
         LoadCsvParser best = null;
         ReplayException malformed = null;
         for (char delimiter : DELIMITERS) {
@@ -84,9 +84,11 @@ final class LoadCsvParser {
     }
 
     private static String decode(byte[] content) {
-        boolean isUtf16 = content.length > 1 && (content[0] == -1 || content[0] == -2);
-        String text = new String(content, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-        return text.contains("\uFFFD") ? new String(content, StandardCharsets.ISO_8859_1) : text;
+        try {
+            return TextDecoder.decode(content);
+        } catch (IOException ignored) {
+            throw new ReplayException("the load is not in UTF-8: save it again with this encoding");
+        }
     }
 
     /** Returns the rows without comments, blank rows and blank margins. */

@@ -54,6 +54,15 @@ class LoadCsvParserTest {
     }
 
     @Test
+    void rejectsAnEncodingThatTheFileDoesNotName() {
+        byte[] content = "Zeit;Länge\n0;5\n60;6".getBytes(StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> read(content, QUEUE_METRIC_IDS))
+                .isInstanceOf(ReplayException.class)
+                .hasMessage("the load is not in UTF-8: save it again with this encoding");
+    }
+
+    @Test
     void matchesColumnsByTheirHeadings() {
         byte[] content = "time,queue,cpu\n0,5,1\n60,6,2".getBytes(StandardCharsets.UTF_8);
 
