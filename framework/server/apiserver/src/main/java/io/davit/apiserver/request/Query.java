@@ -1,10 +1,12 @@
 package io.davit.apiserver.request;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.web.util.UriUtils;
 
 /**
  * The query parameters of a URL, in order, each with all its values.
@@ -33,13 +35,19 @@ public record Query(Map<String, List<String>> parameters) {
                 continue;
             }
             int equals = part.indexOf('=');
-            String name = PercentDecoder.decodeQuery(equals < 0 ? part : part.substring(0, equals));
-            String value = PercentDecoder.decodeQuery(equals < 0 ? "" : part.substring(equals + 1));
-            if (name != null && value != null) {
+            try {
+                String name = decode(equals < 0 ? part : part.substring(0, equals));
+                String value = decode(equals < 0 ? "" : part.substring(equals + 1));
                 parameters.computeIfAbsent(name, key -> new ArrayList<>()).add(value);
+            } catch (IllegalArgumentException ignored) {
+                // As in Kubernetes, a parameter with an invalid escape is skipped.
             }
         }
         return new Query(parameters);
+    }
+
+    private static String decode(String raw) {
+        return UriUtils.decode(raw.replace('+', ' '), StandardCharsets.UTF_8);
     }
 
     public boolean has(String name) {

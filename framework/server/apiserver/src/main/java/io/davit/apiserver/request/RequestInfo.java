@@ -3,9 +3,11 @@ package io.davit.apiserver.request;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.rbac.Action;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.springframework.web.util.UriUtils;
 
 /**
  * The attributes of a request for authorization, audit and admission, like {@code RequestInfo} in k8s.io/apiserver.
@@ -56,7 +58,13 @@ public record RequestInfo(
 
     /** Parses a request from its method, its raw path (percent-encoded, without the query) and its query. */
     public static RequestInfo parse(String method, String rawPath, Query query) {
-        return of(method, PercentDecoder.decodePath(rawPath), query);
+        String path;
+        try {
+            path = UriUtils.decode(rawPath, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException ignored) {
+            throw ApiException.badRequest("the path has an invalid percent-encoding");
+        }
+        return of(method, path, query);
     }
 
     /** Parses a request whose path is already decoded. */
