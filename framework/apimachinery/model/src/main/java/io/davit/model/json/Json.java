@@ -13,6 +13,7 @@ import tools.jackson.core.TreeCodec;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -44,6 +45,8 @@ public final class Json {
                     .build())
             .nodeFactory(new GoNumberNodeFactory())
             .build();
+
+    private static final ObjectWriter ESCAPING_WRITER = MAPPER.writer().with(new HtmlEscapes());
 
     private Json() {}
 
@@ -101,7 +104,7 @@ public final class Json {
      * does.
      */
     public static byte[] bytes(JsonNode node) {
-        return HtmlEscapes.escapeJson(MAPPER.writeValueAsBytes(node));
+        return ESCAPING_WRITER.writeValueAsBytes(node);
     }
 
     public static String text(JsonNode node) {

@@ -17,9 +17,13 @@ class HtmlEscapesTest {
         assertThat(Json.parse(written).path("x").asString()).isEqualTo(text);
     }
 
+    /** Jackson writes a long string in segments, which may end within a surrogate pair. */
     @Test
-    void returnsTheSameArrayIfNothingNeedsEscaping() {
-        byte[] plain = "{\"x\":\"\u2030\u20AC\"}".getBytes(StandardCharsets.UTF_8);
-        assertThat(HtmlEscapes.escapeJson(plain)).isSameAs(plain);
+    void escapesLongNamesAndValuesAlike() {
+        String text = "<\u2028\né😀a".repeat(20_000);
+        String escaped = "\\u003c\\u2028\\né😀a".repeat(20_000);
+
+        assertThat(new String(Json.bytes(Json.object().put(text, text)), StandardCharsets.UTF_8))
+                .isEqualTo("{\"%s\":\"%s\"}", escaped, escaped);
     }
 }

@@ -1,14 +1,25 @@
 package io.davit.operator.runtime.api;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonpCharacterEscapes;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes JSON as Go does for a map. kube-apiserver compares the data of a ControllerRevision byte by byte, and a patch
@@ -21,34 +32,46 @@ public final class GoJson {
     private static final Comparator<String> BY_UTF_8 =
             Comparator.comparing(key -> key.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
 
+    private static final ObjectWriter WRITER = new ObjectMapper()
+            .writer()
+            .without(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .with(new HtmlEscapes());
+
     private GoJson() {}
 
     public static String write(JsonNode value) {
-        return switch (value.getNodeType()) {
-            case OBJECT ->
-                value.propertyStream()
-                        .sorted(Map.Entry.comparingByKey(BY_UTF_8))
-                        .map(each -> quote(each.getKey()) + ":" + write(each.getValue()))
-                        .collect(Collectors.joining(",", "{", "}"));
-            case ARRAY -> value.valueStream().map(GoJson::write).collect(Collectors.joining(",", "[", "]"));
-            case STRING, BINARY -> quote(value.asText());
-            case NUMBER -> number(new BigDecimal(value.asText()).stripTrailingZeros());
-            default -> value.toString();
-        };
+        try {
+            return WRITER.writeValueAsString(sorted(value, GoJson::formatIfNumber));
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    /** Returns a copy whose keys have the order in which Go writes them. */
+    /** Returns a copy whose keys have the order in which Go writes them. Jackson would sort them by UTF-16 units. */
     public static JsonNode sorted(JsonNode value) {
+        return sorted(value, UnaryOperator.identity());
+    }
+
+    private static JsonNode sorted(JsonNode value, UnaryOperator<JsonNode> scalars) {
         if (value instanceof ObjectNode object) {
             ObjectNode copy = object.objectNode();
             object.propertyStream()
                     .sorted(Map.Entry.comparingByKey(BY_UTF_8))
-                    .forEach(each -> copy.set(each.getKey(), sorted(each.getValue())));
+                    .forEach(each -> copy.set(each.getKey(), sorted(each.getValue(), scalars)));
             return copy;
         }
-        return value instanceof ArrayNode list
-                ? list.arrayNode().addAll(list.valueStream().map(GoJson::sorted).toList())
-                : value;
+        if (value instanceof ArrayNode list) {
+            ArrayNode copy = list.arrayNode();
+            list.forEach(each -> copy.add(sorted(each, scalars)));
+            return copy;
+        }
+        return scalars.apply(value);
+    }
+
+    private static JsonNode formatIfNumber(JsonNode scalar) {
+        return scalar.isNumber()
+                ? new POJONode(new RawValue(number(new BigDecimal(scalar.asText()).stripTrailingZeros())))
+                : scalar;
     }
 
     /** Kubernetes reads a number as an int64 if it is one, and otherwise as a float64. */
@@ -65,24 +88,20 @@ public final class GoJson {
                         + exponent;
     }
 
-    private static String quote(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        text.codePoints()
-                .forEach(each -> quoted.append(
-                        switch (each) {
-                            case '"' -> "\\\"";
-                            case '\\' -> "\\\\";
-                            case '\b' -> "\\b";
-                            case '\f' -> "\\f";
-                            case '\n' -> "\\n";
-                            case '\r' -> "\\r";
-                            case '\t' -> "\\t";
-                            default -> needsEscape(each) ? "\\u%04x".formatted(each) : Character.toString(each);
-                        }));
-        return quoted.append('"').toString();
-    }
+    private static final class HtmlEscapes extends CharacterEscapes {
 
-    private static boolean needsEscape(int character) {
-        return character < ' ' || "<>&\u2028\u2029".indexOf(character) >= 0;
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public int[] getEscapeCodesForAscii() {
+            int[] codes = standardAsciiEscapesForJSON();
+            "<>&".chars().forEach(each -> codes[each] = ESCAPE_STANDARD);
+            return codes;
+        }
+
+        @Override
+        public @Nullable SerializableString getEscapeSequence(int character) {
+            return JsonpCharacterEscapes.instance().getEscapeSequence(character);
+        }
     }
 }
