@@ -1,5 +1,4 @@
-about: Bodies that are no custom resource, or another, or whose metadata cannot be read; in JSON and YAML, with each field validation. Upstream refuses
-  a byte-order mark before JSON; here it means nothing, as editors that write one mean it.
+about: Bodies that are no custom resource, or another, or whose metadata cannot be read; in JSON and YAML, with each field validation.
 needs:
 - crd
 steps:
@@ -1008,7 +1007,7 @@ steps:
       apiVersion: v1
       metadata: {}
       status: Failure
-      message: 'the object provided is unrecognized (must be of type Thing): Object ''Kind'' is missing in ''{}'' ({})'
+      message: 'the object provided is unrecognized (must be of type Thing): couldn''t get version/kind; json parse error: invalid character ''ï'' looking for beginning of value (efbbbf7b7d)'
       reason: BadRequest
       code: 400
 - id: yaml-kind

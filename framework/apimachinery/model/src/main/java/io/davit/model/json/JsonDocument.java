@@ -2,8 +2,8 @@ package io.davit.model.json;
 
 import io.davit.model.error.ApiException;
 import io.davit.model.internal.JsonSyntax;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +40,7 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
      */
     public static JsonDocument read(byte[] bytes) {
         Set<String> duplicates = new LinkedHashSet<>();
-        try (JsonParser parser = Json.mapper().createParser(bytes)) {
+        try (JsonParser parser = Json.mapper().createParser(new String(bytes, StandardCharsets.UTF_8))) {
             if (parser.nextToken() == null) {
                 throw ApiException.badRequest(JsonSyntax.UNEXPECTED_END_MESSAGE);
             }
@@ -53,10 +53,6 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
             if (e instanceof StreamConstraintsException rejection) {
                 throw ApiException.badRequest(Json.constraintViolationMessage(rejection));
             }
-            byte[] text = Unicode.json(bytes);
-            if (!Arrays.equals(text, bytes)) {
-                return read(text);
-            }
             throw ApiException.badRequest(JsonSyntax.findFirstError(bytes, e.getOriginalMessage()));
         }
     }
@@ -65,7 +61,7 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> readObject(parser, path, duplicates);
             case START_ARRAY -> readArray(parser, path, duplicates);
-            case VALUE_STRING -> StringNode.valueOf(parser.getString());
+            case VALUE_STRING -> StringNode.valueOf(Unicode.text(parser.getString()));
             case VALUE_NUMBER_INT -> readInteger(parser);
             case VALUE_NUMBER_FLOAT -> doubleNode(parser.getDoubleValue());
             case VALUE_TRUE -> BooleanNode.TRUE;
@@ -77,7 +73,7 @@ public record JsonDocument(JsonNode root, List<String> duplicates) {
     private static ObjectNode readObject(JsonParser parser, @Nullable PathSegment path, Set<String> duplicates) {
         ObjectNode object = Json.object();
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-            String name = parser.currentName();
+            String name = Unicode.text(parser.currentName());
             PathSegment step = new PathSegment(path, name, -1);
             parser.nextToken();
             if (object.has(name) && duplicates.size() < MAX_DUPLICATES) {

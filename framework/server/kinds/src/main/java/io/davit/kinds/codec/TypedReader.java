@@ -5,6 +5,7 @@ import io.davit.kinds.type.GoType;
 import io.davit.kinds.type.StructType;
 import io.davit.kinds.type.TypeTable;
 import io.davit.model.json.Json;
+import io.davit.model.json.Unicode;
 import io.davit.model.quantity.Quantity;
 import io.davit.model.quantity.QuantityFormatException;
 import java.io.ByteArrayOutputStream;
@@ -108,7 +109,7 @@ final class TypedReader {
                 if (token != JsonToken.VALUE_STRING) {
                     yield recordTypeMismatch(type, token);
                 }
-                String text = toWellFormedUnicode(parser.getString());
+                String text = Unicode.text(parser.getString());
                 yield text.isEmpty() ? null : StringNode.valueOf(text);
             }
             case BOOL ->
@@ -253,7 +254,7 @@ final class TypedReader {
         String last = "";
         boolean sorted = object.isEmpty();
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-            String name = toWellFormedUnicode(parser.currentName());
+            String name = Unicode.text(parser.currentName());
             parser.nextToken();
             path.append(length == 0 ? "" : ".").append(name);
             if (!seen.add(name)) {
@@ -351,7 +352,7 @@ final class TypedReader {
 
     private @Nullable JsonNode readIntOrString(JsonToken token) {
         if (token == JsonToken.VALUE_STRING) {
-            return StringNode.valueOf(toWellFormedUnicode(parser.getString()));
+            return StringNode.valueOf(Unicode.text(parser.getString()));
         }
         if (token == JsonToken.VALUE_NULL) {
             return null;
@@ -447,28 +448,5 @@ final class TypedReader {
         if (!suppressStrictErrors && strictErrors.size() < MAX_STRICT_ERRORS) {
             strictErrors.add(description + " \"" + path + "\"");
         }
-    }
-
-    /** Replaces unpaired surrogates, which UTF-8 cannot encode, with U+FFFD, as Go does. */
-    private static String toWellFormedUnicode(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (Character.isSurrogate(c)) {
-                boolean pair = Character.isHighSurrogate(c)
-                        && i + 1 < text.length()
-                        && Character.isLowSurrogate(text.charAt(i + 1));
-                if (!pair) {
-                    return replaceSurrogates(text);
-                }
-                i++;
-            }
-        }
-        return text;
-    }
-
-    private static String replaceSurrogates(String text) {
-        StringBuilder fixed = new StringBuilder(text.length());
-        text.codePoints().forEach(c -> fixed.appendCodePoint(c >= 0xD800 && c <= 0xDFFF ? 0xFFFD : c));
-        return fixed.toString();
     }
 }
