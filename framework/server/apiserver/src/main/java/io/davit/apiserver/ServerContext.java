@@ -1,5 +1,6 @@
 package io.davit.apiserver;
 
+import io.davit.model.x509.EmptyNameProvider;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.logging.LogLevel;
@@ -25,6 +26,7 @@ final class ServerContext {
     private ServerContext() {}
 
     static ConfigurableApplicationContext start(DavitServerOptions options) {
+        EmptyNameProvider.register();
         ClassLoader classLoader = ServerContext.class.getClassLoader();
         ConfigurableEnvironment noProperties = new AbstractEnvironment() {};
         setUpLogging(classLoader, noProperties);

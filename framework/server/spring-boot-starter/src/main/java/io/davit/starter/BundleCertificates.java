@@ -6,7 +6,6 @@ import io.davit.pki.Credential;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.core.NestedExceptionUtils;
 
 /** The current certificates of an SSL bundle, which Spring Boot may reload. */
 final class BundleCertificates {
@@ -31,6 +29,8 @@ final class BundleCertificates {
 
     /** @param property the property that names the bundle */
     BundleCertificates(ObjectProvider<SslBundles> registry, String property, String name) {
+        // Spring Boot parses a bundle with the JVM's providers, and does so before the server starts.
+        EmptyNameProvider.register();
         this.property = property;
         this.name = name;
         SslBundles bundles = registry.getIfAvailable();
@@ -59,22 +59,9 @@ final class BundleCertificates {
 
     private static Content read(SslBundle bundle, String property, String name) {
         try {
-            return readWithEmptyNames(bundle);
+            return readContent(bundle);
         } catch (GeneralSecurityException | IllegalStateException e) {
             throw failure(property, name, "cannot be used: " + e.getMessage(), e);
-        }
-    }
-
-    /** Spring Boot parses with the JVM's providers, which stay unchanged unless they reject a certificate. */
-    private static Content readWithEmptyNames(SslBundle bundle) throws GeneralSecurityException {
-        try {
-            return readContent(bundle);
-        } catch (IllegalStateException e) {
-            if (!(NestedExceptionUtils.getMostSpecificCause(e) instanceof CertificateParsingException)) {
-                throw e;
-            }
-            EmptyNameProvider.register();
-            return readContent(bundle);
         }
     }
 

@@ -33,7 +33,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Provider;
 import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,12 +98,8 @@ class DavitServerAutoConfigurationTest {
     }
 
     @Test
-    void servesAnSslBundleWithEmptyNamesAndOnlyThenAddsASecurityProvider() {
+    void servesAnSslBundleWithEmptyNames() {
         Security.removeProvider("DavitEmptyNames");
-        Provider[] providers = Security.getProviders();
-
-        assertServes(TestCertificate.withSubject("CN=server").selfSigned());
-        assertThat(Security.getProviders()).containsExactly(providers);
 
         assertServes(TestCertificate.ofKubebuilder());
     }

@@ -38,8 +38,8 @@ public final class EmptyNameProvider extends Provider {
     }
 
     /**
-     * Registers the provider, unless it is registered. This affects the whole JVM, which may be an application's, so call
-     * it only before a handshake in which a peer may present such a certificate.
+     * Registers the provider, unless it is registered. This affects the whole JVM, so call it when a server or a command
+     * starts, and not for each client.
      */
     public static synchronized void register() {
         try {

@@ -8,7 +8,6 @@ import io.davit.apiserver.webhook.ServiceResolver;
 import io.davit.apiserver.webhook.ServiceTls;
 import io.davit.apiserver.webhook.Tunnel;
 import io.davit.model.error.ApiException;
-import io.davit.model.x509.EmptyNameProvider;
 import io.davit.pki.ClientTls;
 import io.davit.pki.Credential;
 import io.davit.pki.FrontProxy;
@@ -221,7 +220,6 @@ public final class ExtensionClient implements AutoCloseable {
     }
 
     private static SSLContext createSslContext(ExtensionServer server, Credential credential) {
-        EmptyNameProvider.register();
         if (server.insecureSkipTlsVerify()) {
             return ClientTls.trustingAnybody(credential);
         }

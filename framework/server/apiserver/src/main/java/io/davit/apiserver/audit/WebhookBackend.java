@@ -3,7 +3,6 @@ package io.davit.apiserver.audit;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.model.internal.ExponentialBackoff;
 import io.davit.model.json.Json;
-import io.davit.model.x509.EmptyNameProvider;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -43,7 +42,6 @@ final class WebhookBackend implements BufferedBackend.Backend {
     private volatile long shutdownDeadlineNanos = Long.MAX_VALUE;
 
     private WebhookBackend(WebhookTarget target) {
-        EmptyNameProvider.register();
         this.target = target;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)

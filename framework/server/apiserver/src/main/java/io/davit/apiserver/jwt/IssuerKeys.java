@@ -12,7 +12,6 @@ import io.davit.apiserver.webhook.BoundedHttpCall;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.model.proxy.EnvironmentProxy;
-import io.davit.model.x509.EmptyNameProvider;
 import io.davit.pki.ClientTls;
 import java.io.IOException;
 import java.net.URI;
@@ -111,7 +110,6 @@ record IssuerKeys(String issuer, URI discoveryUrl, List<X509Certificate> caCerti
     }
 
     private HttpClient newClient() {
-        EmptyNameProvider.register();
         return EnvironmentProxy.SYSTEM
                 .configure(HttpClient.newBuilder())
                 .sslContext(ClientTls.trusting(caCertificates, null))

@@ -2,7 +2,6 @@ package io.davit.apiserver.webhook;
 
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
-import io.davit.model.x509.EmptyNameProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
@@ -28,7 +27,6 @@ public final class ReviewClient implements AutoCloseable {
      * @param timeout the default timeout
      */
     public ReviewClient(WebhookTarget target, Duration timeout) {
-        EmptyNameProvider.register();
         this.target = target;
         this.timeout = timeout;
         this.client = HttpClient.newBuilder()

@@ -1,6 +1,5 @@
 package io.davit.apiserver.webhook;
 
-import io.davit.model.x509.EmptyNameProvider;
 import io.davit.pki.ClientTls;
 import io.davit.pki.Credential;
 import io.davit.pki.Pem;
@@ -25,7 +24,6 @@ final class WebhookTls {
      * @param clientCertificate the client certificate; null for none
      */
     static SSLContext createContext(String caBundle, @Nullable Credential clientCertificate) {
-        EmptyNameProvider.register();
         try {
             byte[] pem = Base64.getMimeDecoder().decode(caBundle);
             boolean blank = new String(pem, StandardCharsets.ISO_8859_1).isBlank();
