@@ -1,6 +1,5 @@
 package io.davit.e2e.kubernetes;
 
-import static io.davit.e2e.Terminal.quote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Checkout;
@@ -65,7 +64,8 @@ class DavitUpgradeIT {
         assertThat(objects).anyMatch(line -> line.startsWith("Pod")).anyMatch(line -> line.startsWith("Secret"));
 
         Terminal terminal = Checkout.newProjectTerminal(after);
-        terminal.run("cd " + quote(released.directory()) + " && rm -r target");
+        terminal.run("cd " + released.directory());
+        terminal.run("rm -r target");
         WebPagesProject current = new WebPagesProject(terminal);
         current.edit("pom.xml", "(?m)^  <version>.*", "  <version>2.0.0</version>");
         current.buildFor(node);
