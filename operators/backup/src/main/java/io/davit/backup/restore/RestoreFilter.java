@@ -7,7 +7,9 @@ import io.davit.backup.content.ResourceFilter;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.locations.BackupException;
+import io.davit.model.error.ApiException;
 import io.davit.model.internal.FinishedTasksAnnotation;
+import io.davit.model.json.Json;
 import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.HashMap;
@@ -97,8 +99,18 @@ record RestoreFilter(
         return statusResources.contains(resource)
                 || object.at("/metadata/annotations")
                         .propertyStream()
-                        .anyMatch(each -> FinishedTasksAnnotation.needsStatus(
-                                each.getKey(), each.getValue().asText()));
+                        .filter(each -> each.getKey().endsWith(FinishedTasksAnnotation.SUFFIX))
+                        .anyMatch(each -> needsStatus(each.getValue().asText()));
+    }
+
+    private static boolean needsStatus(String finishedTasks) {
+        try {
+            return Json.parse(finishedTasks)
+                    .path(FinishedTasksAnnotation.NEEDS_STATUS_FIELD)
+                    .asBoolean(false);
+        } catch (ApiException e) {
+            return false;
+        }
     }
 
     /** Returns whether any policy allows the loss of something that exists. */

@@ -2,7 +2,6 @@ package io.davit.operator.runtime.reconcile.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.model.internal.FinishedTasksAnnotation;
 import io.davit.operator.Operator;
 import io.davit.operator.Resources;
 import io.davit.operator.Task;
@@ -94,8 +93,8 @@ class RestoredTasksTest {
         assertThat(namespace.condition("a", "Ready"))
                 .startsWith("False ResultNotRestored")
                 .contains("davit state forget");
-        assertThat(saved.getMetadata().getAnnotations().entrySet())
-                .anyMatch(each -> FinishedTasksAnnotation.needsStatus(each.getKey(), each.getValue()));
+        assertThat(saved.getMetadata().getAnnotations().get("sites/finished-tasks"))
+                .contains("\"needsStatus\":true");
 
         namespace.patchStatus(
                 Site.class,
