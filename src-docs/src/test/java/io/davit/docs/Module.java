@@ -33,7 +33,7 @@ enum Module {
     STARTER("io.davit.starter", APISERVER, STORAGE_ETCD, STORAGE_POSTGRESQL, STORAGE_EMBEDDED),
     ANNOTATIONS("io.davit.operator"),
     GENERATOR("io.davit.generator", ANNOTATIONS, KINDS),
-    MAVEN_PLUGIN("io.davit.maven"),
+    MAVEN_PLUGIN("io.davit.maven", MODEL),
     OPERATOR("io.davit.operator.runtime", ANNOTATIONS, MODEL),
     WEBHOOK("io.davit.webhook", OPERATOR, PKI),
     CRDS("io.davit.crds", ANNOTATIONS),
