@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Confirmations {
 
-    /** A row lock is the smallest change that PostgreSQL replicates. This one blocks nobody. */
+    /** A row lock is the smallest change that PostgreSQL replicates. This one blocks no write. */
     private static final String COMMIT = Session.readCommitted("""
             SELECT FROM "davit".store_versions WHERE revision = %d FOR KEY SHARE;
             SET LOCAL client_min_messages = warning;
