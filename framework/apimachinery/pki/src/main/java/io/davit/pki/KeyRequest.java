@@ -6,6 +6,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.util.Base64;
+import java.util.List;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -23,18 +24,16 @@ public final class KeyRequest {
         this.pem = pem;
     }
 
-    /** Creates a request for a user in one group. The key is RSA, which every client library supports. */
-    public static KeyRequest of(String user, String group) {
+    /** Creates a request for a user in some groups. The key is RSA, which every client library supports. */
+    public static KeyRequest of(String user, List<String> groups) {
+        X500NameBuilder subject = new X500NameBuilder();
+        groups.forEach(group -> subject.addRDN(BCStyle.O, group));
+        subject.addRDN(BCStyle.CN, user);
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(2048);
             KeyPair pair = generator.generateKeyPair();
-            byte[] request = new JcaPKCS10CertificationRequestBuilder(
-                            new X500NameBuilder()
-                                    .addRDN(BCStyle.O, group)
-                                    .addRDN(BCStyle.CN, user)
-                                    .build(),
-                            pair.getPublic())
+            byte[] request = new JcaPKCS10CertificationRequestBuilder(subject.build(), pair.getPublic())
                     .build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate()))
                     .getEncoded();
             String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(request);

@@ -103,6 +103,12 @@ public final class RawApiClient implements AutoCloseable {
                 "POST", path + "?fieldManager=davit", JSON_MEDIA_TYPE, new Body(JSON_MEDIA_TYPE, Json.text(object))));
     }
 
+    /** Replaces the object, or its subresource, at the path. */
+    public ApiResponse update(String path, ObjectNode object) {
+        return readResponse(send(
+                "PUT", path + "?fieldManager=davit", JSON_MEDIA_TYPE, new Body(JSON_MEDIA_TYPE, Json.text(object))));
+    }
+
     private ApiResponse readResponse(Response response) {
         try (InputStream in = response.body()) {
             if (Json.parse(in.readAllBytes()) instanceof ObjectNode body) {

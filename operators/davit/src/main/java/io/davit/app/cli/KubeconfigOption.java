@@ -41,6 +41,13 @@ public final class KubeconfigOption {
         return merged;
     }
 
+    /** Returns these options with another default for {@code --kubeconfig}. */
+    public KubeconfigOption withDefaultFile(Path defaultFile) {
+        KubeconfigOption defaults = new KubeconfigOption();
+        defaults.file = defaultFile;
+        return withDefaultsFrom(defaults);
+    }
+
     public ClientConfig clientConfig() {
         return clientConfig(System.getenv());
     }

@@ -3,43 +3,59 @@ package io.davit.app.credentials;
 import io.davit.admin.client.ClientConfig;
 import io.davit.admin.client.RawApiClient;
 import io.davit.app.cli.CommandException;
-import io.davit.app.cli.DefaultPaths;
+import io.davit.app.cli.DurationFlag;
+import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
+import io.davit.model.name.Names;
 import io.davit.pki.CertificateDirectory;
-import io.davit.pki.Credential;
 import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;
+import io.davit.pki.KubeconfigFile;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit kubeconfig}: issues a kubeconfig for a user. */
+/** {@code davit kubeconfig}: issues a kubeconfig for a user or a service account. */
 @Command(
         name = "kubeconfig",
-        description = "Writes a kubeconfig with a new client certificate for another user.",
+        description = "Writes a kubeconfig for another user, or for a service account.",
         footer = {
             "",
             "For example: davit kubeconfig --user jane --role edit --namespace shop",
-            "The certificate is valid for a year and cannot be revoked: to withdraw access, delete the role binding.",
-            "Only --role needs a running server."
+            "A user's certificate cannot be revoked: to withdraw access, delete the role binding.",
+            "To revoke the tokens of a service account, delete the account."
         },
         mixinStandardHelpOptions = true)
 public final class KubeconfigCommand implements Callable<Integer> {
 
-    @Option(names = "--user", paramLabel = "NAME", required = true, description = "The user name.")
-    private String user = "";
+    /** The bounds of {@code expirationSeconds} that certificates and tokens have in common. */
+    private static final Duration MIN_VALIDITY = Duration.ofMinutes(10);
+
+    private static final Duration MAX_VALIDITY = Duration.ofSeconds(Integer.MAX_VALUE);
+    private static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
+
+    @Option(names = "--user", paramLabel = "NAME", description = "The user, who gets a client certificate.")
+    private @Nullable String user;
+
+    @Option(
+            names = "--service-account",
+            paramLabel = "NAME",
+            description = "The service account in --namespace, which gets a token. It is created if it is missing.")
+    private @Nullable String serviceAccount;
 
     @Option(names = "--group", paramLabel = "NAME", description = "A group of the user; repeatable.")
     private List<String> groups = new ArrayList<>();
@@ -47,7 +63,7 @@ public final class KubeconfigCommand implements Callable<Integer> {
     @Option(
             names = "--role",
             paramLabel = "NAME",
-            description = "Grants the user a ClusterRole such as view, edit or admin, or a Role in the namespace.")
+            description = "Grants a ClusterRole such as view, edit or admin, or a Role in the namespace.")
     private @Nullable String role;
 
     @Option(
@@ -63,19 +79,26 @@ public final class KubeconfigCommand implements Callable<Integer> {
             description = "The file to write (default: NAME.kubeconfig).")
     private @Nullable Path outputFile;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "The data directory (default: .davit).")
-    private Path dataDirectory = DefaultPaths.DATA_DIRECTORY;
+    @Option(
+            names = "--duration",
+            paramLabel = "DURATION",
+            description = "How long the credentials are valid, unless the server shortens it (default: 365d).")
+    private @Nullable String duration;
 
     @Option(
-            names = "--kubeconfig",
-            paramLabel = "FILE",
-            description = "The admin kubeconfig (default: kubeconfig in the data directory).")
-    private @Nullable Path adminKubeconfig;
+            names = "--data",
+            paramLabel = "DIR",
+            description =
+                    "Uses this data directory's kubeconfig, and signs certificates with its CA instead of the server.")
+    private @Nullable Path dataDirectory;
+
+    @Mixin
+    private KubeconfigOption kubeconfig = new KubeconfigOption();
 
     @Option(
             names = "--server",
             paramLabel = "URL",
-            description = "The server URL to write (default: the one in the admin kubeconfig).")
+            description = "The server URL to write (default: the one in your kubeconfig).")
     private @Nullable URI serverUrl;
 
     @Spec
@@ -84,62 +107,115 @@ public final class KubeconfigCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Logging.setVerbosity(0);
+        Grantee grantee = grantee();
+        Duration validity = validity();
         validateOptions();
-        CertificateDirectory certificates = CertificateDirectory.open(dataDirectory.resolve("pki"), Clock.systemUTC());
-        ClientConfig clientConfig =
-                ClientConfig.read(adminKubeconfig == null ? dataDirectory.resolve("kubeconfig") : adminKubeconfig);
-        X509Certificate ca = requireMatchingCa(clientConfig, certificates);
-        if (role == null) {
-            writeKubeconfig(clientConfig, ca, certificates);
-            return ExitCode.OK;
-        }
-        try (RawApiClient api = new RawApiClient(clientConfig)) {
-            RoleGrant grant = RoleGrant.find(api, role, namespace);
-            writeKubeconfig(clientConfig, ca, certificates);
-            grant.grantTo(api, user);
-            print(user + " " + grant.describe());
+        CertificateDirectory localCa = dataDirectory == null
+                ? null
+                : CertificateDirectory.open(dataDirectory.resolve("pki"), Clock.systemUTC());
+        ClientConfig cluster = (dataDirectory == null
+                        ? kubeconfig
+                        : kubeconfig.withDefaultFile(dataDirectory.resolve("kubeconfig")))
+                .loadConfigAndPrintCluster(spec.commandLine().getErr());
+        requireVerifiedServer(cluster, localCa);
+        try (RawApiClient api = new RawApiClient(cluster)) {
+            RoleGrant grant = role == null ? null : RoleGrant.find(api, role, namespace);
+            write(
+                    cluster,
+                    grantee,
+                    localCa != null && grantee instanceof Grantee.User(String name, List<String> memberships)
+                            ? IssuedCredentials.of(localCa.issue(name, memberships))
+                            : new CredentialRequests(api, validity).issue(grantee));
+            if (grant != null) {
+                grant.grantTo(api, grantee);
+                print(grantee.userName() + " " + grant.describe());
+            }
         }
         return ExitCode.OK;
     }
 
+    private Grantee grantee() {
+        if (user != null && serviceAccount == null) {
+            rejectIf(
+                    user.isBlank() || groups.stream().anyMatch(String::isBlank),
+                    "--user and --group must not be empty");
+            rejectIf(user.equals(Keyring.ADMINISTRATOR), "the administrator already has a kubeconfig");
+            return new Grantee.User(user, groups);
+        }
+        if (user != null || serviceAccount == null) {
+            throw usageError("specify either --user or --service-account");
+        }
+        if (namespace == null) {
+            throw usageError("--service-account needs --namespace");
+        }
+        rejectIf(!groups.isEmpty(), "--group does not apply to a service account");
+        rejectIf(
+                !Names.dns1123Subdomain(serviceAccount).isEmpty(),
+                "--service-account must be the name of an object, such as ci, not " + serviceAccount);
+        return new Grantee.ServiceAccount(namespace, serviceAccount);
+    }
+
+    private Duration validity() {
+        if (duration == null) {
+            return DEFAULT_VALIDITY;
+        }
+        rejectIf(
+                dataDirectory != null && user != null,
+                "a certificate from --data is valid for a year: omit --duration or --data");
+        Duration validity = DurationFlag.parse(spec, "--duration", duration, Duration.ZERO);
+        rejectIf(
+                validity.compareTo(MIN_VALIDITY) < 0 || validity.compareTo(MAX_VALIDITY) > 0,
+                "--duration must be between 10m and %dd, not %s".formatted(MAX_VALIDITY.toDays(), duration));
+        return validity;
+    }
+
     private void validateOptions() {
-        if (user.isBlank() || groups.stream().anyMatch(String::isBlank)) {
-            throw new ParameterException(spec.commandLine(), "--user and --group must not be empty");
-        }
-        if (serverUrl != null && (!"https".equals(serverUrl.getScheme()) || serverUrl.getHost() == null)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--server must be a URL such as https://192.0.2.7:6443, not " + serverUrl);
-        }
-        if (user.equals(Keyring.ADMINISTRATOR)) {
-            throw new ParameterException(
-                    spec.commandLine(), "the administrator already has a kubeconfig in the data directory");
+        rejectIf(
+                serverUrl != null && (!"https".equals(serverUrl.getScheme()) || serverUrl.getHost() == null),
+                "--server must be a URL such as https://192.0.2.7:6443, not " + serverUrl);
+        rejectIf(
+                namespace != null && !Names.dns1123Label(namespace).isEmpty(),
+                "--namespace must be the name of a namespace, not " + namespace);
+    }
+
+    private void rejectIf(boolean invalid, String message) {
+        if (invalid) {
+            throw usageError(message);
         }
     }
 
-    /** Returns the server's CA, after checking that the kubeconfig belongs to this data directory. */
-    private X509Certificate requireMatchingCa(ClientConfig clientConfig, CertificateDirectory certificates) {
-        X509Certificate ca = certificates.certificate("ca");
-        if (clientConfig.caCertificates().stream()
+    private ParameterException usageError(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    /** The new kubeconfig trusts what the caller's does. */
+    private void requireVerifiedServer(ClientConfig cluster, @Nullable CertificateDirectory localCa) {
+        if (cluster.insecure()) {
+            throw new CommandException("your kubeconfig has insecure-skip-tls-verify: use one with the server's CA");
+        }
+        if (localCa == null) {
+            return;
+        }
+        X509Certificate ca = localCa.certificate("ca");
+        if (cluster.caCertificates().stream()
                 .noneMatch(each -> each.getPublicKey().equals(ca.getPublicKey()))) {
-            throw new CommandException("the admin kubeconfig belongs to a different server than " + dataDirectory
+            throw new CommandException("the kubeconfig belongs to a different server than " + dataDirectory
                     + ": specify a matching --kubeconfig or --data");
         }
-        return ca;
     }
 
-    private void writeKubeconfig(ClientConfig clientConfig, X509Certificate ca, CertificateDirectory certificates) {
-        Path file = outputFile == null ? Path.of(user.replaceAll("[^A-Za-z0-9._@-]", "-") + ".kubeconfig") : outputFile;
-        Credential credential = certificates.issue(user, groups);
-        URI targetUrl = serverUrl == null ? clientConfig.server() : serverUrl;
-        new Kubeconfig(
-                        targetUrl,
-                        ca,
-                        credential,
-                        namespace == null ? "default" : namespace,
-                        clientConfig.tlsServerName())
+    private void write(ClientConfig cluster, Grantee grantee, IssuedCredentials credentials) {
+        Path file = outputFile == null
+                ? Path.of(grantee.name().replaceAll("[^A-Za-z0-9._@-]", "-") + ".kubeconfig")
+                : outputFile;
+        new KubeconfigFile(
+                        serverUrl == null ? cluster.server() : serverUrl,
+                        cluster.caCertificates(),
+                        cluster.tlsServerName(),
+                        credentials.user(),
+                        namespace == null ? "default" : namespace)
                 .writeTo(file);
-        print("Wrote " + file + " for " + user + ", valid until "
-                + credential.certificate().getNotAfter().toInstant());
+        print("Wrote " + file + " for " + grantee.userName() + ", valid until " + credentials.expiry());
         print(Kubeconfig.export(file.toAbsolutePath().normalize()));
     }
 

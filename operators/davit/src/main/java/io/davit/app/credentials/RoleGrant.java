@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Grants an existing role to a user through a dedicated binding.
+ * Grants an existing role to a user or a service account through a dedicated binding.
  *
  * @param namespace the binding's namespace; null for a cluster-wide binding
  */
@@ -34,7 +34,8 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
                 + "\" nor a Role with that name in namespace \"" + namespace + "\" on " + serverUrl(api));
     }
 
-    void grantTo(RawApiClient api, String user) {
+    void grantTo(RawApiClient api, Grantee grantee) {
+        String user = grantee.userName();
         String binding = namespace == null ? "ClusterRoleBinding" : "RoleBinding";
         ObjectNode object =
                 Json.object().put("apiVersion", RBAC_API_GROUP + "/v1").put("kind", binding);
@@ -43,11 +44,12 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
                 .put("apiGroup", RBAC_API_GROUP)
                 .put("kind", kind)
                 .put("name", name);
-        object.putArray("subjects")
-                .addObject()
-                .put("apiGroup", RBAC_API_GROUP)
-                .put("kind", "User")
-                .put("name", user);
+        ObjectNode subject = object.putArray("subjects").addObject().put("name", grantee.name());
+        switch (grantee) {
+            case Grantee.User _ -> subject.put("apiGroup", RBAC_API_GROUP).put("kind", "User");
+            case Grantee.ServiceAccount account ->
+                subject.put("kind", "ServiceAccount").put("namespace", account.namespace());
+        }
         String path =
                 namespace == null ? RBAC_API_PATH + "clusterrolebindings/" : namespacePath(namespace) + "rolebindings/";
         RawApiClient.ApiResponse response = api.apply(path + encodePathSegment(bindingName(user)), object);

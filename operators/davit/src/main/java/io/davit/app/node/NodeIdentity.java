@@ -71,7 +71,7 @@ public final class NodeIdentity {
     /** Joins the server in this process. Its CA signs directly, because a webhook or a policy could reject a CSR. */
     public Kubeconfig joinWithLocalSigner(ClientConfig cluster, Signer signer, Instant now) {
         return saveKubeconfig(cluster, findSavedCredential(cluster, now).orElseGet(() -> {
-            KeyRequest key = KeyRequest.of(userName, NodeIdentities.NODES_GROUP);
+            KeyRequest key = KeyRequest.of(userName, List.of(NodeIdentities.NODES_GROUP));
             X509Certificate issued = signer.sign(
                     SigningRequest.fromPem(key.pem().getBytes(UTF_8)), KEY_USAGES, CERTIFICATE_LIFETIME, now);
             return key.with(Pem.certificates(List.of(issued)).getBytes(UTF_8));
@@ -99,7 +99,7 @@ public final class NodeIdentity {
     }
 
     private Kubeconfig requestCertificate(ClientConfig clientConfig) throws InterruptedException {
-        KeyRequest key = KeyRequest.of(userName, NodeIdentities.NODES_GROUP);
+        KeyRequest key = KeyRequest.of(userName, List.of(NodeIdentities.NODES_GROUP));
         String name = "node-csr-" + UUID.randomUUID();
         ObjectNode request = NodeRbac.newObject("certificates.k8s.io/v1", "CertificateSigningRequest", name);
         ArrayNode usages = request.putObject("spec")

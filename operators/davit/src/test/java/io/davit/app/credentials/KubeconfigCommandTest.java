@@ -1,24 +1,37 @@
 package io.davit.app.credentials;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.davit.admin.client.ClientConfig;
 import io.davit.admin.client.RawApiClient;
 import io.davit.app.Davit;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.RunningServerTest;
+import io.davit.app.server.ServerAddresses;
+import io.davit.await.Await;
+import io.davit.controllers.ControlPlane;
+import io.davit.storage.compaction.CompactionSchedule;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KubeconfigCommandTest {
@@ -32,7 +45,19 @@ class KubeconfigCommandTest {
     @BeforeAll
     void start(@TempDir Path directory) {
         temp = directory;
-        runningServer = RunningServer.launch(RunningServerTest.startupConfig(temp.resolve("data"), 0, null));
+        runningServer = RunningServer.launch(new RunningServer.StartupConfig(
+                temp.resolve("data"),
+                false,
+                0,
+                null,
+                CompactionSchedule.DEFAULT_KEEP,
+                ControlPlane.genericControllers(),
+                null,
+                false,
+                ServerAddresses.LOOPBACK,
+                UnaryOperator.identity(),
+                null));
+        assertThat(runningServer.awaitReady()).isEmpty();
     }
 
     @AfterAll
@@ -69,6 +94,80 @@ class KubeconfigCommandTest {
             assertThat(asRoot.get(PODS_PATH_TEMPLATE.formatted("kube-system")).code())
                     .isEqualTo(200);
         }
+    }
+
+    @Test
+    void hasTheServerSignACertificateWithoutADataDirectory() {
+        assertThat(runRemotely(
+                        "--user", "joe", "--group", "ops", "--role", "view", "-n", "default", "--duration", "2h"))
+                .as(output)
+                .isZero();
+
+        ClientConfig joe = ClientConfig.read(outputFile());
+        assertThat(joe.credential().certificate().getNotAfter().toInstant())
+                .isCloseTo(Instant.now().plus(2, ChronoUnit.HOURS), within(10, ChronoUnit.MINUTES));
+        assertThat(joe.credential().certificate().getSubjectX500Principal().getName())
+                .isEqualTo("CN=joe,O=ops");
+        assertThat(output).doesNotContain("PRIVATE KEY", "client-key-data");
+        try (RawApiClient api = new RawApiClient(joe)) {
+            Await.atMost(Duration.ofSeconds(30))
+                    .until(() ->
+                            api.get(PODS_PATH_TEMPLATE.formatted("default")).isOk());
+            assertThat(api.get(PODS_PATH_TEMPLATE.formatted("kube-system")).message())
+                    .startsWith("pods is forbidden: User \"joe\"");
+        }
+    }
+
+    @Test
+    void issuesATokenThatEndsWithItsServiceAccount() {
+        assertThat(runRemotely("--user", "ci", "--role", "cluster-admin", "-n", "default"))
+                .as(output)
+                .isZero();
+        ClientConfig namesake = ClientConfig.read(outputFile());
+        assertThat(runRemotely("--service-account", "ci", "--role", "cluster-admin", "-n", "default"))
+                .as(output)
+                .isZero();
+
+        ClientConfig robot = ClientConfig.read(outputFile());
+        assertThat(robot.token()).isNotEmpty();
+        assertThat(output).doesNotContain(robot.token());
+        try (RawApiClient api = new RawApiClient(robot);
+                KubernetesClient asUser = new KubernetesClientBuilder()
+                        .withConfig(namesake.toFabric8Config())
+                        .build()) {
+            assertThat(api.get(PODS_PATH_TEMPLATE.formatted("default")).code()).isEqualTo(200);
+            assertThat(api.get(PODS_PATH_TEMPLATE.formatted("kube-system")).message())
+                    .startsWith("pods is forbidden: User \"system:serviceaccount:default:ci\"");
+
+            asUser.serviceAccounts().withName("ci").delete();
+
+            Await.atMost(Duration.ofSeconds(30))
+                    .until(() ->
+                            api.get(PODS_PATH_TEMPLATE.formatted("default")).code() == 401);
+        }
+    }
+
+    @Test
+    void reportsWhatTheServerRejects() {
+        assertThat(runRemotely("--user", "root", "--group", "system:masters")).isEqualTo(1);
+        assertThat(output).contains("cannot request a certificate", "system:masters group is not allowed");
+        assertThat(runRemotely("--service-account", "ci", "-n", "missing")).isEqualTo(1);
+        assertThat(output).contains("namespaces \"missing\" not found");
+        assertThat(outputFile()).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --role view                             | either --user or --service-account
+            --user a --service-account b -n default | either --user or --service-account
+            --service-account ci                    | needs --namespace
+            --service-account a/b -n default        | must be the name of an object
+            --service-account ci -n red --group ops | does not apply to a service account
+            --user a --duration 1m                  | must be between 10m and
+            """)
+    void rejectsInvalidOptions(String options, String message) {
+        assertThat(runRemotely(options.split(" "))).isEqualTo(2);
+        assertThat(output).contains(message);
     }
 
     @Test
@@ -121,8 +220,15 @@ class KubeconfigCommandTest {
     }
 
     private int runKubeconfigCommand(String... options) {
-        List<String> line = new ArrayList<>(
-                List.of("kubeconfig", "--data", temp.resolve("data").toString()));
+        return runWith("--data", temp.resolve("data"), options);
+    }
+
+    private int runRemotely(String... options) {
+        return runWith("--kubeconfig", temp.resolve("data/kubeconfig"), options);
+    }
+
+    private int runWith(String source, Path path, String... options) {
+        List<String> line = new ArrayList<>(List.of("kubeconfig", source, path.toString()));
         line.addAll(List.of("--out", outputFile().toString()));
         line.addAll(List.of(options));
         try {

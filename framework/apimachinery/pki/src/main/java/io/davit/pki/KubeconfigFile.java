@@ -1,0 +1,138 @@
+package io.davit.pki;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * The content of a kubeconfig that Davit writes: one server, one user and one context.
+ *
+ * @param authorities the CA certificates; empty for the client's trust store
+ * @param tlsServerName the name to request and verify instead of the URL's host; empty for none
+ */
+public record KubeconfigFile(
+        URI server, List<X509Certificate> authorities, String tlsServerName, User user, String namespace) {
+
+    private static final String ENTRY_NAME = "davit";
+
+    /** A user with the credentials that prove the name. */
+    public sealed interface User {
+        String name();
+    }
+
+    /** A user with a client certificate. */
+    public record CertificateUser(Credential credential) implements User {
+
+        @Override
+        public String name() {
+            return credential.owner();
+        }
+    }
+
+    /** A user with a bearer token. */
+    public record TokenUser(String name, String token) implements User {
+
+        @Override
+        public String toString() {
+            return "TokenUser[" + name + "]";
+        }
+    }
+
+    /** Returns the kubeconfig as YAML. */
+    public String text() {
+        return """
+                apiVersion: v1
+                kind: Config
+                clusters:
+                - name: %1$s
+                  cluster:
+                    server: %2$s%3$s%4$s
+                users:
+                - name: %5$s
+                  user:%6$s
+                contexts:
+                - name: %1$s
+                  context:
+                    cluster: %1$s
+                    namespace: %7$s
+                    user: %5$s
+                current-context: %1$s
+                """.formatted(
+                        ENTRY_NAME,
+                        server,
+                        field("tls-server-name", tlsServerName),
+                        field("certificate-authority-data", base64(Pem.certificates(authorities))),
+                        userEntryName(),
+                        credentialFields(),
+                        namespace);
+    }
+
+    private String credentialFields() {
+        return switch (user) {
+            case CertificateUser(Credential credential) ->
+                field("client-certificate-data", base64(credential.certificatePem()))
+                        + field("client-key-data", base64(Pem.encodeClientKey(credential.key())));
+            case TokenUser bearer -> field("token", bearer.token());
+        };
+    }
+
+    private static String field(String name, String value) {
+        return value.isEmpty() ? "" : "\n    " + name + ": " + value;
+    }
+
+    private String userEntryName() {
+        String name = user.name();
+        return ENTRY_NAME + "-"
+                + (name.equals(Keyring.ADMINISTRATOR) ? "admin" : name.replaceAll("[^A-Za-z0-9._@-]", "-"));
+    }
+
+    /**
+     * Writes the file, readable only by its owner. An existing kubeconfig with entries other than Davit's is never
+     * replaced.
+     *
+     * @throws PkiException if the file has other entries, or cannot be written
+     */
+    public void writeTo(Path file) {
+        try {
+            if (Files.exists(file)
+                    && !isGeneratedByDavit(Files.readString(file, StandardCharsets.ISO_8859_1), userEntryName())) {
+                throw new PkiException(
+                        file + " has entries that Davit did not write: specify another file, or move this one");
+            }
+            Path parent = file.toAbsolutePath().getParent();
+            if (parent != null) {
+                Files.createDirectories(parent);
+            }
+            PrivateFiles.replace(file, text());
+        } catch (IOException e) {
+            throw new PkiException("cannot write " + file + ": " + PrivateFiles.describe(e), e);
+        }
+    }
+
+    /**
+     * Returns whether all entries have Davit's names. Also true for an empty file and after kubectl has rewritten it.
+     */
+    private static boolean isGeneratedByDavit(String text, String user) {
+        boolean onlyDavitEntries = true;
+        boolean kubeconfig = text.isBlank();
+        for (String line : text.lines().toList()) {
+            String entry = line.strip();
+            kubeconfig |= entry.equals("kind: Config");
+            String item = entry.startsWith("- ") ? entry.substring(2).strip() : entry;
+            if (item.startsWith("name:")) {
+                String name = item.substring("name:".length()).strip();
+                onlyDavitEntries &= name.equals(ENTRY_NAME) || name.equals(user);
+            }
+        }
+        return onlyDavitEntries && kubeconfig;
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+}
