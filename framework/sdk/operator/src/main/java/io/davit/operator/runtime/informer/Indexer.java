@@ -67,6 +67,10 @@ final class Indexer<T extends HasMetadata> {
         return List.copyOf(keysByIndex(index, indexKey));
     }
 
+    synchronized int count(String index, String indexKey) {
+        return keysByIndex(index, indexKey).size();
+    }
+
     /** Returns the index keys that at least one object has. */
     synchronized List<String> indexKeys(String index) {
         Index<T> found = indexesByName.get(index);

@@ -164,15 +164,28 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     /** Returns the objects with these labels, sorted by namespace and name. A null namespace means all namespaces. */
     public List<T> labelled(@Nullable String namespace, Map<String, String> labels) {
-        Optional<String> narrowest = labels.entrySet().stream()
-                .map(label -> label.getKey() + "=" + label.getValue())
-                .max(Comparator.naturalOrder());
-        List<T> candidates = narrowest.isPresent() ? find(LABEL_INDEX_NAME, narrowest.get()) : all();
-        return candidates.stream()
-                .filter(object -> namespace == null
-                        || namespace.equals(object.getMetadata().getNamespace()))
+        return candidatesWith(labels)
+                .filter(key -> namespace == null || namespace.equals(key.namespace()))
+                .distinct()
+                .flatMap(key -> getLatest(key).stream())
                 .filter(object -> labelsOf(object).entrySet().containsAll(labels.entrySet()))
+                .sorted(BY_NAME)
                 .toList();
+    }
+
+    /** Returns the objects that have the rarest of the labels, without decoding them. */
+    private Stream<Key> candidatesWith(Map<String, String> labels) {
+        if (labels.isEmpty()) {
+            return Stream.concat(recentWrites.unobservedWrites().map(Key::of), sharedInformer.keys());
+        }
+        String index = requireIndex(LABEL_INDEX_NAME).id();
+        String rarest = labels.entrySet().stream()
+                .map(label -> label.getKey() + "=" + label.getValue())
+                .min(Comparator.comparingInt(label -> sharedInformer.count(index, label)))
+                .orElseThrow();
+        return Stream.concat(
+                recentWrites.unobservedWrites(LABEL_INDEX_NAME, rarest).map(Key::of),
+                sharedInformer.keys(index, rarest));
     }
 
     @Override

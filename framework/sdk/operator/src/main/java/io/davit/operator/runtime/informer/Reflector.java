@@ -244,6 +244,14 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         return indexer.keys();
     }
 
+    List<Key> keys(String index, String indexKey) {
+        return indexer.keys(index, indexKey);
+    }
+
+    int count(String index, String indexKey) {
+        return indexer.count(index, indexKey);
+    }
+
     List<String> indexKeys(String index) {
         return indexer.indexKeys(index);
     }

@@ -125,6 +125,16 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
         return reflectorsByNamespace.values().stream().flatMap(reflector -> reflector.keys().stream());
     }
 
+    Stream<Key> keys(String index, String indexKey) {
+        return reflectorsByNamespace.values().stream().flatMap(reflector -> reflector.keys(index, indexKey).stream());
+    }
+
+    int count(String index, String indexKey) {
+        return reflectorsByNamespace.values().stream()
+                .mapToInt(reflector -> reflector.count(index, indexKey))
+                .sum();
+    }
+
     Stream<String> indexKeys(String index) {
         return reflectorsByNamespace.values().stream().flatMap(reflector -> reflector.indexKeys(index).stream());
     }

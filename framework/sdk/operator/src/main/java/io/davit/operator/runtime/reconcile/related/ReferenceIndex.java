@@ -14,80 +14,106 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reverse index from objects to the resources that reference them by name or by labels.
+ * A reverse index from objects to the resources that reference them by name or by labels. It is exact, and a lookup
+ * costs one step for each distinct set of label keys, of which a method usually has one.
  *
  * <p>A resource registers before it reads the objects, so that any later change enqueues it.
  */
 final class ReferenceIndex {
 
-    private static final String MATCH_ALL_INDEX_KEY = "";
+    private sealed interface Reference {}
 
-    private final Map<String, Set<Key>> resourcesByIndexKey = new HashMap<>();
-    private final Map<Key, Set<String>> indexKeysByResource = new HashMap<>();
+    private record ByName(Key object) implements Reference {}
+
+    /** @param namespace null for all */
+    private record ByLabels(@Nullable String namespace, Map<String, String> labels) implements Reference {}
+
+    private final Map<Reference, Set<Key>> resourcesByReference = new HashMap<>();
+    private final Map<Key, Set<Reference>> referencesByResource = new HashMap<>();
+    private final Map<Set<String>, Integer> selectionCountsByLabelKeys = new HashMap<>();
 
     /** Registers references by name, which replace the resource's earlier ones. */
     void registerNames(Key resource, Key... objects) {
-        setIndexKeys(resource, Stream.of(objects).map(object -> "=" + object).collect(Collectors.toSet()));
+        register(resource, Stream.of(objects).map(ByName::new).collect(Collectors.toUnmodifiableSet()));
     }
 
-    /** Registers a reference by labels. Matching one of the labels is enough to enqueue the resource. */
-    void registerLabels(Key resource, Map<String, String> labels) {
-        setIndexKeys(
-                resource,
-                Set.of(labels.entrySet().stream()
-                        .map(label -> label.getKey() + "=" + label.getValue())
-                        .max(Comparator.naturalOrder())
-                        .orElse(MATCH_ALL_INDEX_KEY)));
+    /** Registers a reference to the objects that have all of these labels. A null namespace means all namespaces. */
+    void registerLabels(Key resource, @Nullable String namespace, Map<String, String> labels) {
+        register(resource, Set.of(new ByLabels(namespace, Map.copyOf(labels))));
     }
 
     synchronized void unregister(Key resource) {
-        for (String indexKey : Objects.requireNonNullElse(indexKeysByResource.remove(resource), Set.<String>of())) {
-            resourcesByIndexKey.computeIfPresent(indexKey, (any, referrers) -> {
+        for (Reference reference :
+                Objects.requireNonNullElse(referencesByResource.remove(resource), Set.<Reference>of())) {
+            resourcesByReference.computeIfPresent(reference, (any, referrers) -> {
                 referrers.remove(resource);
                 return referrers.isEmpty() ? null : referrers;
             });
+            if (reference instanceof ByLabels selection) {
+                selectionCountsByLabelKeys.computeIfPresent(
+                        selection.labels().keySet(), (any, count) -> count == 1 ? null : count - 1);
+            }
         }
     }
 
-    /** Returns the resources that may reference a changed object by its name, or by its old or new labels. */
+    /** Returns the resources that reference a changed object by its name, or by its old or new labels. */
     synchronized Set<Key> resourcesAffectedBy(ObjectChange<?> change) {
-        Set<Key> affected = new HashSet<>();
-        Stream.of(
-                        Stream.of(MATCH_ALL_INDEX_KEY, "=" + Key.of(change.object())),
-                        labelIndexKeys(change.before()),
-                        labelIndexKeys(change.after()))
-                .flatMap(indexKeys -> indexKeys)
-                .forEach(indexKey -> affected.addAll(resourcesByIndexKey.getOrDefault(indexKey, Set.of())));
+        Set<Key> affected = resourcesReferencing(Key.of(change.object()));
+        Stream.concat(selectionsMatching(change.before()), selectionsMatching(change.after()))
+                .forEach(selection -> affected.addAll(resourcesByReference.getOrDefault(selection, Set.of())));
         return affected;
     }
 
     /** Returns the resources that reference an object by its name. */
     synchronized Set<Key> resourcesReferencing(Key object) {
-        return new HashSet<>(resourcesByIndexKey.getOrDefault("=" + object, Set.of()));
+        return new HashSet<>(resourcesByReference.getOrDefault(new ByName(object), Set.of()));
     }
 
     /** Returns the objects that a resource references by their names. */
     synchronized Stream<Key> namesRegisteredBy(Key resource) {
-        return indexKeysByResource.getOrDefault(resource, Set.of()).stream()
-                .filter(indexKey -> indexKey.startsWith("="))
-                .sorted()
-                .map(indexKey -> Key.parse(indexKey.substring(1)));
+        return referencesByResource.getOrDefault(resource, Set.of()).stream()
+                .flatMap(reference -> reference instanceof ByName(Key object) ? Stream.of(object) : Stream.empty())
+                .sorted(Comparator.comparing(Key::toString));
     }
 
-    private synchronized void setIndexKeys(Key resource, Set<String> newKeys) {
-        if (!newKeys.equals(indexKeysByResource.get(resource))) {
-            unregister(resource);
-            indexKeysByResource.put(resource, newKeys);
-            newKeys.forEach(indexKey -> resourcesByIndexKey
-                    .computeIfAbsent(indexKey, any -> new HashSet<>())
-                    .add(resource));
+    /** Returns the labels by which a resource selects objects, if it does. */
+    synchronized Stream<Map<String, String>> labelsRegisteredBy(Key resource) {
+        return referencesByResource.getOrDefault(resource, Set.of()).stream()
+                .flatMap(reference ->
+                        reference instanceof ByLabels selection ? Stream.of(selection.labels()) : Stream.empty());
+    }
+
+    private synchronized void register(Key resource, Set<Reference> references) {
+        if (references.equals(referencesByResource.get(resource))) {
+            return;
+        }
+        unregister(resource);
+        referencesByResource.put(resource, references);
+        for (Reference reference : references) {
+            resourcesByReference
+                    .computeIfAbsent(reference, any -> new HashSet<>())
+                    .add(resource);
+            if (reference instanceof ByLabels selection) {
+                selectionCountsByLabelKeys.merge(selection.labels().keySet(), 1, Integer::sum);
+            }
         }
     }
 
-    private static Stream<String> labelIndexKeys(@Nullable HasMetadata object) {
-        return object == null || object.getMetadata().getLabels() == null
-                ? Stream.empty()
-                : object.getMetadata().getLabels().entrySet().stream()
-                        .map(label -> label.getKey() + "=" + label.getValue());
+    /** Returns the selections with a registered set of label keys that would match the object. */
+    private Stream<Reference> selectionsMatching(@Nullable HasMetadata object) {
+        if (object == null) {
+            return Stream.empty();
+        }
+        Map<String, String> labels =
+                Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.of());
+        return selectionCountsByLabelKeys.keySet().stream()
+                .filter(labels.keySet()::containsAll)
+                .flatMap(keys -> {
+                    Map<String, String> selected = new HashMap<>(labels);
+                    selected.keySet().retainAll(keys);
+                    return Stream.of(
+                            new ByLabels(null, selected),
+                            new ByLabels(object.getMetadata().getNamespace(), selected));
+                });
     }
 }

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,13 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** Resolves the objects that an operator's {@code @Related} methods reference. */
 public final class RelatedObjects {
 
-    /** @param selectedLabels the labels of each resource's selection, of which the index has only one */
-    private record Source(
-            Step step,
-            RelatedCache<?> relatedCache,
-            ReferenceIndex referenceIndex,
-            Referrers referrers,
-            Map<Key, Map<String, String>> selectedLabels) {
+    private record Source(Step step, RelatedCache<?> relatedCache, ReferenceIndex referenceIndex, Referrers referrers) {
 
         InformerCache<?> informerCache() {
             return relatedCache.informerCache();
@@ -55,7 +48,6 @@ public final class RelatedObjects {
             referenceIndex.unregister(resource);
             referrers.release(resource);
             relatedCache.releaseReferences(resource);
-            selectedLabels.remove(resource);
         }
 
         Stream<Reference> referencesOf(Key resource) {
@@ -69,7 +61,8 @@ public final class RelatedObjects {
                                     .keysFor(resource)
                                     .filter(key -> namespace == null || namespace.equals(key.namespace()))
                                     .map(key -> reference(key.namespace(), key.name(), "", false)),
-                            Stream.ofNullable(selectedLabels.get(resource))
+                            referenceIndex
+                                    .labelsRegisteredBy(resource)
                                     .map(labels -> reference(namespace, null, selectorFor(labels), false)))
                     .flatMap(each -> each);
         }
@@ -86,7 +79,9 @@ public final class RelatedObjects {
         private String selectorFor(Map<String, String> labels) {
             return Stream.concat(
                             Stream.of(step.relatedAnnotation().selector()).filter(each -> !each.isEmpty()),
-                            labels.entrySet().stream().map(label -> label.getKey() + "=" + label.getValue()))
+                            labels.entrySet().stream()
+                                    .map(label -> label.getKey() + "=" + label.getValue())
+                                    .sorted())
                     .collect(Collectors.joining(","));
         }
 
@@ -113,12 +108,7 @@ public final class RelatedObjects {
             RelatedCache<?> cache = createCache(type, step, informerFactory, watchedNamespaces);
             sourcesByMethod.put(
                     step.name(),
-                    new Source(
-                            step,
-                            cache,
-                            new ReferenceIndex(),
-                            new Referrers(plan.type(), cache.informerCache()),
-                            new ConcurrentHashMap<>()));
+                    new Source(step, cache, new ReferenceIndex(), new Referrers(plan.type(), cache.informerCache())));
         });
     }
 
@@ -187,8 +177,7 @@ public final class RelatedObjects {
                     .filter(object -> namespace == null
                             || namespace.equals(object.getMetadata().getNamespace()));
         } else {
-            source.referenceIndex().registerLabels(resource, selection.labels());
-            source.selectedLabels().put(resource, selection.labels());
+            source.referenceIndex().registerLabels(resource, namespace, selection.labels());
             objects = source.relatedCache().listByLabels(resource, namespace, selection.labels()).stream();
         }
         return objects.filter(object -> !deletions.isStale(object)).toList();

@@ -7,6 +7,7 @@ import io.davit.operator.cache.ObjectChange;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ReferenceIndexTest {
@@ -43,8 +44,8 @@ class ReferenceIndexTest {
 
     @Test
     void findsResourcesWhoseSelectorMatchedOldLabels() {
-        referenceIndex.registerLabels(RESOURCE, Map.of("app", "web", "tier", "front"));
-        referenceIndex.registerLabels(OTHER_RESOURCE, Map.of());
+        referenceIndex.registerLabels(RESOURCE, "a", Map.of("app", "web", "tier", "front"));
+        referenceIndex.registerLabels(OTHER_RESOURCE, "a", Map.of());
 
         ConfigMap labelled = configMap("x", Map.of("app", "web", "tier", "front"));
 
@@ -73,10 +74,36 @@ class ReferenceIndexTest {
 
     @Test
     void selectionNamesNoObjectAndMatchesNewLabels() {
-        referenceIndex.registerLabels(RESOURCE, Map.of("app", "web"));
+        referenceIndex.registerLabels(RESOURCE, "a", Map.of("app", "web"));
 
         assertThat(referenceIndex.namesRegisteredBy(RESOURCE)).isEmpty();
         assertThat(referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("x", Map.of("app", "web")))))
                 .containsExactly(RESOURCE);
+    }
+
+    @Test
+    void findsOnlyTheResourcesWhoseLabelsAllMatch() {
+        referenceIndex.registerLabels(RESOURCE, "a", Map.of("instance", "one", "name", "note"));
+        referenceIndex.registerLabels(OTHER_RESOURCE, "a", Map.of("instance", "other", "name", "note"));
+
+        assertThat(affectedByLabels(Map.of("instance", "one", "name", "note", "hash", "1")))
+                .containsExactly(RESOURCE);
+        assertThat(affectedByLabels(Map.of("instance", "one"))).isEmpty();
+
+        referenceIndex.unregister(RESOURCE);
+        assertThat(affectedByLabels(Map.of("instance", "other", "name", "note")))
+                .containsExactly(OTHER_RESOURCE);
+    }
+
+    @Test
+    void findsOnlyTheSelectionsThatCoverTheNamespace() {
+        referenceIndex.registerLabels(new Key("b", "one"), "b", Map.of("app", "web"));
+        referenceIndex.registerLabels(new Key("b", "any"), null, Map.of("app", "web"));
+
+        assertThat(affectedByLabels(Map.of("app", "web"))).containsExactly(new Key("b", "any"));
+    }
+
+    private Set<Key> affectedByLabels(Map<String, String> labels) {
+        return referenceIndex.resourcesAffectedBy(new ObjectChange<>(null, configMap("x", labels)));
     }
 }
