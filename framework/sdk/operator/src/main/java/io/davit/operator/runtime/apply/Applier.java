@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Applies the desired objects of one operator with server-side apply.
  *
  * <p>It skips the write if the digest of the desired object matches that of the fields recorded as applied. If they
- * differ for no known reason, for example after a restart when the API server normalizes a value, it checks once with a
- * dry run and caches the result.
+ * differ when this process first sees an object, the API server may only have normalized a value. It then checks once
+ * with a dry run and caches the result.
  */
 public final class Applier {
 
@@ -215,6 +215,10 @@ public final class Applier {
     private boolean isUpToDate(String cacheKey, Manifest manifest, HasMetadata live) {
         long applied = stateOf(live, manifest);
         if (applied == manifest.digest()) {
+            // The API server stores this object as it is sent, so a later difference is a change and needs no dry run.
+            historyByObject.computeIfAbsent(
+                    cacheKey,
+                    any -> new ApplyHistory(applied, applied, 0, api.platform().nanoTime()));
             return true;
         }
         ApplyHistory history = historyByObject.get(cacheKey);

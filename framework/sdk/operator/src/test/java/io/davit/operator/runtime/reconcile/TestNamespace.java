@@ -8,6 +8,7 @@ import io.davit.operator.Template;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -18,12 +19,17 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -39,6 +45,7 @@ public final class TestNamespace implements BeforeEachCallback {
 
     private final String name = "test-" + UUID.randomUUID();
     private @Nullable TestServer server;
+    private volatile Consumer<String> requestListener = request -> {};
 
     @Override
     public void beforeEach(ExtensionContext context) {
@@ -69,7 +76,30 @@ public final class TestNamespace implements BeforeEachCallback {
     }
 
     public ApiClient newApiClient() {
-        return new ApiClient(client(), new KubernetesJson(), Duration.ofSeconds(30));
+        Interceptor listener = new Interceptor() {
+            @Override
+            public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+                requestListener.accept(request.method() + " " + request.uri());
+            }
+        };
+        return new ApiClient(
+                ClientVariant.derive(client(), "listener", listener), new KubernetesJson(), Duration.ofSeconds(30));
+    }
+
+    /** Calls the listener with the method and the URI before each request of an {@link ApiClient}, on its thread. */
+    public void onRequest(Consumer<String> listener) {
+        requestListener = listener;
+    }
+
+    /** Returns the requests of an {@link ApiClient} that match the pattern from now on. */
+    public List<String> recordRequests(String pattern) {
+        List<String> requests = new CopyOnWriteArrayList<>();
+        onRequest(request -> {
+            if (request.matches(pattern)) {
+                requests.add(request);
+            }
+        });
+        return requests;
     }
 
     public void installCrd(Class<?> kind) {
