@@ -32,6 +32,14 @@ AUDIT_POLICY = {
 }
 
 
+def ready_generation(resource: Json) -> str | None:
+    """Returns NAME/GENERATION if the resource is ready."""
+    for condition in resource.get("status", {}).get("conditions", []):
+        if condition["type"] == "Ready" and condition["status"] == "True":
+            return f"{resource['metadata']['name']}/{condition['observedGeneration']}"
+    return None
+
+
 class Cluster:
     def __init__(self, directory: Path) -> None:
         self.directory = directory
@@ -84,6 +92,9 @@ class Cluster:
 
     def create_page(self, name: str) -> None:
         self.call("POST", PAGES, {"apiVersion": "example.com/v1", "kind": "WebPage", "metadata": {"name": name}, "spec": {"html": name}})
+
+    def patch(self, path: str, patch: Json) -> Json:
+        return self.call("PATCH", path, patch, "application/merge-patch+json")
 
     def watch(self, path: str, extract: Callable[[Json], str | None]) -> dict[str, float]:
         """Returns a growing map from each extracted value to the time when it was first seen."""

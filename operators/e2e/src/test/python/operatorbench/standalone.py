@@ -13,13 +13,12 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from .builds import PROJECT, WORK, build_image, generated_crds
-from .cluster import Cluster, Json
+from .cluster import Cluster, Json, ready_generation
 from .commands import CHECKOUT, run
 from .process import Operator, Program
 from .servers import CONTROL_PLANE
 
 DATABASES = "/apis/example.com/v1/namespaces/default/databases"
-RESOURCES = 200
 STARTER = "<artifactId>davit-standalone-spring-boot-starter</artifactId>"
 OPERATOR_STARTER = "<artifactId>davit-operator-spring-boot-starter</artifactId></dependency><dependency><groupId>io.davit</groupId><artifactId>davit-webhook</artifactId>"
 
@@ -74,13 +73,6 @@ def apply(cluster: Cluster, name: str, gigabytes: int) -> Json:
     return cluster.call("PATCH", f"{DATABASES}/{name}?fieldManager=benchmark", database, "application/apply-patch+yaml")
 
 
-def ready_generation(database: Json) -> str | None:
-    for condition in database.get("status", {}).get("conditions", []):
-        if condition["type"] == "Ready" and condition["status"] == "True":
-            return f"{database['metadata']['name']}/{condition['observedGeneration']}"
-    return None
-
-
 def await_first_resource(cluster: Cluster, process: Operator, name: str) -> None:
     def is_created() -> bool:
         try:
@@ -94,36 +86,59 @@ def await_first_resource(cluster: Cluster, process: Operator, name: str) -> None
     process.wait_for(cluster.watch(DATABASES, lambda database: ready_generation(database) if database["metadata"]["name"] == name else None).copy)
 
 
-def measure(cluster: Cluster, programs: list[Program]) -> dict[str, float]:
+class Side:
+    """The running programs of one side."""
+
+    def __init__(self, stack: contextlib.ExitStack, cluster: Cluster, programs: list[Program]) -> None:
+        self._cluster = cluster
+        self._processes = [stack.enter_context(Operator(cluster, program)) for program in programs]
+        await_first_resource(cluster, self._processes[-1], "first")
+        self._start = time.monotonic() - self._processes[0].started
+        self._ready = cluster.watch(DATABASES, ready_generation)
+        self._edits: list[float] = []
+        self._processes[-1].wait_until_idle()
+
+    def create(self, name: str) -> None:
+        self._seconds_until_ready(name, 1)
+
+    def edit(self, name: str) -> None:
+        self._edits.append(self._seconds_until_ready(name, 2))
+
+    def figures(self) -> dict[str, float]:
+        return {
+            "Start to the first Ready, s": self._start,
+            "Edit to Ready, median ms": 1000 * statistics.median(self._edits),
+            "RSS, MiB": sum(each.memory_mib() for each in self._processes),
+        }
+
+    def _seconds_until_ready(self, name: str, generation: int) -> float:
+        before = time.monotonic()
+        apply(self._cluster, name, generation)
+        return self._processes[-1].wait_for(lambda: self._ready.get(f"{name}/{generation}")) - before
+
+
+def measure(standalone: Program, operator: Program, count: int) -> list[dict[str, float]]:
+    """The sides alternate for each edit, and take turns at going first, so that changes in the machine's speed affect both equally."""
+    own, host = Cluster(WORK / "own-server"), Cluster(WORK / "host-cluster")
+    installed = {own: install_standalone(own, standalone), host: install_kubernetes(host, operator)}
     with contextlib.ExitStack() as stack:
-        processes = [stack.enter_context(Operator(cluster, program)) for program in programs]
-        await_first_resource(cluster, processes[-1], "first")
-        start = time.monotonic() - processes[0].started
-        ready = cluster.watch(DATABASES, ready_generation)
-
-        def seconds_until_ready(name: str, generation: int) -> float:
-            before = time.monotonic()
-            apply(cluster, name, generation)
-            return processes[-1].wait_for(lambda: ready.get(f"{name}/{generation}")) - before
-
-        for number in range(RESOURCES):
-            seconds_until_ready(f"db{number}", 1)
-        edits = [seconds_until_ready(f"db{number}", 2) for number in range(RESOURCES)]
+        sides = [Side(stack, cluster, programs) for cluster, programs in installed.items()]
+        for step in Side.create, Side.edit:
+            for number in range(count):
+                for side in sides[:: -1 if number % 2 else 1]:
+                    step(side, f"db{number}")
         time.sleep(15)
-        return {"Start to the first Ready, s": start, "Edit to Ready, median ms": 1000 * statistics.median(edits), "RSS, MiB": sum(each.memory_mib() for each in processes)}
+        return [side.figures() for side in sides]
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--runs", type=int, default=3)
-    runs = parser.parse_args().runs
+    parser.add_argument("-n", type=int, default=200, help="the number of resources (default: 200)")
+    arguments = parser.parse_args()
     WORK.mkdir(exist_ok=True)
     standalone, operator = build("standalone", STARTER), build("hosted", OPERATOR_STARTER)
-    ours, theirs = [], []
-    for _ in range(runs):
-        own, host = Cluster(WORK / "own-server"), Cluster(WORK / "host-cluster")
-        ours.append(measure(own, install_standalone(own, standalone)))
-        theirs.append(measure(host, install_kubernetes(host, operator)))
+    ours, theirs = zip(*(measure(standalone, operator, arguments.n) for _ in range(arguments.runs)), strict=True)
     print("| | Standalone | Operator, kube-apiserver and etcd | Ratio |\n|---|---|---|---|")
     for figure in ours[0]:
         first, second = (statistics.median(result[figure] for result in side) for side in (ours, theirs))
