@@ -3,9 +3,11 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log"
+	"os"
 	"slices"
 	"time"
 
@@ -42,6 +44,9 @@ type WebPage struct {
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 	Spec              struct {
 		HTML string `json:"html"`
+		// Only the CRD of the fleet benchmark has these two.
+		Image    string `json:"image,omitempty"`
+		Replicas int32  `json:"replicas,omitempty"`
 	} `json:"spec"`
 	Status struct {
 		URL                string             `json:"url,omitempty"`
@@ -86,8 +91,9 @@ func (r reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.R
 		r.ensure(ctx, page, html, func() { html.Data = map[string]string{"index.html": page.Spec.HTML} }),
 		r.ensure(ctx, page, server, func() {
 			server.Spec.Selector = &metav1.LabelSelector{MatchLabels: pods}
+			server.Spec.Replicas = new(cmp.Or(page.Spec.Replicas, 1))
 			// Ignore the fields that the API server has defaulted.
-			if wanted := template(page.Name, pods); !equality.Semantic.DeepDerivative(wanted, server.Spec.Template) {
+			if wanted := template(page, pods); !equality.Semantic.DeepDerivative(wanted, server.Spec.Template) {
 				server.Spec.Template = wanted
 			}
 		}),
@@ -120,12 +126,12 @@ func (r reconciler) ensure(ctx context.Context, page *WebPage, object client.Obj
 	return err
 }
 
-func template(name string, pods map[string]string) corev1.PodTemplateSpec {
-	files := &corev1.ConfigMapVolumeSource{LocalObjectReference: corev1.LocalObjectReference{Name: name}}
+func template(page *WebPage, pods map[string]string) corev1.PodTemplateSpec {
+	files := &corev1.ConfigMapVolumeSource{LocalObjectReference: corev1.LocalObjectReference{Name: page.Name}}
 	return corev1.PodTemplateSpec{
 		ObjectMeta: metav1.ObjectMeta{Labels: pods},
 		Spec: corev1.PodSpec{
-			Containers: []corev1.Container{{Name: "nginx", Image: "nginx:1.29",
+			Containers: []corev1.Container{{Name: "nginx", Image: cmp.Or(page.Spec.Image, "nginx:1.29"),
 				VolumeMounts: []corev1.VolumeMount{{Name: "html", MountPath: "/usr/share/nginx/html"}}}},
 			Volumes: []corev1.Volume{{Name: "html", VolumeSource: corev1.VolumeSource{ConfigMap: files}}},
 		},
@@ -139,7 +145,7 @@ func (r reconciler) updateStatus(ctx context.Context, page *WebPage, server *app
 		meta.SetStatusCondition(&page.Status.Conditions,
 			metav1.Condition{Type: kind, Status: status, Reason: reason, Message: message, ObservedGeneration: page.Generation})
 	}
-	if server.Status.ObservedGeneration == server.Generation && server.Status.AvailableReplicas >= *server.Spec.Replicas {
+	if isRolledOut(server) {
 		set("Ready", metav1.ConditionTrue, "Ready", "")
 		meta.RemoveStatusCondition(&page.Status.Conditions, "Reconciling")
 	} else {
@@ -151,6 +157,11 @@ func (r reconciler) updateStatus(ctx context.Context, page *WebPage, server *app
 		return nil
 	}
 	return r.Status().Patch(ctx, page, client.MergeFrom(before))
+}
+
+func isRolledOut(server *appsv1.Deployment) bool {
+	status, wanted := server.Status, *server.Spec.Replicas
+	return status.ObservedGeneration == server.Generation && status.Replicas == wanted && status.UpdatedReplicas == wanted && status.AvailableReplicas == wanted
 }
 
 func init() {
@@ -186,6 +197,11 @@ func run(ctx context.Context, config *rest.Config) error {
 		Complete(reconciler{manager.GetClient()})
 	if err != nil {
 		return err
+	}
+	if url := os.Getenv("ACCOUNTS_URL"); url != "" {
+		if err := addFleetControllers(manager, url); err != nil {
+			return err
+		}
 	}
 	return manager.Start(ctx)
 }

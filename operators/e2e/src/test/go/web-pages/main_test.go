@@ -26,7 +26,7 @@ func TestServesThePage(t *testing.T) {
 
 	server := &appsv1.Deployment{}
 	eventually(t, func() bool { return cluster.Get(ctx, key, server) == nil })
-	server.Status = appsv1.DeploymentStatus{ObservedGeneration: server.Generation, Replicas: 1, ReadyReplicas: 1, AvailableReplicas: 1}
+	server.Status = appsv1.DeploymentStatus{ObservedGeneration: server.Generation, Replicas: 1, UpdatedReplicas: 1, ReadyReplicas: 1, AvailableReplicas: 1}
 	must(t, cluster.Status().Update(ctx, server))
 
 	eventually(t, func() bool {

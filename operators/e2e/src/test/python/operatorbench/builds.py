@@ -77,6 +77,10 @@ def build_josdk_with_conditions(davit: Program, train: Callable[[Program], None]
     return _with_aot_cache("JosdkWithConditions", [_build_peers(davit.command[0])], davit, train)
 
 
+def build_josdk_fleet(davit: Program, train: Callable[[Program], None]) -> Program:
+    return _with_aot_cache("JosdkFleet", [_build_peers(davit.command[0])], davit, train)
+
+
 def build_baseline(davit: Program, train: Callable[[Program], None]) -> Program:
     return _with_aot_cache("Baseline", [_build_peers(davit.command[0])], davit, train)
 

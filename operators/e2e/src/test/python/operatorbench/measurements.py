@@ -61,7 +61,7 @@ class Measurements:
         latencies, cpu = [], operator.cpu_seconds()
         for i in itertools.islice(self._changes, 100):
             started, html = time.monotonic(), f"change {i}"
-            self._cluster.call("PATCH", f"{PAGES}/page-{i % self._count}", {"spec": {"html": html}}, "application/merge-patch+json")
+            self._cluster.patch(f"{PAGES}/page-{i % self._count}", {"spec": {"html": html}})
             latencies.append((self._await_html(operator, html) - started) * 1000)
             time.sleep(0.05)
         yield "change to dependent, median ms", statistics.median(latencies)

@@ -1,7 +1,6 @@
 """A running operator and its resource usage."""
 
 import contextlib
-import os
 import socket
 import subprocess
 import sys

@@ -55,7 +55,7 @@ class Load:
             self._cluster.call("POST", ACCOUNTS, {"apiVersion": "example.com/v1", "kind": "Account", "metadata": {"name": name}, "spec": {"plan": "free"}})
         changed, deleted = random.choices(list(self._plans), k=2)
         self._plans[changed] = f"plan-{self.created}"
-        self._cluster.call("PATCH", f"{ACCOUNTS}/{changed}", {"spec": {"plan": self._plans[changed]}}, "application/merge-patch+json")
+        self._cluster.patch(f"{ACCOUNTS}/{changed}", {"spec": {"plan": self._plans[changed]}})
         self._delete(deleted)
         if self.created % 50 == 0:
             self._collect_garbage()

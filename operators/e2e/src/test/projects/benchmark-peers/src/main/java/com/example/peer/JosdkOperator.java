@@ -22,10 +22,12 @@ public class JosdkOperator {
         start(new Pages());
     }
 
-    static void start(Reconciler<WebPage> reconciler) {
+    static void start(Reconciler<?>... reconcilers) {
         SpringApplication.run(JosdkOperator.class, "--server.port=0", "--server.address=127.0.0.1");
         Operator operator = new Operator();
-        operator.register(reconciler);
+        for (Reconciler<?> reconciler : reconcilers) {
+            operator.register(reconciler);
+        }
         operator.start();
     }
 

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The resource of {@code davit new}, and its three dependents. */
 @Group("example.com")
@@ -23,7 +24,8 @@ import java.util.Map;
 public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implements Namespaced {
     static final String PART = "webpages.example.com/part";
 
-    public record Spec(String html) {}
+    /** Only the CRD of the fleet benchmark has an image and replicas. */
+    public record Spec(String html, String image, Integer replicas) {}
 
     /** The CRD's default is a status with an observedGeneration of -1. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -34,10 +36,10 @@ public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implem
     }
 
     Deployment server() {
-        return new DeploymentBuilder().withMetadata(part("server")).withNewSpec()
+        return new DeploymentBuilder().withMetadata(part("server")).withNewSpec().withReplicas(getSpec().replicas())
                 .withNewSelector().withMatchLabels(labels()).endSelector()
                 .withNewTemplate().withNewMetadata().withLabels(labels()).endMetadata().withNewSpec()
-                .addNewContainer().withName("nginx").withImage("nginx:1.29")
+                .addNewContainer().withName("nginx").withImage(Objects.requireNonNullElse(getSpec().image(), "nginx:1.29"))
                 .addNewVolumeMount().withName("html").withMountPath("/usr/share/nginx/html").endVolumeMount().endContainer()
                 .addNewVolume().withName("html").withNewConfigMap().withName(getMetadata().getName()).endConfigMap().endVolume()
                 .endSpec().endTemplate().endSpec().build();

@@ -31,7 +31,7 @@ class JosdkOperatorTest {
         try {
             WebPage page = new WebPage();
             page.setMetadata(new ObjectMetaBuilder().withName("hello").build());
-            page.setSpec(new WebPage.Spec("<h1>Ahoy</h1>"));
+            page.setSpec(new WebPage.Spec("<h1>Ahoy</h1>", null, null));
             page.setStatus(new WebPage.Status(null, -1L, null));
             client.resource(page).create();
 
