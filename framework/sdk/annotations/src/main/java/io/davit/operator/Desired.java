@@ -57,6 +57,12 @@ public @interface Desired {
      */
     boolean once() default false;
 
+    /**
+     * The name of the {@link TargetCluster} method that selects the cluster of the objects. By default, they are in the
+     * cluster of the resource.
+     */
+    String in() default "";
+
     /** Whether the objects may be in namespaces other than the resource's. */
     boolean anyNamespace() default false;
 

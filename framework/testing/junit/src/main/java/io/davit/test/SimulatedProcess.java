@@ -12,6 +12,7 @@ import io.davit.operator.runtime.connection.LocalClientFactory;
 import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.reconcile.ObjectSettings;
 import io.davit.test.fault.FaultInjector;
 import io.davit.test.fault.FaultPlan;
 import io.davit.test.fault.ForbiddenNamespaces;
@@ -138,7 +139,8 @@ final class SimulatedProcess implements AutoCloseable {
                 List.of(),
                 DependentResourceFactory.DEFAULT,
                 JosdkCustomizers.NONE,
-                faults::call);
+                faults::call,
+                ObjectSettings.NONE);
         Supplier<OperatorCluster> connect = () -> new OperatorCluster(
                 "default",
                 Connections.clientBuilder(config, application.json(), clients.factoryFor(config))

@@ -1,6 +1,7 @@
 package io.davit.operator.plan;
 
 import io.davit.operator.Operator;
+import io.davit.operator.TargetCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -70,6 +71,20 @@ public record OperatorPlan(
             }
         }
         return false;
+    }
+
+    public boolean hasTargets() {
+        return steps.stream().anyMatch(Step::selectsTarget);
+    }
+
+    /** Returns the kinds that earlier releases created in targets. */
+    public List<Class<? extends HasMetadata>> retiredInTargets() {
+        return steps.stream()
+                .filter(Step::selectsTarget)
+                .<Class<? extends HasMetadata>>flatMap(step -> Stream.of(
+                        step.method().getAnnotation(TargetCluster.class).retired()))
+                .distinct()
+                .toList();
     }
 
     /** Returns the {@link Role#GUARD} or {@link Role#JOIN} method for the members of a method, if there is one. */
@@ -185,11 +200,12 @@ public record OperatorPlan(
 
     /**
      * Returns whether deleting the resource requires more than garbage collection: a cleanup method, an ordered teardown, or objects that
-     * cannot have an owner reference because they are in other namespaces.
+     * cannot have an owner reference because they are in other namespaces or clusters.
      */
     public boolean needsFinalizer() {
         return steps(Role.CLEANUP).findAny().isPresent()
                 || hasOrderedTeardown()
+                || !retiredInTargets().isEmpty()
                 || steps(Role.DESIRED)
                         .anyMatch(step -> !step.desiredAnnotation().keep() && !hasOwnerReference(step));
     }
@@ -201,6 +217,7 @@ public record OperatorPlan(
     public boolean hasOwnerReference(Step desired) {
         boolean allNamespaced = desired.kinds().stream().allMatch(OperatorPlan::isNamespaced);
         return !desired.desiredAnnotation().keep()
+                && !desired.isInTarget()
                 && (!namespaced()
                         || (allNamespaced && !desired.desiredAnnotation().anyNamespace()));
     }

@@ -88,7 +88,7 @@ final class ResultValidator {
     private void validatePartialDesired(Step step) {
         List<Class<?>> inputs = step.inputStepNames()
                 .flatMap(this::stepsNamed)
-                .filter(source -> source.role() == Role.RELATED)
+                .filter(source -> source.role() == Role.RELATED && !source.isInTarget())
                 .<Class<?>>map(source -> source.resultShape().type())
                 .toList();
         step.kinds().stream()

@@ -12,6 +12,7 @@ import io.davit.operator.Observed;
 import io.davit.operator.Ready;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
+import io.davit.operator.TargetCluster;
 import io.davit.operator.Task;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -24,7 +25,8 @@ public enum Role {
     DEFAULTS(Defaults.class),
     CHECK(Check.class),
     RELATED(Related.class),
-    DERIVED(Derived.class),
+    /** A method that computes a value, which may be the name of a target. */
+    DERIVED(Derived.class, TargetCluster.class),
     DESIRED(Desired.class),
     /** A {@code @Desired} method with {@code partial = true}, whose objects are not dependents. */
     PARTIAL(Desired.class),
@@ -37,17 +39,23 @@ public enum Role {
     JOIN(Join.class),
     CLEANUP(Cleanup.class);
 
-    private final Class<? extends Annotation> annotation;
+    @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
+    private final List<Class<? extends Annotation>> annotations;
 
     Role(Class<? extends Annotation> annotation) {
-        this.annotation = annotation;
+        this.annotations = List.of(annotation);
+    }
+
+    Role(Class<? extends Annotation> annotation, Class<? extends Annotation> alternative) {
+        this.annotations = List.of(annotation, alternative);
     }
 
     /** Returns the method's annotations that assign a role, such as {@code @Desired}. */
     static List<String> annotationNames(Method method) {
         return Arrays.stream(values())
-                .filter(role -> method.isAnnotationPresent(role.annotation))
-                .map(role -> "@" + role.annotation.getSimpleName())
+                .flatMap(role -> role.annotations.stream())
+                .filter(method::isAnnotationPresent)
+                .map(annotation -> "@" + annotation.getSimpleName())
                 .distinct()
                 .toList();
     }
@@ -57,7 +65,7 @@ public enum Role {
             return Optional.of(PARTIAL);
         }
         return Arrays.stream(values())
-                .filter(role -> method.isAnnotationPresent(role.annotation))
+                .filter(role -> role.annotations.stream().anyMatch(method::isAnnotationPresent))
                 .findFirst();
     }
 

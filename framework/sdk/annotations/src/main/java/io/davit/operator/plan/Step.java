@@ -8,6 +8,7 @@ import io.davit.operator.External;
 import io.davit.operator.Join;
 import io.davit.operator.Observed;
 import io.davit.operator.Related;
+import io.davit.operator.TargetCluster;
 import io.davit.operator.Task;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -59,6 +60,29 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
         return role.hasObjects() && HasMetadata.class.isAssignableFrom(resultShape.type())
                 ? List.of(resultShape.type().asSubclass(HasMetadata.class))
                 : List.of();
+    }
+
+    /** Returns whether this is a {@link TargetCluster} method. */
+    public boolean selectsTarget() {
+        return role == Role.DERIVED && method.isAnnotationPresent(TargetCluster.class);
+    }
+
+    /** Returns the name of the method that selects the target of this one's objects; empty if they are not in a target. */
+    public String targetMethod() {
+        return role == Role.RELATED
+                ? relatedAnnotation().in()
+                : role.hasObjects() ? desiredAnnotation().in() : "";
+    }
+
+    public boolean isInTarget() {
+        return !targetMethod().isEmpty();
+    }
+
+    /** Returns whether the method's objects may be in namespaces other than the resource's. */
+    public boolean usesAnyNamespace() {
+        return role == Role.RELATED
+                ? relatedAnnotation().anyNamespace()
+                : role.hasObjects() && desiredAnnotation().anyNamespace();
     }
 
     /** Returns whether this is a {@link Role#DESIRED} method for pods, or for objects that create pods. */
@@ -164,14 +188,15 @@ public record Step(Method method, Role role, Shape resultShape, List<Input> inpu
         return inputs.size() > 1 && inputs.get(1) instanceof Input.MemberInput(Class<?> type) ? type : void.class;
     }
 
-    /** Returns the names of the methods whose results this one takes. */
+    /** Returns the names of the methods whose results this one needs: its arguments and its target. */
     public Stream<String> inputStepNames() {
-        return inputs.stream().flatMap(input -> switch (input) {
+        Stream<String> arguments = inputs.stream().flatMap(input -> switch (input) {
             case Input.Result stepInput -> Stream.of(stepInput.stepName());
             case Input.OutcomeInput outcome -> Stream.of(outcome.result().stepName());
             case Input.TaskStateInput stepInput -> Stream.of(stepInput.stepName());
             default -> Stream.empty();
         });
+        return isInTarget() ? Stream.concat(arguments, Stream.of(targetMethod())) : arguments;
     }
 
     /** Returns whether the method takes its own previous result. */

@@ -89,6 +89,7 @@ final class StepValidator {
             }
             case OBSERVED, EXTERNAL, TASK, GUARD, JOIN, CLEANUP -> {}
         }
+        new TargetValidator(operatorClass, steps, errors).validate(step);
         new DisruptionValidator(operatorClass, steps, errors).validate(step);
         new SideEffectValidator(operatorClass, resourceType, steps, errors).validate(step);
         IntStream.range(0, step.method().getParameterCount()).forEach(index -> validateReadyParameter(step, index));
@@ -192,7 +193,7 @@ final class StepValidator {
     }
 
     private void validateUniqueComponents() {
-        record Part(Role role, Class<?> kind, String name) {}
+        record Part(Role role, Class<?> kind, String name, boolean inTarget) {}
         Map<Part, List<String>> parts = new LinkedHashMap<>();
         steps.stream()
                 .filter(step -> step.role() == Role.DESIRED || step.role() == Role.PARTIAL)
@@ -201,7 +202,8 @@ final class StepValidator {
                                         new Part(
                                                 step.role(),
                                                 kind,
-                                                step.desiredAnnotation().value()),
+                                                step.desiredAnnotation().value(),
+                                                step.isInTarget()),
                                         any -> new ArrayList<>())
                                 .add(step.name())));
         parts.forEach((part, methods) -> {

@@ -22,6 +22,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.boot.OwnServer;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.preview.PreviewReport;
+import io.davit.operator.runtime.reconcile.ObjectSettings;
 import io.davit.operator.runtime.reconcile.OperatorPreview;
 import io.davit.operator.runtime.repair.StateEditor;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -638,8 +639,8 @@ class StateLifecycleTest {
     private String preview(Object release) {
         StringJoiner output = new StringJoiner("\n");
         OperatorPlan plan = OperatorPlan.of(release.getClass(), selector -> "for=" + name);
-        try (var preview =
-                OperatorPreview.of(plan, release, api(), Set.of(), name, new OperatorClock(Clock.systemUTC()))) {
+        try (var preview = OperatorPreview.of(
+                plan, release, api(), Set.of(), name, ObjectSettings.NONE, new OperatorClock(Clock.systemUTC()))) {
             preview.run(Duration.ofSeconds(30), "", new PreviewReport(output::add));
         }
         return output.toString();

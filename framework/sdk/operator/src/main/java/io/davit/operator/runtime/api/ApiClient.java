@@ -69,8 +69,17 @@ public final class ApiClient {
     }
 
     public ApiClient(KubernetesClient client, KubernetesJson kubernetesJson, Duration timeout, Platform platform) {
+        this(client, kubernetesJson, timeout, platform, RequestSupervisor.NONE);
+    }
+
+    private ApiClient(
+            KubernetesClient client,
+            KubernetesJson kubernetesJson,
+            Duration timeout,
+            Platform platform,
+            RequestSupervisor supervisor) {
         this(
-                new RequestSender(client, kubernetesJson.mapper(), timeout),
+                new RequestSender(client, kubernetesJson.mapper(), timeout, supervisor),
                 kubernetesJson,
                 new Reachability(platform),
                 new ConcurrentHashMap<>(),
@@ -103,6 +112,15 @@ public final class ApiClient {
                 writeResponseDecoders,
                 cacheFieldManager,
                 lastRewind);
+    }
+
+    /** Returns a client for another cluster, which shares only the serialization and the platform with this one. */
+    public ApiClient forCluster(KubernetesClient client, Duration timeout, RequestSupervisor supervisor) {
+        return new ApiClient(client, kubernetesJson, timeout, platform(), supervisor);
+    }
+
+    public Duration requestTimeout() {
+        return requestSender.timeout();
     }
 
     /** Returns a copy for an API server that tells its {@link #lastRewind}. */
@@ -423,6 +441,7 @@ public final class ApiClient {
             String path, Class<T> type, String resourceVersion, Duration timeout) {
         String query = "watch=true&allowWatchBookmarks=true&resourceVersion=%s&timeoutSeconds=%d"
                 .formatted(urlEncode(resourceVersion), timeout.toSeconds());
+        requestSender.supervisor().beforeWatch();
         return new WatchStream<>(
                 requestSender.openStream(withQuery(path, query), acceptHeader(type, ""), timeout),
                 kubernetesJson.mapper(),

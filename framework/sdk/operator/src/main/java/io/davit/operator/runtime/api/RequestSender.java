@@ -28,12 +28,13 @@ record RequestSender(
         HttpClient singleRetryClient,
         ObjectMapper mapper,
         Duration timeout,
-        @Nullable WriteHandler writeHandler) {
+        @Nullable WriteHandler writeHandler,
+        RequestSupervisor supervisor) {
 
     private static final String JSON_MEDIA_TYPE = "application/json";
 
-    RequestSender(KubernetesClient client, ObjectMapper mapper, Duration timeout) {
-        this(client, withRetries(client, 1), mapper, timeout, null);
+    RequestSender(KubernetesClient client, ObjectMapper mapper, Duration timeout, RequestSupervisor supervisor) {
+        this(client, withRetries(client, 1), mapper, timeout, null, supervisor);
     }
 
     private static HttpClient withRetries(KubernetesClient client, int limit) {
@@ -45,11 +46,11 @@ record RequestSender(
     }
 
     RequestSender withClient(KubernetesClient other) {
-        return new RequestSender(other, withRetries(other, 1), mapper, timeout, writeHandler);
+        return new RequestSender(other, withRetries(other, 1), mapper, timeout, writeHandler, supervisor);
     }
 
     RequestSender withWriteHandler(WriteHandler handler) {
-        return new RequestSender(client, singleRetryClient, mapper, timeout, handler);
+        return new RequestSender(client, singleRetryClient, mapper, timeout, handler, supervisor);
     }
 
     byte[] read(String path, String accept) {
@@ -193,7 +194,7 @@ record RequestSender(
         CompletableFuture<HttpResponse<B>> response = http.sendAsync(
                 request.timeout(idleTimeout.toMillis(), TimeUnit.MILLISECONDS).build(), body);
         try {
-            return response.get(timeout.toMillis() + 1000, TimeUnit.MILLISECONDS);
+            return supervisor.await(response, timeout.plusSeconds(1));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new KubernetesClientException(method + " " + path + " was interrupted", e);

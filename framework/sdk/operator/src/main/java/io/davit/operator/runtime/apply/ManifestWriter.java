@@ -53,15 +53,22 @@ final class ManifestWriter {
         metadata.remove(SERVER_SET_FIELDS);
         metadata.put("name", key.name());
         if (kind.namespaced()) {
-            String namespace = resolveNamespace(metadata, resource, settings, methodName, kind);
-            metadata.put("namespace", namespace);
+            metadata.put("namespace", requireNamespace(key, resource, settings, methodName, kind));
         } else {
             metadata.remove("namespace");
         }
-        metadata.withObjectProperty("labels").put(ownershipMetadata.componentLabelKey(), settings.name());
+        ownershipMetadata.location().requireAllowed(key);
+        ownershipMetadata.desiredLabels(resource, settings).forEach(metadata.withObjectProperty("labels")::put);
         applyAnnotations(metadata, ownershipMetadata.desiredAnnotations(key, resource, settings, existing));
         if (settings.isOwned()) {
             metadata.set("ownerReferences", withController(metadata.path("ownerReferences"), resource));
+        } else if (ownershipMetadata.location() instanceof Location.InTarget
+                && metadata.get("ownerReferences") instanceof ArrayNode owners) {
+            // The target's garbage collector would not find the resource, and delete the object.
+            owners.removeIf(owner -> ownershipMetadata.refersTo(owner, resource));
+            if (owners.isEmpty()) {
+                metadata.remove("ownerReferences");
+            }
         } else if (settings.keep() && metadata.get("ownerReferences") instanceof ArrayNode owners) {
             // An edited copy of the previous result may still have it.
             owners.removeIf(owner -> owner.path("controller").asBoolean()
@@ -93,20 +100,18 @@ final class ManifestWriter {
         return hasController ? owners : owners.insert(0, controller);
     }
 
-    private static String resolveNamespace(
-            ObjectNode metadata, HasMetadata resource, ComponentSettings settings, String methodName, Kind<?> kind) {
-        String resourceNamespace = resource.getMetadata().getNamespace();
-        String namespace =
-                metadata.hasNonNull("namespace") ? metadata.get("namespace").asText() : resourceNamespace;
+    private String requireNamespace(
+            Key key, HasMetadata resource, ComponentSettings settings, String methodName, Kind<?> kind) {
+        String resourceNamespace = ownershipMetadata.location().namespaceOf(Key.of(resource));
+        String namespace = key.namespace();
         if (namespace == null) {
             throw new InvalidResultException("%s: %s has no namespace; set one, because the resource is cluster-scoped"
                     .formatted(methodName, kind.name()));
         }
         if (resourceNamespace != null && !namespace.equals(resourceNamespace) && !settings.anyNamespace()) {
-            String name = metadata.get("name").asText();
             throw new InvalidResultException(
                     "%s: %s is in another namespace; set anyNamespace = true if that is intended"
-                            .formatted(methodName, kind.describe(namespace, name)));
+                            .formatted(methodName, kind.describe(namespace, key.name())));
         }
         return namespace;
     }

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -23,15 +24,41 @@ import java.util.Set;
 public final class Ownership {
 
     private final ApiClient api;
+    private final ApiClient resourceApi;
     private final OwnershipMetadata ownershipMetadata;
     private final Set<String> formerFieldManagers;
-    private final AdoptedDeployments adoptedDeployments = new AdoptedDeployments();
+    private final AdoptedDeployments adoptedDeployments;
 
     /** @param formerFieldManagers the field managers of the implementation that this operator replaces */
     public Ownership(ApiClient api, OwnershipMetadata ownershipMetadata, Set<String> formerFieldManagers) {
-        this.formerFieldManagers = formerFieldManagers;
+        this(api, api, ownershipMetadata, formerFieldManagers, new AdoptedDeployments());
+    }
+
+    private Ownership(
+            ApiClient api,
+            ApiClient resourceApi,
+            OwnershipMetadata ownershipMetadata,
+            Set<String> formerFieldManagers,
+            AdoptedDeployments adoptedDeployments) {
         this.api = api;
+        this.resourceApi = resourceApi;
         this.ownershipMetadata = ownershipMetadata;
+        this.formerFieldManagers = formerFieldManagers;
+        this.adoptedDeployments = adoptedDeployments;
+    }
+
+    /** Returns a copy for the same resources' dependents in a target. */
+    public Ownership in(Location.InTarget target, ApiClient targetApi) {
+        return new Ownership(
+                targetApi,
+                resourceApi,
+                new TargetOwnershipMetadata(ownershipMetadata.operatorName(), ownershipMetadata.resourceKind(), target),
+                formerFieldManagers,
+                adoptedDeployments);
+    }
+
+    public OwnershipMetadata metadata() {
+        return ownershipMetadata;
     }
 
     /**
@@ -42,7 +69,10 @@ public final class Ownership {
     public void requireOwnerUnchanged(HasMetadata resource) {
         ObjectMeta ownerMetadata = resource.getMetadata();
         boolean current = UncachedMetadataReader.fetch(
-                        api, ownershipMetadata.resourceKind(), ownerMetadata.getNamespace(), ownerMetadata.getName())
+                        resourceApi,
+                        ownershipMetadata.resourceKind(),
+                        ownerMetadata.getNamespace(),
+                        ownerMetadata.getName())
                 .filter(live -> live.getUid().equals(ownerMetadata.getUid()) && live.getDeletionTimestamp() == null)
                 .filter(live -> live.getResourceVersion().equals(ownerMetadata.getResourceVersion())
                         || differsOnlyInStatus(live, ownerMetadata))
@@ -151,9 +181,13 @@ public final class Ownership {
     /** Returns the metadata patch that the object needs, which is empty if its metadata is correct. */
     private ObjectNode buildMetadataPatch(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-        if (!settings.name().equals(ownershipMetadata.componentLabelValue(object))) {
-            metadata.putObject("labels").put(ownershipMetadata.componentLabelKey(), settings.name());
-        }
+        Map<String, String> labels =
+                Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.of());
+        ownershipMetadata.desiredLabels(resource, settings).forEach((name, value) -> {
+            if (!value.equals(labels.get(name))) {
+                metadata.withObjectProperty("labels").put(name, value);
+            }
+        });
         ownershipMetadata
                 .desiredAnnotations(Key.of(object), resource, settings, object)
                 .forEach((name, value) -> {

@@ -24,9 +24,29 @@ import org.jspecify.annotations.Nullable;
  * <p>The label and annotation keys are prefixed with the operator's name. Their format must never change, because
  * objects keep them across releases.
  */
-public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
+public sealed class OwnershipMetadata permits TargetOwnershipMetadata {
 
     public static final String OWNER_DIGEST_SUFFIX = "/owner-digest";
+
+    private final String operatorName;
+    private final Kind<?> resourceKind;
+
+    public OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
+        this.operatorName = operatorName;
+        this.resourceKind = resourceKind;
+    }
+
+    public String operatorName() {
+        return operatorName;
+    }
+
+    public Kind<?> resourceKind() {
+        return resourceKind;
+    }
+
+    public Location location() {
+        return Location.HOME;
+    }
 
     /** The label {@code <operator>/part}, whose value is empty if the resource has only one object of the kind. */
     public String componentLabelKey() {
@@ -78,7 +98,7 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
                 || ownerDigest(Key.of(object), resource).equals(annotationValue(object, ownerDigestAnnotationKey()));
     }
 
-    public static boolean isInOtherNamespace(Key object, Key resource) {
+    private static boolean isInOtherNamespace(Key object, Key resource) {
         return object.namespace() != null && !object.namespace().equals(resource.namespace());
     }
 
@@ -133,14 +153,9 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         if (owner.isPresent()) {
             return "it belongs to %s, so choose another name".formatted(owner.get());
         }
-        Kind<?> kind = Kind.of(object);
-        String group = parseGroup(kind.apiVersion());
-        Key key = Key.of(object);
-        String command = "kubectl label %s %s%s --overwrite %s=%s %s"
+        String command = "kubectl label %s --overwrite %s=%s %s"
                 .formatted(
-                        group.isEmpty() ? kind.plural() : kind.plural() + "." + group,
-                        key.name(),
-                        key.namespace() == null ? "" : " -n " + key.namespace(),
+                        kubectlArguments(object),
                         componentLabelKey(),
                         settings.name(),
                         FieldManagers.ADMINISTRATOR_OPTION);
@@ -148,6 +163,17 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
                 ? "choose another name, or have it adopted: " + command
                 : "choose another name, or remove its annotation %s and have it adopted: %s"
                         .formatted(originAnnotationKey(), command);
+    }
+
+    static String kubectlArguments(HasMetadata object) {
+        Key key = Key.of(object);
+        return object.getFullResourceName() + " " + key.name()
+                + (key.namespace() == null ? "" : " -n " + key.namespace());
+    }
+
+    /** Returns whether the operator may delete an object of the resource in order to replace it. */
+    public boolean isReplaceable(HasMetadata object, HasMetadata resource) {
+        return isOwnedBy(object, resource);
     }
 
     /** Returns whether this operator has neither created nor adopted the object. A user may have set the label. */
@@ -189,6 +215,11 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
     /** Returns whether the object belongs to a deleted resource of the same name and awaits garbage collection. */
     boolean isOwnedByDeletedResource(HasMetadata object, HasMetadata primary) {
         return findPrimaryReference(object).isPresent() && !isOwnedBy(object, primary);
+    }
+
+    /** Returns the labels that an object should have. */
+    Map<String, String> desiredLabels(HasMetadata primary, ComponentSettings settings) {
+        return Map.of(componentLabelKey(), settings.name());
     }
 
     /**
@@ -268,7 +299,7 @@ public record OwnershipMetadata(String operatorName, Kind<?> resourceKind) {
         return origin.substring(0, Math.max(0, origin.indexOf('/')));
     }
 
-    private static Optional<OwnerReference> findControllerReference(HasMetadata object) {
+    static Optional<OwnerReference> findControllerReference(HasMetadata object) {
         return ownerReferences(object).stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
                 .findFirst();

@@ -8,6 +8,7 @@ import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.leaderelection.LeaseTimes;
 import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.reconcile.ObjectSettings;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.schedule.Platform;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -80,7 +81,7 @@ record ClusterFactory(
                     buildSettings(client),
                     clock,
                     clusterTelemetry,
-                    operatorBeans,
+                    operatorBeans.withObjectSettings(objectSettingsFor(name)),
                     ownServer.map(OwnServer::lastRewind).orElse(() -> ""));
         } catch (KubernetesClientException e) {
             client.close();
@@ -89,6 +90,18 @@ record ClusterFactory(
             client.close();
             throw e;
         }
+    }
+
+    /** Each of several clusters is an installation of its own, because their resources can have the same names. */
+    ObjectSettings objectSettingsFor(String cluster) {
+        ObjectSettings settings = operatorBeans.objectSettings();
+        return properties.clusters().isEmpty()
+                ? settings
+                : new ObjectSettings(
+                        settings.targets().stream()
+                                .map(target -> target.usedFrom(cluster))
+                                .toList(),
+                        settings.commonMetadata());
     }
 
     private void warmUpSerializers() {

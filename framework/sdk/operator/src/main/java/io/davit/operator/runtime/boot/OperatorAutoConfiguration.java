@@ -3,6 +3,7 @@ package io.davit.operator.runtime.boot;
 import com.fasterxml.jackson.databind.Module;
 import io.davit.model.error.ApiException;
 import io.davit.model.selector.LabelSelector;
+import io.davit.operator.CommonMetadata;
 import io.davit.operator.Conversion;
 import io.davit.operator.Events;
 import io.davit.operator.FieldConversion;
@@ -30,6 +31,7 @@ import io.davit.operator.runtime.heap.HeapShrinker;
 import io.davit.operator.runtime.metrics.ApiMetrics;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.preview.ReadOnlyInterceptor;
+import io.davit.operator.runtime.reconcile.ObjectSettings;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
@@ -48,6 +50,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,7 +85,12 @@ import org.springframework.util.ClassUtils;
  * {@link Module} beans take part in reading and writing objects.
  */
 @AutoConfiguration
-@EnableConfigurationProperties({OperatorProperties.class, StorageMigrationProperties.class, MonitoringProperties.class})
+@EnableConfigurationProperties({
+    OperatorProperties.class,
+    TargetProperties.class,
+    StorageMigrationProperties.class,
+    MonitoringProperties.class
+})
 public final class OperatorAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorAutoConfiguration.class);
@@ -261,7 +269,7 @@ public final class OperatorAutoConfiguration {
                 ClusterFactory clusters = factory.getObject();
                 Runtime.getRuntime()
                         .halt(new UpgradePreview(clusters)
-                                .run(clusters.clusterConfigs(cluster::config).values(), System.out::println));
+                                .run(clusters.clusterConfigs(cluster::config), System.out::println));
             }
         };
     }
@@ -276,6 +284,7 @@ public final class OperatorAutoConfiguration {
             ObjectProvider<Reconciler<?>> reconcilers,
             ObjectProvider<ObservationRegistry> observations,
             ObjectProvider<MeterRegistry> meters,
+            TargetProperties targets,
             OperatorProperties properties,
             WatchedNamespaces namespaces,
             ClientFactory clients,
@@ -288,6 +297,7 @@ public final class OperatorAutoConfiguration {
             throws IOException {
 
         Map<OperatorPlan, Object> operators = readPlans(beans.getBeansWithAnnotation(Operator.class), environment);
+        rejectPacedTargets(operators.keySet(), properties);
         Scheme scheme = Scheme.of(json.mapper());
         scheme.setConverter(conversions);
         operators.keySet().stream()
@@ -313,9 +323,25 @@ public final class OperatorAutoConfiguration {
                         reconcilers.orderedStream().toList(),
                         new AutowiredDependents(beans),
                         josdkCustomizers(beans),
-                        externalCalls.getIfAvailable(() -> ExternalCallInterceptor.NONE)),
+                        externalCalls.getIfAvailable(() -> ExternalCallInterceptor.NONE),
+                        new ObjectSettings(
+                                beans.getBeanProvider(TargetSource.class)
+                                        .getIfAvailable(() -> new ConfiguredTargets(targets))
+                                        .targets(clients::createClient),
+                                beans.getBeanProvider(CommonMetadata.class).getIfAvailable())),
                 beans.getBeanProvider(OwnServer.class).stream().findFirst(),
                 environment.getProperty("spring.application.name", "operator"));
+    }
+
+    private static void rejectPacedTargets(Set<OperatorPlan> plans, OperatorProperties properties) {
+        for (OperatorPlan plan : plans) {
+            if (plan.hasTargets() && properties.rollout().paced()) {
+                throw new StartFailure(
+                        "%s has objects in targets, whose rollouts cannot be paced."
+                                .formatted(plan.type().getSimpleName()),
+                        "Remove davit.operator.rollout.paced.");
+            }
+        }
     }
 
     private static JosdkCustomizers josdkCustomizers(ConfigurableListableBeanFactory beans) {

@@ -9,11 +9,12 @@ import io.davit.operator.runtime.migration.RemovedVersionCleaner;
 import io.davit.operator.runtime.migration.StorageVersionMigrator;
 import io.davit.operator.runtime.preview.Finding;
 import io.davit.operator.runtime.preview.PreviewReport;
+import io.davit.operator.runtime.reconcile.ObjectSettings;
 import io.davit.operator.runtime.reconcile.OperatorPreview;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.springframework.aop.support.AopUtils;
@@ -22,15 +23,17 @@ import org.springframework.aop.support.AopUtils;
 record UpgradePreview(ClusterFactory clusterFactory) {
 
     /** Prints the report, and returns the exit code. */
-    int run(Collection<Config> clusters, Consumer<String> lines) {
+    int run(Map<String, Config> clusters, Consumer<String> lines) {
         PreviewReport report = new PreviewReport(lines);
-        for (Config cluster : clusters) {
+        for (Map.Entry<String, Config> each : clusters.entrySet()) {
+            Config cluster = each.getValue();
+            ObjectSettings settings = clusterFactory.objectSettingsFor(each.getKey());
             report.beginCluster(cluster.getMasterUrl());
             try (KubernetesClient client = clusterFactory.clientFactory().createClient(cluster)) {
                 clusterFactory
                         .operatorBeans()
                         .operators()
-                        .forEach((plan, bean) -> previewOperator(plan, bean, client, report));
+                        .forEach((plan, bean) -> previewOperator(plan, bean, client, settings, report));
             }
         }
         Stream.concat(
@@ -45,12 +48,19 @@ record UpgradePreview(ClusterFactory clusterFactory) {
         return report.printSummary();
     }
 
-    private void previewOperator(OperatorPlan plan, Object bean, KubernetesClient client, PreviewReport report) {
+    private void previewOperator(
+            OperatorPlan plan, Object bean, KubernetesClient client, ObjectSettings settings, PreviewReport report) {
         OperatorProperties properties = clusterFactory.properties();
         ApiClient api = new ApiClient(client, clusterFactory.kubernetesJson(), properties.requestTimeout());
         String heading = "Operator " + plan.name();
         try (OperatorPreview preview = OperatorPreview.of(
-                plan, bean, api, properties.namespaces(), properties.state().keySecret(), clusterFactory.clock())) {
+                plan,
+                bean,
+                api,
+                properties.namespaces(),
+                properties.state().keySecret(),
+                settings,
+                clusterFactory.clock())) {
             List<String> missing = MissingKinds.find(List.of(plan), client);
             if (missing.isEmpty()) {
                 preview.run(properties.cacheSyncTimeout(), properties.namespaceSelector(), report);

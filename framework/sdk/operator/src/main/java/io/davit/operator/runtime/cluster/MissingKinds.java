@@ -46,6 +46,7 @@ public final class MissingKinds {
         return Stream.concat(
                 Stream.of(plan.resource()),
                 plan.steps().stream()
+                        .filter(step -> !step.isInTarget())
                         .flatMap(step -> step.kinds().stream())
                         .filter(kind -> !plan.toleratesMissingKind(kind)));
     }

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.cluster;
 
 import io.davit.operator.controller.Controller;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.reconcile.ObjectSettings;
 import io.davit.operator.runtime.reconcile.step.ExternalCallInterceptor;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.DependentResourceFactory;
@@ -22,7 +23,8 @@ public record OperatorBeans(
         Collection<Reconciler<?>> reconcilers,
         DependentResourceFactory<?, ?> dependentResourceFactory,
         JosdkCustomizers josdkCustomizers,
-        ExternalCallInterceptor externalCallInterceptor) {
+        ExternalCallInterceptor externalCallInterceptor,
+        ObjectSettings objectSettings) {
 
     public OperatorBeans(
             Map<OperatorPlan, Object> operators,
@@ -34,7 +36,19 @@ public record OperatorBeans(
                 reconcilers,
                 DependentResourceFactory.DEFAULT,
                 JosdkCustomizers.NONE,
-                ExternalCallInterceptor.NONE);
+                ExternalCallInterceptor.NONE,
+                ObjectSettings.NONE);
+    }
+
+    public OperatorBeans withObjectSettings(ObjectSettings other) {
+        return new OperatorBeans(
+                operators,
+                controllers,
+                reconcilers,
+                dependentResourceFactory,
+                josdkCustomizers,
+                externalCallInterceptor,
+                other);
     }
 
     public boolean isEmpty() {

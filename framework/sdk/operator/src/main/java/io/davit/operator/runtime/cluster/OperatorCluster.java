@@ -153,7 +153,8 @@ public final class OperatorCluster implements AutoCloseable {
                         each.getValue(),
                         beans.externalCallInterceptor(),
                         settings.pacing(),
-                        settings.stateKeySecret()))
+                        settings.stateKeySecret(),
+                        beans.objectSettings()))
                 .toList();
         controllers = beans.controllers().stream()
                 .map(controller -> new RunningController(
@@ -294,7 +295,8 @@ public final class OperatorCluster implements AutoCloseable {
 
     /** Whether the caches hold what the API server lists now. Lists every watched kind, so it is meant for tests. */
     public boolean cachesMatchServer() {
-        return informerFactory.cachesMatchServer();
+        return informerFactory.cachesMatchServer()
+                && operators.stream().allMatch(operator -> operator.targets().cachesMatchServers());
     }
 
     public int queueDepth() {

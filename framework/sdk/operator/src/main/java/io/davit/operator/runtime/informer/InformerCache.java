@@ -258,6 +258,11 @@ public final class InformerCache<T extends HasMetadata> implements Cache<T> {
         return sharedInformer.staleReason();
     }
 
+    /** Returns why the cache is stale, if its watch has failed repeatedly. A cache that is still syncing has not failed. */
+    public Optional<String> failure() {
+        return sharedInformer.failure();
+    }
+
     @Override
     public int size() {
         return sharedInformer.size();

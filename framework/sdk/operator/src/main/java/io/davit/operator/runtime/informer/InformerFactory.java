@@ -29,20 +29,30 @@ public final class InformerFactory implements AutoCloseable {
 
     private final ApiClient api;
     private final @Nullable Predicate<Key> shardFilter;
+    private final @Nullable Predicate<Key> objectFilter;
     private final Map<InformerId, SharedInformer<?>> informers;
     private final Map<InformerId, InformerCache<?>> caches = new ConcurrentHashMap<>();
 
     public InformerFactory(ApiClient api) {
-        this(api, null, new ConcurrentHashMap<>());
+        this(api, null, null, new ConcurrentHashMap<>());
     }
 
     /** @param shardFilter whether a resource is in one of the shards that this replica caches */
     public InformerFactory(ApiClient api, Predicate<Key> shardFilter) {
-        this(api, shardFilter, new ConcurrentHashMap<>());
+        this(api, shardFilter, null, new ConcurrentHashMap<>());
+    }
+
+    /** Returns a factory whose caches hold only the objects that the filter selects. */
+    public static InformerFactory filtering(ApiClient api, Predicate<Key> objectFilter) {
+        return new InformerFactory(api, null, objectFilter, new ConcurrentHashMap<>());
     }
 
     private InformerFactory(
-            ApiClient api, @Nullable Predicate<Key> shardFilter, Map<InformerId, SharedInformer<?>> informers) {
+            ApiClient api,
+            @Nullable Predicate<Key> shardFilter,
+            @Nullable Predicate<Key> objectFilter,
+            Map<InformerId, SharedInformer<?>> informers) {
+        this.objectFilter = objectFilter;
         this.shardFilter = shardFilter;
         this.api = api;
         this.informers = informers;
@@ -53,7 +63,7 @@ public final class InformerFactory implements AutoCloseable {
      * writes.
      */
     public InformerFactory newView() {
-        return new InformerFactory(api, shardFilter, informers);
+        return new InformerFactory(api, shardFilter, objectFilter, informers);
     }
 
     /** Returns the cache for a scope, which may not have started yet. */
@@ -97,10 +107,12 @@ public final class InformerFactory implements AutoCloseable {
     @SuppressWarnings("unchecked")
     private <T extends HasMetadata> InformerCache<T> getOrCreateCache(
             WatchScope<T> scope, boolean sharded, Predicate<T> filter, Storage<T> storage) {
+        Predicate<Key> keys = objectFilter;
+        Predicate<T> cached = keys == null ? filter : filter.and(object -> keys.test(Key.of(object)));
         return (InformerCache<T>) caches.computeIfAbsent(
                 new InformerId(scope, sharded),
                 id -> new InformerCache<>((SharedInformer<T>)
-                        informers.computeIfAbsent(id, any -> new SharedInformer<>(scope, api, filter, storage))));
+                        informers.computeIfAbsent(id, any -> new SharedInformer<>(scope, api, cached, storage))));
     }
 
     /** Removes the objects of the shards that this replica no longer caches. */
@@ -191,6 +203,12 @@ public final class InformerFactory implements AutoCloseable {
                         e);
             }
         });
+    }
+
+    /** Starts the informers that are not running. The future completes when their caches have synced. */
+    public CompletableFuture<Void> startInBackground(Collection<? extends InformerCache<?>> informerCaches) {
+        return CompletableFuture.allOf(
+                informerCaches.stream().map(InformerCache::start).toArray(CompletableFuture[]::new));
     }
 
     /** Returns whether the API server denies any watch in this namespace. */

@@ -78,6 +78,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private volatile boolean closed;
     private volatile boolean streamingListEnabled;
     private volatile boolean forbidden;
+    private volatile boolean failedRepeatedly;
     private volatile @Nullable Runnable accessRestoredListener;
 
     /** The number of consecutive failed attempts. */
@@ -287,6 +288,10 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         return forbidden;
     }
 
+    boolean hasFailedRepeatedly() {
+        return failedRepeatedly;
+    }
+
     private void listAndWatch(CompletableFuture<Void> synced) {
         long connectionLostNanos = platform.nanoTime();
         if (forbidden) {
@@ -358,6 +363,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     private void recordFailure(String reason) {
         consecutiveFailureCount++;
+        failedRepeatedly = consecutiveFailureCount > 1;
         // A single failure is not logged, because dropped connections are normal.
         if (!closed && (consecutiveFailureCount == 2 || (consecutiveFailureCount > 2 && !reason.equals(staleReason)))) {
             LOG.warn("Failed to watch {}, retrying: {}", path, reason);
@@ -401,6 +407,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         try (WatchStream<T> events = api.watch(path, type, startResourceVersion, time)) {
             long connected = platform.nanoTime();
             staleReason = null;
+            failedRepeatedly = false;
             if (forbidden) {
                 forbidden = false;
                 LOG.info("Access to {} is restored", path);

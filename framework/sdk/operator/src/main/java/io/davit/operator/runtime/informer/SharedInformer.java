@@ -167,9 +167,17 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     /** Returns the reason why the cache may be stale, if any. A forbidden namespace counts only if all are. */
     Optional<String> staleReason() {
+        return findProblem(any -> true);
+    }
+
+    Optional<String> failure() {
+        return findProblem(Reflector::hasFailedRepeatedly);
+    }
+
+    private Optional<String> findProblem(Predicate<Reflector<T>> filter) {
         boolean clusterWide = isForbiddenInAllNamespaces();
         return reflectorsByNamespace.values().stream()
-                .filter(reflector -> clusterWide || !reflector.isForbidden())
+                .filter(reflector -> (clusterWide || !reflector.isForbidden()) && filter.test(reflector))
                 .flatMap(reflector -> Stream.ofNullable(reflector.problem()))
                 .findFirst();
     }

@@ -7,13 +7,15 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
 import io.davit.operator.runtime.reconcile.dependent.DesiredRound;
 import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
-import io.davit.operator.runtime.reconcile.dependent.Pruner;
 import io.davit.operator.runtime.reconcile.dependent.UpdateGate;
 import io.davit.operator.runtime.reconcile.disruption.GuardedObjects;
 import io.davit.operator.runtime.reconcile.disruption.MemberMemory;
 import io.davit.operator.runtime.reconcile.disruption.Membership;
 import io.davit.operator.runtime.reconcile.disruption.Roster;
-import io.davit.operator.runtime.reconcile.related.RelatedObjects;
+import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
+import io.davit.operator.runtime.reconcile.placement.Placements;
+import io.davit.operator.runtime.reconcile.placement.Pruners;
+import io.davit.operator.runtime.reconcile.placement.TargetSelection;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
@@ -25,6 +27,7 @@ import io.davit.operator.runtime.reconcile.step.StepScope;
 import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -33,15 +36,21 @@ import java.util.function.Predicate;
 record ObjectSteps(
         OperatorPlan plan,
         MethodInvoker invoker,
-        RelatedObjects related,
-        DesiredObjects desired,
+        Placements placements,
         PartialObjects partial,
         GuardedObjects guarded,
-        BiFunction<MemberMemory, Consumer<Roster>, Membership> memberships,
-        Pruner pruner) {
+        BiFunction<MemberMemory, Consumer<Roster>, Membership> memberships) {
 
     /** What these steps share in one reconciliation. */
     record Round(DesiredRound desired, Membership membership) {}
+
+    ClusterObjects home() {
+        return placements.home();
+    }
+
+    Pruners pruners() {
+        return new Pruners(placements);
+    }
 
     Round begin(MemberMemory memory, Consumer<Roster> store, UpdateGate gate) {
         return new Round(new DesiredRound(gate), memberships.apply(memory, store));
@@ -51,16 +60,28 @@ record ObjectSteps(
         return switch (arguments.step().role()) {
             case DESIRED -> runDesired(arguments, scope, owner, round);
             case PARTIAL -> partial.run(arguments, scope);
-            default -> runReadOnly(arguments, scope);
+            default -> runReadOnly(arguments, scope, owner);
         };
     }
 
+    /** @param annotate adds annotations to the resource, which later steps must see */
+    StepOutcome selectTarget(
+            Arguments arguments, StepScope scope, HasMetadata owner, Consumer<Map<String, String>> annotate)
+            throws Exception {
+        return new TargetSelection(placements, pruners())
+                .select(arguments.step(), runReadOnly(arguments, scope, owner), owner, annotate);
+    }
+
     /** Runs a {@code @Related} or a {@code @Derived} method, or finds the objects of a {@code partial} one. */
-    StepOutcome runReadOnly(Arguments arguments, StepScope scope) throws Exception {
+    StepOutcome runReadOnly(Arguments arguments, StepScope scope, HasMetadata owner) throws Exception {
         Step step = arguments.step();
         StepOutcome outcome = switch (step.role()) {
             case RELATED ->
-                related.resolve(arguments, invoker.callForValue(arguments, scope), invoker.qualifiedName(step));
+                placements
+                        .clusterOf(step, owner)
+                        .orElseThrow()
+                        .related()
+                        .resolve(arguments, invoker.callForValue(arguments, scope), invoker.qualifiedName(step));
             case DERIVED -> invoker.compute(arguments, scope);
             case PARTIAL -> partial.findTargets(arguments, scope);
             default -> throw new IllegalArgumentException(step + " has no objects");
@@ -81,6 +102,7 @@ record ObjectSteps(
     /** A method that fails, as for an invalid value, has the same effect on others as a change that is rejected. */
     private StepOutcome runDesired(Arguments arguments, StepScope scope, HasMetadata owner, Round round) {
         Step step = arguments.step();
+        DesiredObjects desired = placements.clusterOf(step, owner).orElseThrow().desired();
         try {
             return plan.isGuarded(step)
                     ? round.membership().run(arguments, scope, owner, round.desired())
@@ -95,23 +117,26 @@ record ObjectSteps(
     }
 
     Report adoptExisting(HasMetadata owner) {
-        return desired.adoptExisting(owner);
+        return placements.adoptExisting(owner);
     }
 
     List<?> previousResult(HasMetadata owner, Step step) {
-        return step.role() == Role.DESIRED ? desired.liveObjects(owner, step) : List.of();
+        return step.role() == Role.DESIRED ? placements.liveObjects(owner, step) : List.of();
     }
 
     Report prune(HasMetadata owner, StepScope scope, Round round, Predicate<HasMetadata> held) {
-        return pruner.prune(
-                owner,
-                scope,
-                dependents -> round.membership().retention(owner, dependents).or(held));
+        return pruners()
+                .prune(
+                        owner,
+                        scope,
+                        dependents ->
+                                round.membership().retention(owner, dependents).or(held));
     }
 
     /** Discards what is cached for a resource. */
     void forget(Key resource) {
-        related.releaseReferences(resource);
+        home().related().releaseReferences(resource);
+        placements.connections().forget(resource);
         partial.forget(resource);
     }
 }

@@ -26,10 +26,7 @@ import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.BoundedCalls;
 import io.davit.operator.runtime.reconcile.dependent.ChangeExecutor;
 import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
-import io.davit.operator.runtime.reconcile.dependent.DeletionPlanner;
 import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
-import io.davit.operator.runtime.reconcile.dependent.DesiredObjects;
-import io.davit.operator.runtime.reconcile.dependent.OptionalKinds;
 import io.davit.operator.runtime.reconcile.dependent.PartialObjects;
 import io.davit.operator.runtime.reconcile.dependent.Pruner;
 import io.davit.operator.runtime.reconcile.diagnosis.Diagnosis;
@@ -55,7 +52,11 @@ import io.davit.operator.runtime.reconcile.finalization.Finalizer;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
 import io.davit.operator.runtime.reconcile.finalization.UnwatchedResources;
 import io.davit.operator.runtime.reconcile.observation.Observer;
-import io.davit.operator.runtime.reconcile.related.RelatedObjects;
+import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
+import io.davit.operator.runtime.reconcile.placement.PlacementAnnotation;
+import io.davit.operator.runtime.reconcile.placement.Placements;
+import io.davit.operator.runtime.reconcile.placement.TargetConnections;
+import io.davit.operator.runtime.reconcile.placement.TargetRuntime;
 import io.davit.operator.runtime.reconcile.rollout.Forecaster;
 import io.davit.operator.runtime.reconcile.rollout.Pacing;
 import io.davit.operator.runtime.reconcile.rollout.RolloutCoordinator;
@@ -76,6 +77,7 @@ import io.davit.operator.runtime.state.StateCondition;
 import io.davit.operator.runtime.state.StateKeys;
 import io.davit.operator.runtime.status.StatusWriter;
 import io.davit.operator.runtime.workqueue.Backoff;
+import io.davit.operator.runtime.workqueue.WorkerPool;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -89,6 +91,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -101,11 +105,10 @@ final class OperatorFactory {
     private final ApiClient api;
     private final MethodInvoker invoker;
     private final Events events;
-    private final OwnershipMetadata metadata;
+    private final ObjectSettings settings;
     private final Ownership ownership;
-    private final Applier applier;
-    private final DependentCaches dependents;
-    private final RelatedObjects related;
+    private final ClusterObjects.Factory clusterFactory;
+    private final ClusterObjects home;
     private final OperatorCaches caches;
     private final ReadinessRules readiness;
     private final ArgumentResolver resolver;
@@ -132,6 +135,7 @@ final class OperatorFactory {
             InformerFactory informers,
             Set<String> namespaces,
             String stateKeySecret,
+            ObjectSettings settings,
             EventRecorder recorder,
             InstantSource clock) {
         Kind<HasMetadata> kind = Kind.of((Class<HasMetadata>) plan.resource());
@@ -141,14 +145,12 @@ final class OperatorFactory {
         this.api = api;
         this.invoker = invoker;
         this.events = recorder.from(plan.name());
-        this.metadata = new OwnershipMetadata(plan.name(), kind);
-        this.ownership = new Ownership(api, metadata, plan.formerFieldManagers());
+        this.settings = settings;
+        this.ownership = new Ownership(api, new OwnershipMetadata(plan.name(), kind), plan.formerFieldManagers());
         this.deletions = new DeletionLog(events);
-        this.applier = new Applier(api.withCacheFieldManager(plan.name()), metadata, ownership, deletions);
-        this.dependents = new DependentCaches(plan, metadata, informers, namespaces);
-        this.related = new RelatedObjects(plan, informers, namespaces, deletions);
-        List<InformerCache<?>> others = new ArrayList<>(dependents.caches());
-        others.addAll(related.informerCaches());
+        this.clusterFactory = new ClusterObjects.Factory(plan, invoker, deletions, settings.commonMetadata());
+        this.home = clusterFactory.create(api, ownership, informers, namespaces);
+        List<InformerCache<?>> others = new ArrayList<>(home.caches().toList());
         this.memberPods = plan.steps(Role.DESIRED).anyMatch(plan::guardsPodsOf)
                 ? informers.cacheFor(new WatchScope<>(
                         Kind.of(Pod.class),
@@ -161,7 +163,7 @@ final class OperatorFactory {
         this.caches = new OperatorCaches(
                 informers.resourceCache(new WatchScope<>(kind, plan.selector(), "", namespaces, "")),
                 others,
-                new OptionalKinds(plan, api, informers, others.stream()));
+                home.optionalKinds());
         this.readiness = new ReadinessRules(plan, invoker, copier, ownership.adoptedDeployments());
         this.resolver = new ArgumentResolver(plan, readiness, copier, events);
         this.checks = new SpecChecks(plan, invoker);
@@ -209,7 +211,10 @@ final class OperatorFactory {
     }
 
     RunningOperator newOperator(SharedRuntime shared, Pacing pacing) {
-        ObjectSteps objects = newObjectSteps();
+        TargetConnections targets =
+                newTargetConnections(shared.leaderGuard()::isLeading, shared.workerPool(), (name, client) -> client);
+        targets.registerMeters(shared.telemetry());
+        ObjectSteps objects = newObjectSteps(targets);
         ResourceStates states = new ResourceStates();
         ResultReporter reporter = new ResultReporter(
                 plan.name(),
@@ -235,11 +240,11 @@ final class OperatorFactory {
                 newProcedures(slots),
                 newRollouts(pacing, objects, slots, coordinator),
                 readiness,
-                new Diagnosis(plan, new PodCauses(plan, dependents, api, events), statusWriter),
+                new Diagnosis(plan, new PodCauses(plan, objects.placements(), events), statusWriter),
                 calls,
                 newTaskCopies(),
                 statusWriter);
-        Finalization finalization = newFinalization(objects.pruner());
+        Finalization finalization = newFinalization(objects);
         Installation installation = new Installation(plan, api);
         ResourceReconciler reconciler = new ResourceReconciler(
                 plan,
@@ -267,17 +272,23 @@ final class OperatorFactory {
                 queue,
                 calls,
                 reporter.explanations(),
-                related,
+                home.related(),
+                targets,
+                cluster -> subscribe(cluster, queue, shared.eventRecorder()),
                 stateAnnotation,
                 new TaskShutdown(
                         api, caches.resources().scope().kind(), states, statusWriter, newTaskCopies(), shared.clock()));
     }
 
     OperatorPreview newPreview(DryRunWrites writes, InformerFactory informers, InstantSource clock) {
-        ObjectSteps objects = newObjectSteps();
+        PreviewedTargets targets = new PreviewedTargets(
+                decorator -> newTargetConnections(() -> true, new WorkerPool(1, api.platform()), decorator),
+                api.platform());
+        ObjectSteps objects = newObjectSteps(targets.connections());
         return new OperatorPreview(
                 api,
                 writes,
+                targets,
                 informers,
                 caches,
                 newUnwatchedResources(),
@@ -288,41 +299,46 @@ final class OperatorFactory {
                         resolver,
                         objects,
                         newObserver(),
-                        newFinalization(objects.pruner()),
+                        newFinalization(objects),
                         new Installation(plan, api),
                         newExternalStates(new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(1), 1)),
                         clock));
     }
 
     private void subscribe(ResourceQueue queue, EventRecorder recorder) {
-        EventMapper mapper = new EventMapper(metadata, applier, recorder, queue::enqueue);
+        EventMapper mapper = new EventMapper(home.metadata(), home.applier(), recorder, queue::enqueue);
         queue.subscribe();
         caches.resources().onChange(mapper::onResourceChange);
         caches.resources().onChange(new StatusChanges(plan.name(), statusWriter, queue::enqueue)::onResourceChange);
-        for (InformerCache<?> cache : dependents.caches()) {
-            cache.onChange(mapper::onDependentChange);
-            cache.onEviction(applier::forget);
-        }
-        related.onChange(queue::enqueue);
+        subscribe(home, queue, recorder);
         if (memberPods != null) {
-            memberPods.onChange(change -> mapper.onMemberPodChange(change, dependents.cacheFor(StatefulSet.class)));
+            memberPods.onChange(
+                    change -> mapper.onMemberPodChange(change, home.dependents().cacheFor(StatefulSet.class)));
         }
         calls.setEnqueueListener(queue::enqueue);
     }
 
-    private ObjectSteps newObjectSteps() {
-        ChangePlanner planner =
-                new ChangePlanner(plan, invoker, api, metadata, ownership, applier, dependents, caches.optionalKinds());
-        ChangeExecutor executor = new ChangeExecutor(applier, ownership, dependents);
-        Pruner pruner = new Pruner(
-                new DeletionPlanner(plan, metadata),
-                metadata.resourceKind(),
-                api,
-                applier,
-                ownership,
-                dependents,
-                caches.optionalKinds(),
-                deletions);
+    private static void subscribe(ClusterObjects cluster, ResourceQueue queue, EventRecorder recorder) {
+        EventMapper mapper = new EventMapper(cluster.metadata(), cluster.applier(), recorder, queue::enqueue);
+        for (InformerCache<?> cache : cluster.dependents().caches()) {
+            cache.onChange(mapper::onDependentChange);
+            cache.onEviction(cluster.applier()::forget);
+        }
+        cluster.related().onChange(queue::enqueue);
+    }
+
+    private TargetConnections newTargetConnections(
+            BooleanSupplier isLeading, WorkerPool workers, BiFunction<String, ApiClient, ApiClient> decorator) {
+        return new TargetConnections(
+                settings.targets(), new TargetRuntime(clusterFactory, api, ownership, isLeading, workers, decorator));
+    }
+
+    private ObjectSteps newObjectSteps(TargetConnections targets) {
+        ChangePlanner planner = home.desired().planner();
+        ChangeExecutor executor = home.desired().executor();
+        Applier applier = home.applier();
+        DependentCaches dependents = home.dependents();
+        Pruner pruner = home.pruner();
         GuardedObjects guarded = new GuardedObjects(
                 plan,
                 planner,
@@ -335,19 +351,17 @@ final class OperatorFactory {
                         readiness,
                         new MemberRevisions(plan.name(), api, applier),
                         memberClient,
-                        metadata),
+                        home.metadata()),
                 memberPods == null
                         ? null
                         : new StatefulSetMembers(planner, executor, applier, dependents, memberPods, memberClient));
         return new ObjectSteps(
                 plan,
                 invoker,
-                related,
-                new DesiredObjects(plan, metadata, dependents, planner, executor),
+                new Placements(plan, home, targets, new PlacementAnnotation(plan.name(), api)),
                 new PartialObjects(plan, invoker, api, new PartialApplier(api, plan.name())),
                 guarded,
-                (memory, store) -> new Membership(plan, guarded, resolver, rosters, pruner.planner(), memory, store),
-                pruner);
+                (memory, store) -> new Membership(plan, guarded, resolver, rosters, pruner.planner(), memory, store));
     }
 
     private TaskCopies newTaskCopies() {
@@ -372,18 +386,18 @@ final class OperatorFactory {
         Forecaster forecaster = new Forecaster(
                 plan,
                 resolver,
-                scope -> arguments -> objects.runReadOnly(arguments, scope),
+                scope -> arguments -> objects.runReadOnly(arguments, scope, scope.resource()),
                 newObserver(),
-                objects.desired().planner(),
+                home.desired().planner(),
                 objects.guarded(),
-                objects.pruner());
+                home.pruner());
         return new Rollouts(
                 plan,
                 pacing,
                 api,
                 caches.resources(),
-                dependents,
-                related,
+                home.dependents(),
+                home.related(),
                 statusWriter,
                 events,
                 slots,
@@ -400,7 +414,7 @@ final class OperatorFactory {
     private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff) {
         ExternalStates external = newExternalStates(backoff);
         TaskCalls taskCalls = new TaskCalls(plan, invoker, calls, api, statusWriter, caches.resources());
-        SpecRevisions revisions = plan.storesAcceptedSpec() ? new SpecRevisions(api, metadata) : null;
+        SpecRevisions revisions = plan.storesAcceptedSpec() ? new SpecRevisions(api, home.metadata()) : null;
         Map<Step, TaskTransitions> transitions = new LinkedHashMap<>();
         plan.steps(Role.TASK).forEach(step -> transitions.put(step, new TaskTransitions(step, backoff)));
         return resource -> {
@@ -423,19 +437,19 @@ final class OperatorFactory {
                 backoff);
     }
 
-    private Finalization newFinalization(Pruner pruner) {
+    private Finalization newFinalization(ObjectSteps objects) {
         CleanupRules rules = new CleanupRules(plan, externalPlan);
-        CleanupArguments inputs = new CleanupArguments(plan, rules, resolver, invoker, dependents, related, events);
+        CleanupArguments inputs = new CleanupArguments(plan, rules, resolver, invoker, objects.placements(), events);
         return new Finalization(
                 plan.name(),
                 finalizer,
                 calls,
                 new ExternalCleanup(externalPlan, rules, inputs, resolver, checks, statusWriter, events),
-                pruner);
+                objects.pruners());
     }
 
     private UnwatchedResources newUnwatchedResources() {
         return new UnwatchedResources(
-                plan, api, caches.resources(), dependents, finalizer, new Installation(plan, api));
+                plan, api, caches.resources(), home.dependents(), finalizer, new Installation(plan, api));
     }
 }

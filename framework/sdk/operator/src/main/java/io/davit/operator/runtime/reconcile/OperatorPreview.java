@@ -34,6 +34,7 @@ import java.util.function.Supplier;
 public final class OperatorPreview implements AutoCloseable {
     private final ApiClient api;
     private final DryRunWrites dryRunWrites;
+    private final PreviewedTargets targets;
     private final InformerFactory informerFactory;
     private final OperatorCaches caches;
     private final UnwatchedResources unwatched;
@@ -44,6 +45,7 @@ public final class OperatorPreview implements AutoCloseable {
     OperatorPreview(
             ApiClient api,
             DryRunWrites dryRunWrites,
+            PreviewedTargets targets,
             InformerFactory informerFactory,
             OperatorCaches caches,
             UnwatchedResources unwatched,
@@ -52,6 +54,7 @@ public final class OperatorPreview implements AutoCloseable {
         this.isReady = isReady;
         this.api = api;
         this.dryRunWrites = dryRunWrites;
+        this.targets = targets;
         this.informerFactory = informerFactory;
         this.caches = caches;
         this.unwatched = unwatched;
@@ -65,6 +68,7 @@ public final class OperatorPreview implements AutoCloseable {
             ApiClient liveClient,
             Set<String> namespaces,
             String stateKeySecret,
+            ObjectSettings settings,
             OperatorClock clock) {
         DryRunWrites writes = new DryRunWrites(liveClient);
         ApiClient api = liveClient.withWriteHandler(writes);
@@ -78,7 +82,15 @@ public final class OperatorPreview implements AutoCloseable {
                 ExternalCallInterceptor.NONE,
                 ObservationRegistry.NOOP);
         return new OperatorFactory(
-                        plan, invoker, api, informers, namespaces, stateKeySecret, new EventRecorder(api, clock), clock)
+                        plan,
+                        invoker,
+                        api,
+                        informers,
+                        namespaces,
+                        stateKeySecret,
+                        settings,
+                        new EventRecorder(api, clock),
+                        clock)
                 .newPreview(writes, informers, clock);
     }
 
@@ -87,6 +99,7 @@ public final class OperatorPreview implements AutoCloseable {
         SelectedNamespaces selected = new SelectedNamespaces(informerFactory, namespaceSelector);
         selected.start(syncTimeout);
         informerFactory.start(caches.discover(), syncTimeout);
+        targets.connect(syncTimeout);
         WatchScope<HasMetadata> scope = caches.resources().scope();
         for (String namespace : scope.namespaces()) {
             if (caches.isForbidden(namespace)) {
@@ -130,6 +143,7 @@ public final class OperatorPreview implements AutoCloseable {
         } catch (RuntimeException e) {
             findings.add(Finding.error(CredentialRedactor.redact(Causes.describe(e))));
         }
+        findings.addAll(0, targets.drainFindings());
         findings.addAll(0, dryRunWrites.drainFindings());
         if (findings.stream()
                 .anyMatch(each -> each.type() == Finding.Type.RESTART || each.type() == Finding.Type.REPLACE)) {
@@ -140,6 +154,7 @@ public final class OperatorPreview implements AutoCloseable {
 
     @Override
     public void close() {
+        targets.close();
         informerFactory.close();
     }
 }

@@ -25,7 +25,10 @@ import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -79,14 +82,26 @@ record PreviewReconciliation(
                 observations.observe(step);
             } else if (determinesObjects) {
                 return Optional.of(resolver.withArguments(
-                        step, scope, arguments -> objects.run(arguments, scope, resource, round)));
+                        step,
+                        scope,
+                        arguments -> step.selectsTarget()
+                                ? objects.selectTarget(arguments, scope, resource, added -> annotate(resource, added))
+                                : objects.run(arguments, scope, resource, round)));
             }
             return Optional.empty();
         }));
         findings.addAll(round.membership().preview(scope));
-        findings.addAll(toFindings(
-                report.and(observations.report()).and(objects.pruner().pruneEventually(resource, scope))));
+        report = report.and(observations.report()).and(objects.pruners().pruneEventually(resource, scope));
+        findings.addAll(toFindings(objects.placements().nameTargets(report, scope)));
         return findings;
+    }
+
+    /** Nothing reads the resource after its preview. */
+    private static void annotate(HasMetadata resource, Map<String, String> added) {
+        Map<String, String> annotations =
+                new HashMap<>(Objects.requireNonNullElse(resource.getMetadata().getAnnotations(), Map.of()));
+        annotations.putAll(added);
+        resource.getMetadata().setAnnotations(annotations);
     }
 
     /** The methods that take a failed observation still run, as they would in a reconciliation. */
@@ -97,7 +112,7 @@ record PreviewReconciliation(
     }
 
     List<Finding> previewDeleted(Key key) {
-        objects.pruner().deleteLeftovers(key);
+        objects.home().pruner().deleteLeftovers(key);
         return List.of();
     }
 
@@ -118,7 +133,7 @@ record PreviewReconciliation(
         for (FinalizationStage stage : finalization.plan(resource, cause)) {
             switch (stage) {
                 case DELETE_DEPENDENTS, TEAR_DOWN ->
-                    findings.addAll(toFindings(objects.pruner().deleteAll(resource, true)));
+                    findings.addAll(toFindings(objects.pruners().deleteAll(resource, true)));
                 case CLEAN_UP ->
                     plan.steps(Role.CLEANUP)
                             .forEach(step -> findings.add(new Finding(

@@ -142,8 +142,10 @@ record Reconciliation(
                     resource.get(),
                     scope,
                     round,
-                    rollout.retention(() ->
-                            !objects.pruner().undesired(resource.get(), scope).isEmpty()));
+                    rollout.retention(() -> !objects.home()
+                            .pruner()
+                            .undesired(resource.get(), scope)
+                            .isEmpty()));
         }
 
         private void runMethods(StepScope scope, Observations observations) {
@@ -178,13 +180,22 @@ record Reconciliation(
         }
 
         private StepOutcome runObjectStep(Step step, StepScope scope) {
-            StepOutcome outcome =
-                    runStep(step, scope, arguments -> objects.run(arguments, scope, resource.get(), round));
+            StepOutcome outcome = runStep(
+                    step,
+                    scope,
+                    arguments -> step.selectsTarget()
+                            ? objects.selectTarget(arguments, scope, resource.get(), this::recordPlacement)
+                            : objects.run(arguments, scope, resource.get(), round));
             StepResult result = rollout.qualify(step, outcome.result());
             Report rollback = plan.isGuarded(step) && result instanceof StepResult.Unknown
                     ? catching(step.name(), () -> round.membership().rollBack(step, scope, resource.get()))
                     : Report.EMPTY;
             return new StepOutcome(result, outcome.report().and(rollback));
+        }
+
+        private void recordPlacement(Map<String, String> annotations) {
+            objects.placements().annotation().write(resource, annotations);
+            states.external().load(resource.get()); // or its next write would have a conflict
         }
 
         private StepOutcome runTask(Step task, StepScope scope, Supplier<Optional<Problem>> disruption) {
@@ -275,7 +286,7 @@ record Reconciliation(
                         .flatMap(pending -> statusWriter.addCondition(resource.get(), pending, now));
                 return new Result(updated, observedArguments, report);
             }
-            report = explanation.apply(report);
+            report = objects.placements().nameTargets(explanation.apply(report), scope);
             List<Condition> conditions = new ArrayList<>();
             if (plan.writesStandardConditions()) {
                 states.external().proofCondition(resource.get()).ifPresent(conditions::add);
@@ -320,7 +331,7 @@ record Reconciliation(
                 case TASK ->
                     Objects.requireNonNull(states.tasks().get(step.name())).latestResult(defaulted).stream()
                             .toList();
-                default -> objects.previousResult(defaulted, step);
+                default -> objects.previousResult(resource.get(), step);
             });
         }
 

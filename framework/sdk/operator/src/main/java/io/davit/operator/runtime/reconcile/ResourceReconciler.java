@@ -57,6 +57,8 @@ record ResourceReconciler(
 
     private static final ReconcileResult RETRY_SOON =
             new ReconcileResult.Postponed(Requeue.after(Duration.ofMillis(50)));
+    private static final ReconcileResult RETRY_WHEN_CONNECTED =
+            new ReconcileResult.Postponed(Requeue.after(Duration.ofSeconds(1)));
     private static final ReconcileResult RETRY_WITH_BACKOFF = new ReconcileResult.Postponed(Requeue.WITH_BACKOFF);
 
     ReconcileResult reconcile(Key key, Instant now) {
@@ -119,6 +121,9 @@ record ResourceReconciler(
     }
 
     private ReconcileResult reconcileWatched(HasMetadata resource, Instant now) {
+        if (objects.placements().isConnecting(resource)) {
+            return RETRY_WHEN_CONNECTED;
+        }
         MethodStates methods = bindState(resource);
         if (methods == null) {
             return RETRY_WITH_BACKOFF;
@@ -166,7 +171,8 @@ record ResourceReconciler(
                         .orElse(null);
         if (resource == null) {
             backgroundWork.cancelAll(key);
-            objects.pruner().deleteLeftovers(key);
+            objects.home().pruner().deleteLeftovers(key);
+            objects.placements().connections().reportLeftovers(key);
             return new ReconcileResult.Gone();
         }
         if (LabelSelector.parse(plan.selector())

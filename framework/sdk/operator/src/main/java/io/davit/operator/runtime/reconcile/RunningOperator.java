@@ -6,11 +6,14 @@ import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.explain.ResourceReport;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
+import io.davit.operator.runtime.reconcile.placement.TargetConnections;
 import io.davit.operator.runtime.reconcile.related.RelatedObjects;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +27,8 @@ public final class RunningOperator implements AutoCloseable {
     private final BackgroundWork calls;
     private final Explanations explanations;
     private final RelatedObjects related;
+    private final TargetConnections targets;
+    private final Consumer<ClusterObjects> targetSubscriber;
     private final StateAnnotation stateAnnotation;
     private final TaskShutdown taskShutdown;
 
@@ -34,6 +39,8 @@ public final class RunningOperator implements AutoCloseable {
             BackgroundWork calls,
             Explanations explanations,
             RelatedObjects related,
+            TargetConnections targets,
+            Consumer<ClusterObjects> targetSubscriber,
             StateAnnotation stateAnnotation,
             TaskShutdown taskShutdown) {
         this.taskShutdown = taskShutdown;
@@ -43,6 +50,8 @@ public final class RunningOperator implements AutoCloseable {
         this.calls = calls;
         this.explanations = explanations;
         this.related = related;
+        this.targets = targets;
+        this.targetSubscriber = targetSubscriber;
         this.stateAnnotation = stateAnnotation;
     }
 
@@ -56,6 +65,10 @@ public final class RunningOperator implements AutoCloseable {
 
     public ResourceQueue queue() {
         return queue;
+    }
+
+    public TargetConnections targets() {
+        return targets;
     }
 
     public BackgroundWork calls() {
@@ -96,11 +109,15 @@ public final class RunningOperator implements AutoCloseable {
     public void start() {
         LOG.info("{} is watching {}", plan.name(), resources().scope());
         queue.start();
+        targets.start(targetSubscriber, queue::enqueue);
         caches.optionalKinds().startPolling(reason -> resources().keys().forEach(key -> queue.enqueue(key, reason)));
     }
 
     public boolean isIdle() {
-        return queue.isIdle() && calls.isIdle() && caches.served().allMatch(InformerCache::isCaughtUp);
+        return targets.isIdle()
+                && queue.isIdle()
+                && calls.isIdle()
+                && caches.served().allMatch(InformerCache::isCaughtUp);
     }
 
     public boolean isHealthy() {
@@ -113,5 +130,6 @@ public final class RunningOperator implements AutoCloseable {
         calls.stopAll();
         taskShutdown.storeOutcomes();
         caches.optionalKinds().close();
+        targets.close();
     }
 }

@@ -91,11 +91,20 @@ public record SharedRuntime(
             Object bean,
             ExternalCallInterceptor externalCalls,
             Pacing pacing,
-            String stateKeySecret) {
+            String stateKeySecret,
+            ObjectSettings settings) {
         MethodInvoker invoker =
                 OperatorFactory.newInvoker(plan, bean, api, leaderGuard, externalCalls, telemetry.observations());
         return new OperatorFactory(
-                        plan, invoker, api, informerFactory.newView(), namespaces, stateKeySecret, eventRecorder, clock)
+                        plan,
+                        invoker,
+                        api,
+                        informerFactory.newView(),
+                        namespaces,
+                        stateKeySecret,
+                        settings,
+                        eventRecorder,
+                        clock)
                 .newOperator(this, pacing);
     }
 }

@@ -3,6 +3,7 @@ package io.davit.operator.runtime.state;
 import io.davit.model.internal.FinishedTasksAnnotation;
 import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.io.IOException;
@@ -47,6 +48,8 @@ public final class StateAnnotation {
             ROLLOUT_STATE_SUFFIX,
             FinishedTasksAnnotation.SUFFIX,
             OwnershipMetadata.OWNER_DIGEST_SUFFIX,
+            TargetOwnershipMetadata.OWNER_ID_SUFFIX,
+            TargetOwnershipMetadata.PLACEMENTS_SUFFIX,
             InstallationMark.ANNOTATION_SUFFIX);
 
     private static final Pattern VALUE_PATTERN = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");

@@ -21,6 +21,7 @@ public final class WorkerPool {
     private final FairQueue<Work> highPriorityQueue = new FairQueue<>();
     private final FairQueue<Work> backlogQueue = new FairQueue<>();
     private int activeWorkerCount;
+    private int extraWorkerCount;
     private int backlogSkipCount;
     private boolean dispatching;
     private boolean stopped;
@@ -77,6 +78,16 @@ public final class WorkerPool {
         }
     }
 
+    public int maxWorkers() {
+        return maxWorkers;
+    }
+
+    /** Raises the limit for workers that wait for something which may hang, or lowers it again. */
+    public synchronized void addExtraWorkers(int count) {
+        extraWorkerCount += count;
+        startWorkers();
+    }
+
     public synchronized int queueDepth() {
         return highPriorityQueue.size() + backlogQueue.size();
     }
@@ -86,7 +97,7 @@ public final class WorkerPool {
     }
 
     private void startWorkers() {
-        while (dispatching && activeWorkerCount < maxWorkers && queueDepth() > 0) {
+        while (dispatching && activeWorkerCount < maxWorkers + extraWorkerCount && queueDepth() > 0) {
             boolean fromBacklog = backlogQueue.size() > 0
                     && (highPriorityQueue.size() == 0 || backlogSkipCount == BACKLOG_STARVATION_LIMIT);
             backlogSkipCount = fromBacklog || backlogQueue.size() == 0 ? 0 : backlogSkipCount + 1;

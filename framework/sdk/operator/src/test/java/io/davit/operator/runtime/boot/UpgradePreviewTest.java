@@ -188,7 +188,7 @@ class UpgradePreviewTest {
         StringJoiner output = new StringJoiner("\n");
         try (var application = SERVER.startApplication(List.of(release), "davit.operator.enabled=false")) {
             int code = new UpgradePreview(application.getBean(ClusterFactory.class))
-                    .run(List.of(SERVER.config()), output::add);
+                    .run(Map.of("default", SERVER.config()), output::add);
             assertThat(code).as("%s", output).isEqualTo(exitCode);
         }
         assertThat(listAllObjects()).isEqualTo(before);

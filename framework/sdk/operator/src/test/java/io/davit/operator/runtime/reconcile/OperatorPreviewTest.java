@@ -131,6 +131,7 @@ class OperatorPreviewTest {
                 namespace.newApiClient(),
                 Set.of(namespace.name()),
                 namespace.name() + "/key",
+                ObjectSettings.NONE,
                 new OperatorClock(Clock.systemUTC()))) {
             preview.run(Duration.ofSeconds(30), namespaceSelector, new PreviewReport(this::addLine));
             return preview.predictRolloutOrder().stream()

@@ -93,7 +93,8 @@ public final class SteppedOperator implements AfterEachCallback {
                         bean,
                         ExternalCallInterceptor.NONE,
                         pacing,
-                        namespace.name() + "/key");
+                        namespace.name() + "/key",
+                        ObjectSettings.NONE);
         caches = running().discoverCaches();
         informers.start(caches, TIMEOUT);
     }
@@ -119,7 +120,7 @@ public final class SteppedOperator implements AfterEachCallback {
     }
 
     public RelatedObjects related() {
-        return reconciler().objects().related();
+        return reconciler().objects().home().related();
     }
 
     public Instant now() {

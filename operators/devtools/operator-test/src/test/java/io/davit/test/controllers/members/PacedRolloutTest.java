@@ -13,6 +13,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.preview.PreviewReport;
+import io.davit.operator.runtime.reconcile.ObjectSettings;
 import io.davit.operator.runtime.reconcile.OperatorPreview;
 import io.davit.operator.runtime.reconcile.rollout.RolloutProgress;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -543,6 +544,7 @@ class PacedRolloutTest {
                 api,
                 Set.of(namespace),
                 "",
+                ObjectSettings.NONE,
                 new OperatorClock(Clock.systemUTC()))) {
             preview.run(Duration.ofSeconds(30), "", new PreviewReport(line -> {}));
 

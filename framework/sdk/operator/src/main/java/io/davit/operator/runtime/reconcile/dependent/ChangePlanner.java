@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile.dependent;
 
+import io.davit.operator.CommonMetadata;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
@@ -12,6 +13,7 @@ import io.davit.operator.runtime.apply.ApplyPlan;
 import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.DesiredObject;
 import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.apply.Ownership;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.event.SecretMask;
@@ -27,6 +29,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Calls a {@code @Desired} method, validates its result and compares it with the caches. It sends no request. */
 public record ChangePlanner(
@@ -37,7 +41,8 @@ public record ChangePlanner(
         Ownership ownership,
         Applier applier,
         DependentCaches caches,
-        OptionalKinds optionalKinds) {
+        OptionalKinds optionalKinds,
+        @Nullable CommonMetadata commonMetadata) {
 
     /** Returns the objects that the method wants, as far as its permit and the gate admit them. */
     public List<DesiredObject<?>> call(Arguments arguments, StepScope scope, HasMetadata owner, DesiredRound round)
@@ -58,14 +63,18 @@ public record ChangePlanner(
             if (!(each instanceof HasMetadata returned)) {
                 throw InvalidResultException.forNull(method);
             }
-            HasMetadata object = previousHashes.containsKey(returned) ? returned : prepare(returned, arguments, method);
+            HasMetadata prepared =
+                    previousHashes.containsKey(returned) ? returned : prepare(returned, arguments, method);
+            HasMetadata object = prepared;
             InformerCache<HasMetadata> cache = caches.cacheFor(Kind.of(object).type());
-            Key key = settings.resolveKey(
+            UnaryOperator<Key> locate =
+                    it -> metadata.location().locate(it, prepared, Key.of(owner), settings.anyNamespace());
+            Key key = locate.apply(settings.resolveKey(
                     object,
                     owner,
-                    it -> cache.get(it)
+                    it -> cache.get(locate.apply(it))
                             .filter(live -> metadata.canAdopt(live, owner, settings, returned))
-                            .isPresent());
+                            .isPresent()));
             if (!previousHashes.containsKey(returned)) {
                 Optional<HasMetadata> existing = cache.get(key);
                 object = ReturnedObjects.withChecksum(api, plan, arguments, object, existing);
@@ -119,11 +128,15 @@ public record ChangePlanner(
             throw new InvalidResultException("%s returned %s, which the operator does not manage; return a new object"
                     .formatted(method, Kind.describe(returned)));
         }
-        return ReturnedObjects.prepareForApply(api, method, arguments, returned);
+        HasMetadata object = ReturnedObjects.prepareForApply(api, method, arguments, returned);
+        return commonMetadata == null
+                ? object
+                : CommonMetadataWriter.addTo(object, arguments.resource(), commonMetadata, api);
     }
 
-    private static void claim(Kind<?> kind, Key key, String method, Map<String, String> claims) {
-        String other = claims.putIfAbsent(kind.apiVersion() + " " + kind.name() + " " + key, method);
+    private void claim(Kind<?> kind, Key key, String method, Map<String, String> claims) {
+        String cluster = metadata.location() instanceof Location.InTarget target ? target.name() : "";
+        String other = claims.putIfAbsent(cluster + " " + kind.apiVersion() + " " + kind.name() + " " + key, method);
         if (other != null && !other.equals(method)) {
             throw new InvalidResultException("%s and %s both return %s; give them different names"
                     .formatted(other, method, kind.describe(key.namespace(), key.name())));

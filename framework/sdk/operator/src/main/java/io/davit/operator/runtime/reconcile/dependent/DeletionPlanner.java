@@ -31,7 +31,7 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
     public List<Deletion> prune(HasMetadata owner, StepScope scope, List<? extends HasMetadata> dependents) {
         List<Deletion> deletions = new ArrayList<>();
         for (Step step : plan.steps().reversed()) {
-            if (step.role() == Role.DESIRED
+            if (isDesiredHere(step)
                     && scope.resultOf(step.name()) instanceof StepResult.Objects result
                     && result.permit().allows(Permit.DELETE)) {
                 deletions.addAll(noLongerReturned(owner, step, result, dependents));
@@ -101,7 +101,8 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
 
     /** A rollback or a new name in the code is no request to delete data. Retiring the kind is one. */
     private boolean outlivesItsComponent(HasMetadata object) {
-        return (ObjectData.holdsData(object) && !plan.retired().contains(object.getClass()))
+        return (ObjectData.holdsData(object)
+                        && !metadata.location().retiredKinds(plan).contains(object.getClass()))
                 || ObjectData.isUnfinishedJob(object);
     }
 
@@ -127,15 +128,25 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
                 .toList();
     }
 
-    /** Returns the objects on which no remaining object depends, including those that are already terminating. */
-    public List<? extends HasMetadata> nextInTeardown(HasMetadata resource, List<? extends HasMetadata> dependents) {
+    /** Returns the objects that a teardown has yet to delete, including those that are already terminating. */
+    public List<? extends HasMetadata> remainingInTeardown(
+            HasMetadata resource, List<? extends HasMetadata> dependents) {
         HasMetadata owner = resource.hasFinalizer("orphan") ? null : resource;
-        List<? extends HasMetadata> remaining = dependents.stream()
+        return dependents.stream()
                 .filter(object -> isDisposable(object, owner))
                 .filter(object -> !object.isMarkedForDeletion() || metadata.isTrusted(object, resource))
                 .toList();
+    }
+
+    /** Returns the methods on whose results these objects depend. */
+    public Set<String> dependenciesOf(List<? extends HasMetadata> objects) {
         Set<String> required = new HashSet<>();
-        remaining.forEach(object -> findStep(object).ifPresent(step -> collectDependencies(step, required)));
+        objects.forEach(object -> findStep(object).ifPresent(step -> collectDependencies(step, required)));
+        return required;
+    }
+
+    /** @param required the {@linkplain #dependenciesOf dependencies} of the objects that remain in all clusters */
+    public List<? extends HasMetadata> nextInTeardown(List<? extends HasMetadata> remaining, Set<String> required) {
         return remaining.stream()
                 .filter(object -> findStep(object)
                         .filter(step -> required.contains(step.name()))
@@ -162,11 +173,15 @@ public record DeletionPlanner(OperatorPlan plan, OwnershipMetadata metadata) {
     /** Returns the method that returns such objects; empty if only an earlier release did. */
     public Optional<Step> findStep(HasMetadata object) {
         for (Step step : plan.steps()) {
-            if (step.role() == Role.DESIRED && returnsKindOf(step, object) && hasComponentOf(step, object)) {
+            if (isDesiredHere(step) && returnsKindOf(step, object) && hasComponentOf(step, object)) {
                 return Optional.of(step);
             }
         }
         return Optional.empty();
+    }
+
+    private boolean isDesiredHere(Step step) {
+        return step.role() == Role.DESIRED && metadata.location().holdsObjectsOf(step);
     }
 
     private boolean hasComponentOf(Step step, HasMetadata object) {

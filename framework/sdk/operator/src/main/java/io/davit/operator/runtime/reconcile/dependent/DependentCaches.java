@@ -6,6 +6,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.ComponentSettings;
+import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
@@ -36,24 +37,24 @@ public final class DependentCaches {
             Set<String> namespaces) {
         this.plan = plan;
         this.ownershipMetadata = ownershipMetadata;
-        Stream.concat(
-                        plan.steps(Role.DESIRED).<Class<?>>flatMap(step -> step.kinds().stream()),
-                        plan.retired().stream())
+        Location location = ownershipMetadata.location();
+        Stream.concat(methods().<Class<?>>flatMap(step -> step.kinds().stream()), location.retiredKinds(plan).stream())
                 .distinct()
                 .forEach(type -> cachesByType.put(
                         type,
                         createCache(
                                 type.asSubclass(HasMetadata.class),
                                 informerFactory,
-                                usesAnyNamespace(plan, type) ? Set.of() : namespaces)));
+                                usesAnyNamespace(type) ? location.namespaces() : namespaces)));
+    }
+
+    private Stream<Step> methods() {
+        return plan.steps(Role.DESIRED).filter(ownershipMetadata.location()::holdsObjectsOf);
     }
 
     /** Returns whether the operator creates objects of the kind outside the namespaces of their resources. */
-    private static boolean usesAnyNamespace(OperatorPlan plan, Class<?> type) {
-        return !plan.namespaced()
-                || plan.steps(Role.DESIRED)
-                        .anyMatch(step -> step.kinds().contains(type)
-                                && step.desiredAnnotation().anyNamespace());
+    private boolean usesAnyNamespace(Class<?> type) {
+        return !plan.namespaced() || methods().anyMatch(step -> step.kinds().contains(type) && step.usesAnyNamespace());
     }
 
     private <T extends HasMetadata> InformerCache<T> createCache(
@@ -64,10 +65,12 @@ public final class DependentCaches {
     }
 
     private Optional<Key> findResource(HasMetadata object) {
+        String namespace = Key.of(object).namespace();
         return ownershipMetadata
                 .findPrimaryKey(object)
-                .filter(resource ->
-                        !OwnershipMetadata.isInOtherNamespace(Key.of(object), resource) || mayBeInAnyNamespace(object));
+                .filter(resource -> namespace == null
+                        || namespace.equals(ownershipMetadata.location().namespaceOf(resource))
+                        || mayBeInAnyNamespace(object));
     }
 
     /** The settings of a retired method are unknown. Its objects are only deleted. */
@@ -75,8 +78,8 @@ public final class DependentCaches {
         return new DeletionPlanner(plan, ownershipMetadata)
                 .findStep(object)
                 .map(step -> ComponentSettings.of(plan, step).anyNamespace())
-                .orElseGet(() -> usesAnyNamespace(plan, object.getClass())
-                        || plan.retired().contains(object.getClass()));
+                .orElseGet(() -> usesAnyNamespace(object.getClass())
+                        || ownershipMetadata.location().retiredKinds(plan).contains(object.getClass()));
     }
 
     public Collection<InformerCache<?>> caches() {

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Runs {@code @Desired} methods: each call yields a list of changes, which is then carried out. */
@@ -32,10 +33,10 @@ public record DesiredObjects(
         ChangePlanner planner,
         ChangeExecutor executor) {
 
-    /** Adopts the resource's orphans and records {@code keep}, whether or not the methods can run. */
-    public Report adoptExisting(HasMetadata owner) {
+    /** Adopts the resource's orphans and records {@code keep}, whether or not the selected methods can run. */
+    public Report adoptExisting(HasMetadata owner, Predicate<Step> methods) {
         List<Report> reports = new ArrayList<>();
-        plan.steps(Role.DESIRED).forEach(step -> {
+        plan.steps(Role.DESIRED).filter(methods).forEach(step -> {
             ComponentSettings settings = ComponentSettings.of(plan, step);
             for (HasMetadata object : liveObjects(owner, step)) {
                 // A kept object loses that protection only when a method without keep returns it.
@@ -114,7 +115,7 @@ public record DesiredObjects(
                 && desired.cache().get(desired.key()).orElse(null) instanceof Pod pod
                 && FinishedPods.hasFinished(pod)
                 && !pod.isMarkedForDeletion()
-                && metadata.isOwnedBy(pod, desired.resource())) {
+                && metadata.isReplaceable(pod, desired.resource())) {
             return new Change.ReplacePod(pod, desired, FinishedPods.replacementDelay(pod, now));
         }
         return planner.plan(desired);

@@ -60,7 +60,8 @@ public final class OptionalKinds implements AutoCloseable {
         this.api = api;
         this.informerFactory = informerFactory;
         Set<Resource> optional = Stream.concat(
-                        plan.steps().stream().flatMap(step -> step.kinds().stream()), plan.retired().stream())
+                        plan.steps().stream().flatMap(step -> step.kinds().stream()),
+                        Stream.concat(plan.retired().stream(), plan.retiredInTargets().stream()))
                 .filter(plan::toleratesMissingKind)
                 .map(type -> Resource.of(Kind.of(type)))
                 .collect(Collectors.toSet());

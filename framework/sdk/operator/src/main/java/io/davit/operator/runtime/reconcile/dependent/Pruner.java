@@ -43,8 +43,8 @@ public record Pruner(
     public Report prune(
             HasMetadata owner,
             StepScope scope,
+            List<? extends HasMetadata> dependents,
             Function<List<? extends HasMetadata>, Predicate<HasMetadata>> retention) {
-        List<? extends HasMetadata> dependents = dependentsOf(Key.of(owner));
         planner.spared(owner, scope, dependents).forEach(object -> log.spared(owner, object));
         List<Deletion> undesired = planner.prune(owner, scope, dependents);
         if (undesired.isEmpty()) {
@@ -66,10 +66,10 @@ public record Pruner(
     }
 
     /** For a preview: also deletes the objects that are still in use, but no guarded ones. */
-    public Report pruneEventually(HasMetadata owner, StepScope scope) {
+    public Report pruneEventually(HasMetadata owner, StepScope scope, List<? extends HasMetadata> dependents) {
         return delete(
                 owner,
-                planner.prune(owner, scope, dependentsOf(Key.of(owner))).stream()
+                planner.prune(owner, scope, dependents).stream()
                         .filter(each -> planner.findStep(each.object())
                                 .filter(planner.plan()::isGuarded)
                                 .isEmpty())
@@ -84,8 +84,8 @@ public record Pruner(
     }
 
     /** @param resourceRemains whether the resource continues to exist, so that its dependents are not garbage collected */
-    public Report deleteAll(HasMetadata resource, boolean resourceRemains) {
-        return delete(resource, planner.all(resourceRemains ? resource : null, dependentsOf(Key.of(resource))));
+    public Report deleteAll(HasMetadata resource, boolean resourceRemains, List<? extends HasMetadata> dependents) {
+        return delete(resource, planner.all(resourceRemains ? resource : null, dependents));
     }
 
     /**
@@ -104,10 +104,10 @@ public record Pruner(
         }
     }
 
-    /** Deletes the next objects in reverse dependency order, and reports a problem for each until it is gone. */
-    public Report tearDown(HasMetadata resource) {
+    /** Deletes the next objects of a teardown, and reports a problem for each until it is gone. */
+    public Report tearDown(HasMetadata resource, List<? extends HasMetadata> next) {
         List<Report> reports = new ArrayList<>();
-        for (HasMetadata object : planner.nextInTeardown(resource, dependentsOf(Key.of(resource)))) {
+        for (HasMetadata object : next) {
             try {
                 // Bypasses the cache, which would hide the object before it is gone.
                 if (!object.isMarkedForDeletion()) {
@@ -144,7 +144,7 @@ public record Pruner(
         return Report.of(new Action(deletion.method(), "deleted", Kind.describe(deletion.object()), List.of()));
     }
 
-    private List<? extends HasMetadata> dependentsOf(Key resource) {
+    public List<? extends HasMetadata> dependentsOf(Key resource) {
         return caches.listAllDependents(resource)
                 .filter(object -> !optionalKinds.isMissing(object))
                 .toList();

@@ -6,8 +6,9 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
 import io.davit.operator.runtime.reconcile.diagnosis.PodInspector.Finding;
+import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
+import io.davit.operator.runtime.reconcile.placement.Placements;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.reconcile.step.StepScope;
@@ -33,18 +34,17 @@ public final class PodCauses {
 
     record Result(List<Cause> causes, Requeue requeue) {}
 
-    private record Unready(Step step, HasMetadata object) {}
+    /** @param api the client for the cluster of the object */
+    private record Unready(Step step, HasMetadata object, ApiClient api) {}
 
     private final OperatorPlan plan;
-    private final DependentCaches dependents;
-    private final PodInspector inspector;
+    private final Placements placements;
     private final Events events;
     private final Map<Key, Map<String, Inspection>> inspectionsByResource = new ConcurrentHashMap<>();
 
-    public PodCauses(OperatorPlan plan, DependentCaches dependents, ApiClient api, Events events) {
+    public PodCauses(OperatorPlan plan, Placements placements, Events events) {
         this.plan = plan;
-        this.dependents = dependents;
-        this.inspector = new PodInspector(api);
+        this.placements = placements;
         this.events = events;
     }
 
@@ -62,7 +62,7 @@ public final class PodCauses {
                 inspection = Inspection.begin(object, before.isEmpty() ? notReadySince.get() : scope.now());
             }
             if (!scope.now().isBefore(inspection.dueAt(object))) {
-                inspection = inspection.with(object, inspect(scope, object), scope.now());
+                inspection = inspection.with(object, inspect(scope, unready), scope.now());
             }
             after.put(object.getMetadata().getUid(), inspection);
             causes.add(new Cause(unready.step(), object, inspection.finding()));
@@ -85,8 +85,8 @@ public final class PodCauses {
                 && Readiness.notReadyReason(job).isPresent();
     }
 
-    private Finding inspect(StepScope scope, HasMetadata object) {
-        Finding finding = inspector.inspect(object, scope.now());
+    private Finding inspect(StepScope scope, Unready unready) {
+        Finding finding = new PodInspector(unready.api()).inspect(unready.object(), scope.now());
         if (finding instanceof Finding.Faulty faulty) {
             String reason = faulty.fault().reason();
             events.rateLimitedBy(scope.resource().getMetadata().getUid() + "/" + reason)
@@ -100,7 +100,9 @@ public final class PodCauses {
         return plan.steps(Role.DESIRED)
                 .filter(step ->
                         step.returnsWorkload() && step.desiredAnnotation().awaited())
-                .flatMap(step -> objectsOf(step, scope).stream().map(object -> new Unready(step, object)))
+                .flatMap(step -> placements.findAvailableClusterOf(step, scope.resource()).stream()
+                        .flatMap(cluster -> objectsOf(step, scope, cluster).stream()
+                                .map(object -> new Unready(step, object, cluster.api()))))
                 .filter(each -> PodInspector.isInspectable(each.object())
                         && !each.object().isMarkedForDeletion()
                         && isUnready(each))
@@ -108,10 +110,10 @@ public final class PodCauses {
                 .toList();
     }
 
-    private List<? extends HasMetadata> objectsOf(Step step, StepScope scope) {
+    private static List<? extends HasMetadata> objectsOf(Step step, StepScope scope, ClusterObjects cluster) {
         return scope.resultOf(step.name()) instanceof StepResult.Objects result
                 ? result.objects()
-                : dependents.listDependents(scope.resource(), step);
+                : cluster.dependents().listDependents(scope.resource(), step);
     }
 
     private static boolean isUnready(Unready candidate) {

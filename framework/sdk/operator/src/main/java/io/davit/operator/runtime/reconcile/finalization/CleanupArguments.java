@@ -4,13 +4,14 @@ import io.davit.operator.Events;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
-import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
 import io.davit.operator.runtime.reconcile.external.ExternalMethod;
 import io.davit.operator.runtime.reconcile.external.ExternalState;
-import io.davit.operator.runtime.reconcile.related.RelatedObjects;
+import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
+import io.davit.operator.runtime.reconcile.placement.Placements;
 import io.davit.operator.runtime.reconcile.step.ArgumentResolver;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.Commands;
+import io.davit.operator.runtime.reconcile.step.DeletionPolicy;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
 import io.davit.operator.runtime.reconcile.step.MethodWalk;
@@ -37,8 +38,7 @@ public record CleanupArguments(
         CleanupRules rules,
         ArgumentResolver resolver,
         MethodInvoker invoker,
-        DependentCaches dependents,
-        RelatedObjects related,
+        Placements placements,
         Events events) {
 
     /** @param permit the weakest of the inputs, whose cause is in the report */
@@ -91,7 +91,7 @@ public record CleanupArguments(
 
         private StepOutcome find(Step step) {
             return switch (step.role()) {
-                case DESIRED -> found(withSavedCopies(step, dependents.listDependents(scope.resource(), step)));
+                case DESIRED -> found(withSavedCopies(step, placements.liveObjects(scope.resource(), step)));
                 case RELATED -> findRelated(step);
                 case DERIVED -> derive(step);
                 case EXTERNAL -> isCalled(step) ? repeatCall(step) : found(lastResult(step));
@@ -136,10 +136,12 @@ public record CleanupArguments(
 
         private StepOutcome findRelated(Step step) {
             List<?> live = List.of();
+            Optional<ClusterObjects> cluster = placements.clusterOf(step, scope.resource());
             try {
-                if (resolver.resolve(step, scope) instanceof Arguments arguments) {
-                    live = switch (related.resolve(
-                                    arguments, invoker.callForValue(arguments), invoker.qualifiedName(step))
+                if (cluster.isPresent() && resolver.resolve(step, scope) instanceof Arguments arguments) {
+                    live = switch (cluster.get()
+                            .related()
+                            .resolve(arguments, invoker.callForValue(arguments), invoker.qualifiedName(step))
                             .result()) {
                         case StepResult.Objects found -> found.objects();
                         case StepResult.Absent absent -> absent.others();

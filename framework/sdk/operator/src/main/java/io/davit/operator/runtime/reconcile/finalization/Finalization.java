@@ -4,9 +4,9 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Role;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.Call;
-import io.davit.operator.runtime.reconcile.dependent.Pruner;
 import io.davit.operator.runtime.reconcile.external.ExternalState;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
+import io.davit.operator.runtime.reconcile.placement.Pruners;
 import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.davit.operator.runtime.reconcile.step.Report;
@@ -30,7 +30,7 @@ public record Finalization(
 
         BackgroundWork backgroundWork,
         ExternalCleanup cleanup,
-        Pruner pruner) {
+        Pruners pruners) {
 
     public List<FinalizationStage> plan(HasMetadata resource, Cause cause) {
         return FinalizationStage.plan(
@@ -51,9 +51,9 @@ public record Finalization(
                 case AWAIT_CALLS -> stopCalls(Key.of(resource.get()), now);
                 case RELEASE -> release(resource, state);
                 case CLEAN_UP -> cleanup.run(resource.get(), state, tasks, now);
-                case DELETE_DEPENDENTS -> pruner.deleteAll(resource.get(), cause != Cause.DELETED);
+                case DELETE_DEPENDENTS -> pruners.deleteAll(resource.get(), cause != Cause.DELETED);
                 case REMOVE_FINALIZER -> remove(finalizer, resource);
-                case TEAR_DOWN -> pruner.tearDown(resource.get());
+                case TEAR_DOWN -> pruners.tearDown(resource.get());
                 case REMOVE_TEARDOWN_FINALIZER -> remove(finalizer.teardownFinalizer(), resource);
             };
             report = report.and(next.requireNoConflict());

@@ -10,6 +10,7 @@ import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.DeletionLog;
 import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.apply.Location;
 import io.davit.operator.runtime.explain.ResourceReport.Reference;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
@@ -38,7 +39,12 @@ import org.jspecify.annotations.Nullable;
 /** Resolves the objects that an operator's {@code @Related} methods reference. */
 public final class RelatedObjects {
 
-    private record Source(Step step, RelatedCache<?> relatedCache, ReferenceIndex referenceIndex, Referrers referrers) {
+    private record Source(
+            Step step,
+            Location location,
+            RelatedCache<?> relatedCache,
+            ReferenceIndex referenceIndex,
+            Referrers referrers) {
 
         InformerCache<?> informerCache() {
             return relatedCache.informerCache();
@@ -73,7 +79,7 @@ public final class RelatedObjects {
             return step.relatedAnnotation().anyNamespace()
                             || !informerCache().scope().kind().namespaced()
                     ? null
-                    : resource.namespace();
+                    : location.namespaceOf(resource);
         }
 
         private String selectorFor(Map<String, String> labels) {
@@ -98,17 +104,26 @@ public final class RelatedObjects {
     private final DeletionLog deletions;
 
     public RelatedObjects(
-            OperatorPlan plan, InformerFactory informerFactory, Set<String> namespaces, DeletionLog deletions) {
+            OperatorPlan plan,
+            Location location,
+            InformerFactory informerFactory,
+            Set<String> namespaces,
+            DeletionLog deletions) {
         this.plan = plan;
         this.deletions = deletions;
-        plan.steps(Role.RELATED).forEach(step -> {
+        plan.steps(Role.RELATED).filter(location::holdsObjectsOf).forEach(step -> {
             Class<? extends HasMetadata> type = step.resultShape().type().asSubclass(HasMetadata.class);
             Set<String> watchedNamespaces =
-                    !plan.namespaced() || step.relatedAnnotation().anyNamespace() ? Set.of() : namespaces;
+                    !plan.namespaced() || step.relatedAnnotation().anyNamespace() ? location.namespaces() : namespaces;
             RelatedCache<?> cache = createCache(type, step, informerFactory, watchedNamespaces);
             sourcesByMethod.put(
                     step.name(),
-                    new Source(step, cache, new ReferenceIndex(), new Referrers(plan.type(), cache.informerCache())));
+                    new Source(
+                            step,
+                            location,
+                            cache,
+                            new ReferenceIndex(),
+                            new Referrers(plan.type(), cache.informerCache())));
         });
     }
 
@@ -188,7 +203,7 @@ public final class RelatedObjects {
         Key[] keys = refs.stream()
                 .map(each -> {
                     if (each instanceof Ref<?> ref) {
-                        return resolveKey(resource, step, ref, kind, method);
+                        return resolveKey(resource, source, ref, kind, method);
                     }
                     throw new InvalidResultException(method + " returned a list with null; omit it");
                 })
@@ -214,19 +229,25 @@ public final class RelatedObjects {
                 new Problem(step.name(), Severity.WAITING, "Missing", message), objects, missing, Permit.DELETE);
     }
 
-    private static Key resolveKey(Key resource, Step step, Ref<?> ref, Kind<?> kind, String method) {
-        String namespace = !kind.namespaced() ? null : ref.namespace() == null ? resource.namespace() : ref.namespace();
-        requireAllowedNamespace(resource, step, namespace, method);
+    private static Key resolveKey(Key resource, Source source, Ref<?> ref, Kind<?> kind, String method) {
+        Location location = source.location();
+        String namespace = kind.namespaced()
+                ? location.resolveNamespace(
+                        resource, ref.namespace(), source.step().usesAnyNamespace())
+                : null;
+        requireAllowedNamespace(location.namespaceOf(resource), source.step(), namespace, method);
         if (kind.namespaced() && namespace == null) {
             throw new InvalidResultException(
                     "%s references %s without a namespace; set one, because the resource is cluster-scoped"
                             .formatted(method, kind.describe(null, ref.name())));
         }
-        return new Key(namespace, ref.name());
+        Key key = new Key(namespace, ref.name());
+        location.requireAllowed(key);
+        return key;
     }
 
-    private static void requireAllowedNamespace(Key resource, Step step, @Nullable String namespace, String method) {
-        String resourceNamespace = resource.namespace();
+    private static void requireAllowedNamespace(
+            @Nullable String resourceNamespace, Step step, @Nullable String namespace, String method) {
         if (resourceNamespace != null
                 && namespace != null
                 && !namespace.equals(resourceNamespace)

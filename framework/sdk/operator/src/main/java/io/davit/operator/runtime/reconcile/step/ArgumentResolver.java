@@ -98,7 +98,11 @@ public final class ArgumentResolver {
 
     private Resolution resolve(Step step, StepScope scope, Gates gates, Now now) throws Exception {
         List<Object> values = new ArrayList<>(step.inputs().size());
-        Permit permit = Permit.DELETE;
+        StepResult target = step.isInTarget() ? scope.resultOf(step.targetMethod()) : null;
+        if (target instanceof StepResult.Unknown unknown) {
+            return new Resolution.Blocked(unknown.cause(), true);
+        }
+        Permit permit = target == null ? Permit.DELETE : target.permit();
         Problem cause = null;
         for (Input input : step.inputs()) {
             switch (resolve(step, input, scope, gates, now)) {

@@ -255,6 +255,7 @@ class ChangePlannerTest {
                 ownership,
                 new Applier(API, metadata, ownership, new DeletionLog((object, type, reason, message) -> {})),
                 new DependentCaches(PLAN, metadata, informers, Set.of()),
-                new OptionalKinds(PLAN, API, informers, Stream.empty()));
+                new OptionalKinds(PLAN, API, informers, Stream.empty()),
+                null);
     }
 }

@@ -225,6 +225,7 @@ class DeletionPlannerTest {
     }
 
     private List<HasMetadata> nextInTeardown(HasMetadata... dependents) {
-        return List.copyOf(PLANNER.nextInTeardown(owner, List.of(dependents)));
+        List<? extends HasMetadata> remaining = PLANNER.remainingInTeardown(owner, List.of(dependents));
+        return List.copyOf(PLANNER.nextInTeardown(remaining, PLANNER.dependenciesOf(remaining)));
     }
 }

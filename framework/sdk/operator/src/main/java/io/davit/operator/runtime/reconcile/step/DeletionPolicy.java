@@ -1,12 +1,11 @@
-package io.davit.operator.runtime.reconcile.finalization;
+package io.davit.operator.runtime.reconcile.step;
 
 import io.davit.operator.Stalled;
-import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
-/** The annotation with which users keep an external resource, like the reclaim policy of a PersistentVolume. */
+/** The annotation with which users keep an external resource or the objects in a target, like the reclaim policy of a PersistentVolume. */
 public final class DeletionPolicy {
-    static final String DELETION_POLICY_ANNOTATION = "davit.io/deletion-policy";
+    public static final String DELETION_POLICY_ANNOTATION = "davit.io/deletion-policy";
 
     private DeletionPolicy() {}
 
@@ -21,7 +20,7 @@ public final class DeletionPolicy {
         }
     }
 
-    static boolean isRetain(HasMetadata resource) {
+    public static boolean isRetain(HasMetadata resource) {
         validate(resource);
         return policyOf(resource).equals("Retain");
     }

@@ -1,0 +1,166 @@
+package io.davit.operator.runtime.apply;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The metadata that identifies an operator's objects in a target. They have no owner reference, and names prove nothing
+ * there, so each object has a digest of its installation, its resource's owner ID and its own key.
+ *
+ * <p>The keys differ from those at home, so that an installation in the target itself never sees these objects. Their
+ * format must never change.
+ */
+public final class TargetOwnershipMetadata extends OwnershipMetadata {
+
+    /** A resource's annotation with its UID at the time of its first write to a target. A restore keeps it. */
+    public static final String OWNER_ID_SUFFIX = "/target-owner-id";
+
+    /** A resource's annotation with the targets that hold its objects. */
+    public static final String PLACEMENTS_SUFFIX = "/target-placements";
+
+    private final Location.InTarget target;
+
+    public TargetOwnershipMetadata(String operatorName, Kind<?> resourceKind, Location.InTarget target) {
+        super(operatorName, resourceKind);
+        this.target = target;
+    }
+
+    public static String ownerIdOf(String operatorName, HasMetadata resource) {
+        return Objects.requireNonNullElse(
+                annotationValue(resource, operatorName + OWNER_ID_SUFFIX),
+                resource.getMetadata().getUid());
+    }
+
+    @Override
+    public Location.InTarget location() {
+        return target;
+    }
+
+    @Override
+    public String componentLabelKey() {
+        return operatorName() + "/target-part";
+    }
+
+    @Override
+    public String primaryAnnotationKey() {
+        return operatorName() + "/target-resource";
+    }
+
+    private String resourceLabelKey() {
+        return operatorName() + "/target-resource-hash";
+    }
+
+    private String installationAnnotationKey() {
+        return operatorName() + "/target-installation";
+    }
+
+    private String proofAnnotationKey() {
+        return operatorName() + "/target-owner-digest";
+    }
+
+    /** Selects the objects that name a resource. */
+    public String labelSelectorFor(Key resource) {
+        return resourceLabelKey() + "=" + digest(resource.toString());
+    }
+
+    @Override
+    public boolean isTrusted(HasMetadata object, HasMetadata resource) {
+        return proof(Key.of(object), resource).equals(annotationValue(object, proofAnnotationKey()));
+    }
+
+    @Override
+    public boolean isReplaceable(HasMetadata object, HasMetadata resource) {
+        return isTrusted(object, resource) && !isRetained(object, null);
+    }
+
+    @Override
+    public Optional<Key> findPrimaryKey(HasMetadata object) {
+        return Optional.ofNullable(annotationValue(object, primaryAnnotationKey()))
+                .map(Key::parse);
+    }
+
+    /** Apart from its own objects, a resource adopts those that were handed over, or kept for one of its name. */
+    @Override
+    public boolean canAdopt(HasMetadata object, HasMetadata primary, ComponentSettings settings, HasMetadata returned) {
+        if (!findPrimaryKey(object).stream().allMatch(Key.of(primary)::equals)) {
+            return false;
+        }
+        if (annotationValue(object, proofAnnotationKey()) == null) {
+            return settings.name().equals(componentLabelValue(object))
+                    && findControllerReference(object).isEmpty();
+        }
+        return isTrusted(object, primary)
+                || (settings.keep()
+                        && isRetained(object, null)
+                        && target.installation().equals(annotationValue(object, installationAnnotationKey())));
+    }
+
+    @Override
+    String describeRemedy(HasMetadata object, ComponentSettings settings) {
+        return annotationValue(object, proofAnnotationKey()) == null
+                ? super.describeRemedy(object, settings)
+                : "it was created for another resource, %s; choose another name, or have it adopted by running this in the target: kubectl annotate %s %s- %s-"
+                        .formatted(
+                                describeCreator(object),
+                                kubectlArguments(object),
+                                proofAnnotationKey(),
+                                primaryAnnotationKey());
+    }
+
+    /** Names the resource and the installation that an object claims. */
+    public String describeCreator(HasMetadata object) {
+        return "%s of the installation %s"
+                .formatted(
+                        findPrimaryKey(object)
+                                .map(key -> resourceKind().describe(key.namespace(), key.name()))
+                                .orElse("a resource"),
+                        annotationValue(object, installationAnnotationKey()));
+    }
+
+    @Override
+    public boolean isRetained(HasMetadata object, @Nullable ComponentSettings settings) {
+        return "true".equals(annotationValue(object, keepAnnotationKey())) || (settings != null && settings.keep());
+    }
+
+    @Override
+    Map<String, String> desiredLabels(HasMetadata primary, ComponentSettings settings) {
+        return new TreeMap<>(Map.of(
+                componentLabelKey(),
+                settings.name(),
+                resourceLabelKey(),
+                digest(Key.of(primary).toString())));
+    }
+
+    @Override
+    Map<String, @Nullable String> desiredAnnotations(
+            Key object, HasMetadata primary, ComponentSettings settings, @Nullable HasMetadata existing) {
+        Map<String, @Nullable String> annotations = new LinkedHashMap<>();
+        annotations.put(primaryAnnotationKey(), Key.of(primary).toString());
+        annotations.put(installationAnnotationKey(), target.installation());
+        annotations.put(proofAnnotationKey(), proof(object, primary));
+        annotations.put(keepAnnotationKey(), settings.keep() ? "true" : null);
+        return annotations;
+    }
+
+    private String proof(Key object, HasMetadata resource) {
+        return digest(String.join(
+                " ",
+                target.installation(),
+                Key.of(resource).toString(),
+                object.toString(),
+                ownerIdOf(operatorName(), resource)));
+    }
+
+    private static String digest(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+}

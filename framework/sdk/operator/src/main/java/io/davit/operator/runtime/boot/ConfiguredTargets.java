@@ -1,0 +1,64 @@
+package io.davit.operator.runtime.boot;
+
+import io.davit.operator.runtime.apply.Location;
+import io.davit.operator.runtime.reconcile.placement.Target;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.springframework.util.DigestUtils;
+
+/** The targets in the properties. Their files are read only to connect, so that a missing one prevents no start. */
+record ConfiguredTargets(TargetProperties properties) implements TargetSource {
+
+    @Override
+    public List<Target> targets(Function<Config, KubernetesClient> clients) {
+        return properties.targets().entrySet().stream()
+                .map(each -> toTarget(each.getKey(), each.getValue(), clients))
+                .toList();
+    }
+
+    private Target toTarget(String name, TargetProperties.Cluster cluster, Function<Config, KubernetesClient> clients) {
+        Path kubeconfig = cluster.kubeconfig();
+        return new Target(
+                new Location.InTarget(name, properties.installation(), cluster.namespaces(), cluster.namespacePrefix()),
+                () -> {
+                    Config config = kubeconfig == null
+                            ? serviceAccountConfig()
+                            : ClusterConfigs.fromKubeconfig(kubeconfig, cluster.context());
+                    // The reconciliation is retried instead, which uses no worker meanwhile.
+                    config.setRequestRetryBackoffLimit(1);
+                    return clients.apply(config);
+                },
+                () -> DigestUtils.md5DigestAsHex(read(
+                        kubeconfig == null ? Path.of(Config.KUBERNETES_SERVICE_ACCOUNT_CA_CRT_PATH) : kubeconfig)));
+    }
+
+    /** fabric8's own discovery would prefer a kubeconfig, which may be that of the resources' cluster. */
+    private static Config serviceAccountConfig() {
+        String host = System.getenv("KUBERNETES_SERVICE_HOST");
+        if (host == null) {
+            throw new IllegalStateException("it has in-cluster=true, but the application does not run in a pod");
+        }
+        Config config = Config.empty();
+        config.setMasterUrl("https://%s:%s/"
+                .formatted(host.contains(":") ? "[" + host + "]" : host, System.getenv("KUBERNETES_SERVICE_PORT")));
+        config.setCaCertFile(Config.KUBERNETES_SERVICE_ACCOUNT_CA_CRT_PATH);
+        config.setOauthTokenProvider(
+                () -> new String(read(Path.of(Config.KUBERNETES_SERVICE_ACCOUNT_TOKEN_PATH)), StandardCharsets.UTF_8)
+                        .strip());
+        return config;
+    }
+
+    private static byte[] read(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new IllegalStateException("the file %s cannot be read".formatted(file));
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.CommonMetadata;
+import io.davit.operator.runtime.reconcile.placement.Target;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What the application has set for the objects of all its operators. */
+public record ObjectSettings(List<Target> targets, @Nullable CommonMetadata commonMetadata) {
+
+    public static final ObjectSettings NONE = new ObjectSettings(List.of(), null);
+}

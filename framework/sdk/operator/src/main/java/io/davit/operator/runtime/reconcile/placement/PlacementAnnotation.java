@@ -1,0 +1,75 @@
+package io.davit.operator.runtime.reconcile.placement;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Stalled;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
+import io.davit.operator.runtime.reconcile.step.Annotations;
+import io.davit.operator.runtime.reconcile.step.CurrentResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The annotation {@code <operator>/target-placements}: the placement of each {@code @TargetCluster} method by its name. */
+public record PlacementAnnotation(String operatorName, ApiClient api) {
+
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectReader READER = MAPPER.readerFor(new TypeReference<TreeMap<String, Placement>>() {});
+
+    private String key() {
+        return operatorName + TargetOwnershipMetadata.PLACEMENTS_SUFFIX;
+    }
+
+    /**
+     * Returns a modifiable map.
+     *
+     * @throws Stalled if the value is invalid, because the objects could be anywhere
+     */
+    Map<String, Placement> read(HasMetadata resource) {
+        try {
+            Map<String, Placement> placements =
+                    READER.readValue(Annotations.get(resource, key()).orElse("{}"));
+            if (placements == null || placements.containsValue(null)) {
+                throw invalid();
+            }
+            return placements;
+        } catch (JsonProcessingException e) {
+            throw invalid();
+        }
+    }
+
+    private Stalled invalid() {
+        return new Stalled("InvalidPlacement", "the annotation %s is invalid; restore or remove it".formatted(key()));
+    }
+
+    /** Returns the annotations that record the placements and the resource's owner ID. */
+    Map<String, String> format(HasMetadata resource, Map<String, Placement> placements) {
+        return new TreeMap<>(Map.of(
+                key(),
+                MAPPER.valueToTree(placements).toString(),
+                operatorName + TargetOwnershipMetadata.OWNER_ID_SUFFIX,
+                TargetOwnershipMetadata.ownerIdOf(operatorName, resource)));
+    }
+
+    /** Adds the annotations to exactly this version of the resource. */
+    public void write(CurrentResource resource, Map<String, String> annotations) {
+        HasMetadata current = resource.get();
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata")
+                .put("resourceVersion", current.getMetadata().getResourceVersion())
+                .set("annotations", api.valueTree(annotations));
+        try {
+            resource.wrote(api.merge(Kind.of(current), current.getMetadata(), patch, operatorName));
+        } catch (KubernetesClientException e) {
+            throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(current)) : e;
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.davit.operator.runtime.reconcile.placement;
+
+import io.davit.operator.Stalled;
+import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.apply.Location;
+import io.davit.operator.runtime.reconcile.step.Permit;
+import io.davit.operator.runtime.reconcile.step.Report;
+import io.davit.operator.runtime.reconcile.step.StepResult;
+import io.davit.operator.runtime.reconcile.step.StepScope;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the cluster that holds a method's objects for a resource. Objects in a target are unknown while it is unavailable,
+ * so whatever needs them throws {@link Waiting} or {@link Stalled}.
+ */
+public record Placements(
+        OperatorPlan plan, ClusterObjects home, TargetConnections connections, PlacementAnnotation annotation) {
+
+    /** Returns the cluster of a method's objects; empty if they belong in a target, and the resource has none yet. */
+    public Optional<ClusterObjects> clusterOf(Step step, HasMetadata resource) {
+        return step.isInTarget()
+                ? Optional.ofNullable(of(resource).get(step.targetMethod()))
+                        .map(placement -> sessionAt(placement, resource).objects())
+                : Optional.of(home);
+    }
+
+    /** Like {@link #clusterOf}, but also empty while the objects are unknown. */
+    public Optional<ClusterObjects> findAvailableClusterOf(Step step, HasMetadata resource) {
+        try {
+            return clusterOf(step, resource);
+        } catch (Waiting | Stalled e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the existing objects of a {@code @Desired} method. */
+    public List<? extends HasMetadata> liveObjects(HasMetadata resource, Step step) {
+        return clusterOf(step, resource)
+                .<List<? extends HasMetadata>>map(cluster -> cluster.desired().liveObjects(resource, step))
+                .orElse(List.of());
+    }
+
+    /** Adopts the resource's objects in every cluster that is available. */
+    public Report adoptExisting(HasMetadata resource) {
+        Report report = home.desired().adoptExisting(resource, Location.HOME::holdsObjectsOf);
+        for (Map.Entry<String, Placement> each : of(resource).entrySet()) {
+            if (findSessionAt(each.getValue(), resource).orElse(null) instanceof TargetSession session) {
+                report = report.and(session.objects()
+                        .desired()
+                        .adoptExisting(resource, step -> step.targetMethod().equals(each.getKey())));
+            }
+        }
+        return report;
+    }
+
+    /** Returns whether it will soon be known if a target of the resource is available, so that its status should wait. */
+    public boolean isConnecting(HasMetadata resource) {
+        try {
+            return plan.hasTargets()
+                    && annotation.read(resource).values().stream()
+                            .flatMap(placement -> connections.find(placement.target()).stream())
+                            .map(connection -> connection.availabilityFor(Key.of(resource)))
+                            .anyMatch(each -> each instanceof Availability.Connecting
+                                    || (each instanceof Availability.Available(TargetSession session)
+                                            && session.isSuspect()));
+        } catch (Stalled invalid) {
+            return false; // the reconciliation reports it
+        }
+    }
+
+    /** Adds the target's name to what the methods with objects in a target have reported. */
+    public Report nameTargets(Report report, StepScope scope) {
+        if (!plan.hasTargets()) {
+            return report;
+        }
+        Map<String, String> targetsByMethod = new HashMap<>();
+        for (Step step : plan.steps()) {
+            if (scope.resultOf(step.targetMethod()) instanceof StepResult.Value(String target, Permit ignored)) {
+                targetsByMethod.put(step.name(), target);
+            }
+        }
+        return TargetReports.nameTargets(report, targetsByMethod::get);
+    }
+
+    /**
+     * Returns the placements by the name of their methods. If {@code kubectl replace} has dropped them, the objects
+     * themselves tell where they are.
+     */
+    Map<String, Placement> of(HasMetadata resource) {
+        if (!plan.hasTargets()) {
+            return Map.of();
+        }
+        Map<String, Placement> placements = annotation.read(resource);
+        for (Step step : plan.steps()) {
+            if (step.role() == Role.DESIRED && step.isInTarget() && !placements.containsKey(step.targetMethod())) {
+                connections.all().stream()
+                        .flatMap(connection -> connection.session().stream())
+                        .filter(session -> !session.objects()
+                                .desired()
+                                .liveObjects(resource, step)
+                                .isEmpty())
+                        .findFirst()
+                        .ifPresent(session -> placements.put(step.targetMethod(), session.placement()));
+            }
+        }
+        return placements;
+    }
+
+    /** Returns the session of the cluster that has this target's name now. */
+    TargetSession sessionOf(String target, HasMetadata resource) {
+        TargetConnection connection = connections.require(target);
+        connection.requireNamespaceOf(Key.of(resource));
+        return switch (connection.availabilityFor(Key.of(resource))) {
+            case Availability.Available(TargetSession session) -> session;
+            case Availability.Connecting ignored ->
+                throw new Waiting("TargetUnavailable", "the operator is connecting to the target " + target)
+                        .retryAfter(Duration.ofSeconds(1));
+            case Availability.Unavailable(String reason) ->
+                throw new Waiting("TargetUnavailable", "the target %s is unavailable: %s".formatted(target, reason));
+        };
+    }
+
+    TargetSession sessionAt(Placement placement, HasMetadata resource) {
+        TargetSession session = sessionOf(placement.target(), resource);
+        if (!session.placement().isSamePlaceAs(placement)) {
+            throw new Stalled("TargetChanged", placement.describeChangeTo(session.placement()));
+        }
+        return session;
+    }
+
+    /** For work that may be put off. The {@code @TargetCluster} method reports why there is no session. */
+    Optional<TargetSession> findSessionAt(Placement placement, HasMetadata resource) {
+        try {
+            return Optional.of(sessionAt(placement, resource));
+        } catch (Waiting | Stalled e) {
+            return Optional.empty();
+        }
+    }
+}

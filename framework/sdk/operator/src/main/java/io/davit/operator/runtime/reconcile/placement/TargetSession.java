@@ -1,0 +1,199 @@
+package io.davit.operator.runtime.reconcile.placement;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.ClientVariant;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.RequestSupervisor;
+import io.davit.operator.runtime.apply.Location;
+import io.davit.operator.runtime.apply.TargetOwnershipMetadata;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A client and its caches for one cluster. It is replaced if the connection, the credentials or the cluster change. */
+final class TargetSession implements RequestSupervisor, AutoCloseable {
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Location.InTarget location;
+    private final boolean staysInOwnNamespace;
+    private final KubernetesClient client;
+    private final ApiClient probe;
+    private final String clusterId;
+    private final SlowRequests slowRequests;
+    private final InformerFactory informers;
+    private final ClusterObjects objects;
+    private final List<InformerCache<?>> caches;
+
+    /** Set while a request is slow for an unknown reason. */
+    private volatile boolean suspect;
+
+    /** @param onSlowRequest must lead to a call of {@link #confirmCluster} */
+    static TargetSession open(Target target, TargetRuntime runtime, Runnable onSlowRequest) {
+        KubernetesClient client = target.clients().get();
+        try {
+            return new TargetSession(target.location(), client, runtime, onSlowRequest);
+        } catch (RuntimeException e) {
+            client.close();
+            throw e;
+        }
+    }
+
+    private TargetSession(
+            Location.InTarget location, KubernetesClient client, TargetRuntime runtime, Runnable onSlowRequest) {
+        this.location = location;
+        this.staysInOwnNamespace = runtime.staysInOwnNamespace();
+        this.client = client;
+        this.probe = runtime.home().forCluster(client, PROBE_TIMEOUT, RequestSupervisor.NONE);
+        this.clusterId = fetchClusterId(probe);
+        this.slowRequests = new SlowRequests(runtime.workers(), () -> {
+            suspect = true;
+            onSlowRequest.run();
+        });
+        KubernetesClient leaderOnly =
+                ClientVariant.derive(client, "leader", new LeaderWriteInterceptor(runtime.isLeading()));
+        ApiClient api = runtime.decorator()
+                .apply(
+                        location.name(),
+                        runtime.home().forCluster(leaderOnly, runtime.home().requestTimeout(), this));
+        this.informers = InformerFactory.filtering(api, location::contains);
+        this.objects =
+                runtime.factory().create(api, runtime.ownership().in(location, api), informers, location.namespaces());
+        this.caches = objects.caches().toList();
+        objects.optionalKinds().discoverMissing();
+    }
+
+    /** The UID of the namespace kube-system is the usual ID of a cluster. */
+    private static String fetchClusterId(ApiClient api) {
+        return api.read(Kind.of(Namespace.class).path(null, "kube-system"), "application/json", Namespace.class)
+                .getMetadata()
+                .getUid();
+    }
+
+    /**
+     * Starts the watches. The future completes when the caches have synced.
+     *
+     * @param onChange called when a kind appears or disappears
+     */
+    CompletableFuture<Void> start(Consumer<String> onChange) {
+        objects.optionalKinds().startPolling(onChange);
+        return informers.startInBackground(servedCaches().toList());
+    }
+
+    Placement placement() {
+        return new Placement(location.name(), clusterId, location.installation(), location.namespacePrefix());
+    }
+
+    ClusterObjects objects() {
+        return objects;
+    }
+
+    TargetOwnershipMetadata metadata() {
+        return (TargetOwnershipMetadata) objects.metadata();
+    }
+
+    Availability availability() {
+        return servedCaches().allMatch(InformerCache::isHealthy)
+                ? new Availability.Available(this)
+                : servedCaches()
+                        .flatMap(cache -> cache.failure().stream())
+                        .findFirst()
+                        .<Availability>map(Availability.Unavailable::new)
+                        .orElse(Availability.CONNECTING);
+    }
+
+    boolean isSuspect() {
+        return suspect;
+    }
+
+    /** Returns those of the namespaces in which the target denies a watch. */
+    List<String> forbiddenAmong(Set<String> namespaces) {
+        return namespaces.stream().filter(informers::isForbidden).sorted().toList();
+    }
+
+    /** Returns the namespaces that can hold objects of a resource, or an empty set for all. */
+    Set<String> namespacesOf(Key resource) {
+        return staysInOwnNamespace && location.namespaceOf(resource) instanceof String own
+                ? Set.of(own)
+                : location.namespaces();
+    }
+
+    /** Lists the objects that provably belong to a resource. A cache could lack one whose creation has timed out. */
+    List<HasMetadata> fetchDependents(HasMetadata resource) {
+        Key key = Key.of(resource);
+        String query = "?labelSelector=" + URLEncoder.encode(metadata().labelSelectorFor(key), StandardCharsets.UTF_8);
+        List<HasMetadata> found = new ArrayList<>();
+        for (InformerCache<?> cache : objects.dependents().caches()) {
+            Kind<? extends HasMetadata> kind = cache.scope().kind();
+            Set<String> namespaces = kind.namespaced() ? namespacesOf(key) : Set.of();
+            if (!objects.optionalKinds().isMissing(kind)) {
+                (namespaces.isEmpty()
+                                ? Stream.of(kind.path(null))
+                                : namespaces.stream().sorted().map(kind::path))
+                        .forEach(path -> found.addAll(
+                                objects.api().list(path + query, kind.type()).items()));
+            }
+        }
+        found.removeIf(
+                object -> !location.contains(Key.of(object)) || !metadata().isTrusted(object, resource));
+        return found;
+    }
+
+    /** @throws KubernetesClientException unless the same cluster responds in time */
+    void confirmCluster() {
+        if (!fetchClusterId(probe).equals(clusterId)) {
+            throw new KubernetesClientException("its address now leads to another cluster");
+        }
+        suspect = false;
+    }
+
+    /** Replacing a cluster ends all its watches, so the caches never look current for another one. */
+    @Override
+    public void beforeWatch() {
+        confirmCluster();
+    }
+
+    @Override
+    public <T> T await(CompletableFuture<T> response, Duration timeout)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        return slowRequests.await(response, timeout);
+    }
+
+    boolean isCaughtUp() {
+        return servedCaches().allMatch(InformerCache::isCaughtUp);
+    }
+
+    boolean cachesMatchServer() {
+        return informers.cachesMatchServer();
+    }
+
+    private Stream<InformerCache<?>> servedCaches() {
+        return caches.stream()
+                .filter(cache ->
+                        !objects.optionalKinds().isMissing(cache.scope().kind()));
+    }
+
+    @Override
+    public void close() {
+        objects.optionalKinds().close();
+        slowRequests.abortAll();
+        informers.close();
+        client.close();
+    }
+}

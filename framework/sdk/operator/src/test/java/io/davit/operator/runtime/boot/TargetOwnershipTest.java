@@ -1,0 +1,235 @@
+package io.davit.operator.runtime.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.Desired;
+import io.davit.operator.Operator;
+import io.davit.operator.Ref;
+import io.davit.operator.Related;
+import io.davit.operator.TargetCluster;
+import io.davit.operator.Template;
+import io.davit.operator.runtime.TestServer;
+import io.davit.operator.runtime.reconcile.Site;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Nothing in a target is changed without proof that it belongs to the resource, in a namespace that the operator may use. */
+class TargetOwnershipTest extends TargetFixture {
+
+    private double unknownObjects() {
+        return bean(MeterRegistry.class)
+                .get("davit.operator.target.unknown.objects")
+                .tag("target", "eu")
+                .gauge()
+                .value();
+    }
+
+    @Test
+    void reportsTheObjectsOfALostResourceAndAdoptsThemAfterItsRestore() {
+        start(Sites.class);
+        createReady("a", "eu");
+        String password = passwordOf(eu, "a");
+        stop();
+        Site lost = lose("a");
+
+        start(Sites.class);
+        awaitIdle();
+        TestServer.await("both objects are reported", () -> unknownObjects() == 2);
+
+        restore(lost);
+        awaitReady("a");
+        assertThat(passwordOf(eu, "a")).isEqualTo(password);
+        assertThat(unknownObjects()).isZero();
+        site("a").delete();
+        awaitDeleted("a");
+        assertThat(textOf(eu, "a")).isNull();
+    }
+
+    @Test
+    void givesANewResourceOfTheSameNameNothingUntilItIsHandedOver() {
+        start(Sites.class);
+        createReady("a", "eu");
+        String password = passwordOf(eu, "a");
+        stop();
+        lose("a");
+        start(Sites.class);
+
+        create("a", "eu");
+        awaitCondition("a", "Exists", "Site default/a of the installation production");
+        site("a").delete();
+        awaitDeleted("a");
+        assertThat(textOf(eu, "a")).isEqualTo("first");
+
+        create("a", "eu");
+        awaitCondition("a", "kubectl annotate secrets a -n tenant-default " + OPERATOR + "/target-owner-digest-");
+        String handOver = "{\"metadata\": {\"annotations\": {\"%s/target-owner-digest\": null}}}".formatted(OPERATOR);
+        eu.object(Secret.class, "a").patch(PatchContext.of(PatchType.JSON_MERGE), handOver);
+        eu.object(ConfigMap.class, "a").patch(PatchContext.of(PatchType.JSON_MERGE), handOver);
+        awaitReady("a");
+        assertThat(passwordOf(eu, "a")).isEqualTo(password);
+    }
+
+    @Test
+    void keepsACopyInAnotherInstallationFromTheObjects() {
+        start(Sites.class);
+        createReady("a", "eu");
+        start(Sites.class, "davit.operator.installation=staging");
+        patch("a", "{'spec': {'image': 'second'}}");
+
+        confirmMove("a", "belong to the installation production, but this is staging");
+        awaitCondition("a", "Exists");
+        site("a").delete();
+        awaitDeleted("a");
+
+        assertThat(textOf(eu, "a")).isEqualTo("first");
+    }
+
+    @Test
+    void leavesACopyOfAnObjectAlone() {
+        start(Sites.class);
+        createReady("a", "eu");
+        ConfigMap copy = eu.object(ConfigMap.class, "a").require();
+        copy.setMetadata(copy.getMetadata()
+                .edit()
+                .withName("copy")
+                .withUid(null)
+                .withResourceVersion(null)
+                .build());
+        eu.client().resource(copy).create();
+        TestServer.await("the copy is reported", () -> unknownObjects() == 1);
+
+        site("a").delete();
+        awaitDeleted("a");
+
+        assertThat(textOf(eu, "copy")).isEqualTo("first");
+    }
+
+    @Test
+    void movesObjectsOnlyAfterAConfirmation() {
+        start(Sites.class);
+        createReady("a", "eu");
+
+        patch("a", "{'spec': {'note': 'us'}}");
+        awaitCondition("a", "TargetChanged");
+        assertThat(Arrays.asList(textOf(eu, "a"), textOf(us, "a"))).containsExactly("first", null);
+        patch("a", "{'spec': {'note': 'eu'}}");
+        awaitReady("a");
+
+        patch("a", "{'spec': {'note': 'us'}}");
+        confirmMove("a", "delete the objects with their data");
+        awaitReady("a");
+        assertThat(Arrays.asList(textOf(eu, "a"), textOf(us, "a"))).containsExactly(null, "first");
+
+        patch("a", "{'spec': {'note': 'eu'}}");
+        awaitCondition("a", "TargetChanged");
+    }
+
+    @Test
+    void findsItsTargetAfterAReplaceHasDroppedTheRecord() {
+        start(Sites.class);
+        createReady("a", "eu");
+
+        patch("a", "{'metadata': {'annotations': null, 'finalizers': null}, 'spec': {'note': 'us'}}");
+
+        awaitCondition("a", "TargetChanged", "the objects are in the target eu");
+        assertThat(textOf(us, "a")).isNull();
+    }
+
+    @Test
+    void writesNothingToAnotherClusterAtTheSameAddress() {
+        start(Sites.class);
+        createReady("a", "eu");
+        createReady("b", "eu");
+
+        eu.replaceCluster();
+        awaitCondition("a", "TargetChanged", "another cluster");
+        site("b").delete();
+        awaitCondition("b", "TargetChanged", "davit.io/deletion-policy=Retain");
+        assertThat(eu.client().secrets().inNamespace("tenant-default").list().getItems())
+                .isEmpty();
+
+        confirmMove("a", "abandon the objects");
+        awaitReady("a");
+        assertThat(textOf(eu, "a")).isEqualTo("first");
+    }
+
+    private void confirmMove(String name, String explanation) {
+        Matcher command = Pattern.compile("davit.io/move-to=([-\\w/]+)")
+                .matcher(awaitCondition(name, "TargetChanged", explanation));
+        assertThat(command.find()).isTrue();
+        annotate(name, "davit.io/move-to", command.group(1));
+    }
+
+    @Operator
+    static class AnyNamespace {
+
+        @TargetCluster
+        String region(Site site) {
+            return site.getSpec().note();
+        }
+
+        @Related(in = "region", anyNamespace = true, required = false)
+        Ref<Secret> secret(Site site) {
+            return Ref.to(site.getSpec().image(), "secret");
+        }
+
+        @Desired(in = "region", anyNamespace = true)
+        ConfigMap page(Site site) {
+            return Template.of("metadata: {namespace: '${it}'}")
+                    .with("it", site.getSpec().image())
+                    .as(ConfigMap.class);
+        }
+
+        @Desired(in = "region")
+        Namespace namespace(Site site) {
+            return new Namespace();
+        }
+    }
+
+    @Test
+    void usesOnlyTheAllowedNamespaces() {
+        start(AnyNamespace.class);
+        create("a", "eu");
+        patch("a", "{'spec': {'image': 'kube-system'}}");
+
+        awaitCondition("a", "NamespaceNotAllowed", "secret: in target eu", "page: in target eu");
+        assertThat(eu.client()
+                        .configMaps()
+                        .inNamespace("kube-system")
+                        .withName("a")
+                        .get())
+                .isNull();
+
+        patch("a", "{'spec': {'image': 'tenant-a'}}");
+        TestServer.await(
+                "the page is in the site's own namespace",
+                () -> eu.client()
+                                .configMaps()
+                                .inNamespace("tenant-a")
+                                .withName("a")
+                                .get()
+                        != null);
+    }
+
+    @Test
+    void stallsWithoutATargetOrANamespaceAndStillDeletes() {
+        start(Sites.class, "davit.operator.targets.us.namespaces=tenant-other");
+        create("a", "us");
+        create("b", "mars");
+
+        awaitCondition("a", "NamespaceNotAllowed", "tenant-default");
+        awaitCondition("b", "UnknownTarget", "the targets are eu, us");
+        site("a").delete();
+        site("b").delete();
+        awaitDeleted("a");
+        awaitDeleted("b");
+    }
+}
