@@ -130,6 +130,7 @@ public final class StandaloneAutoConfiguration {
             StandaloneServer standalone,
             DavitServer server,
             Operators operators,
+            StandaloneProperties properties,
             ListableBeanFactory beans,
             Environment environment)
             throws InterruptedException {
@@ -141,7 +142,7 @@ public final class StandaloneAutoConfiguration {
                         .toList(),
                 standalone);
         operators.setSuspended(true);
-        return new StandaloneLifecycle(standalone, server, operators);
+        return new StandaloneLifecycle(standalone, server, operators, properties.shutdownDelay());
     }
 
     /** Replaces Spring Boot's bean of this name. */

@@ -25,27 +25,29 @@ final class StandaloneLifecycle implements SmartLifecycle, AutoCloseable {
     private final StandaloneServer standalone;
     private final DavitServer server;
     private final Operators operators;
+    private final Duration shutdownDelay;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread releaseWatcher =
             Thread.ofPlatform().name("davit-release").daemon().unstarted(this::followReleases);
     private volatile String problem = "";
 
-    StandaloneLifecycle(StandaloneServer standalone, DavitServer server, Operators operators) {
+    StandaloneLifecycle(StandaloneServer standalone, DavitServer server, Operators operators, Duration shutdownDelay) {
         this.standalone = standalone;
         this.server = server;
         this.operators = operators;
+        this.shutdownDelay = shutdownDelay;
     }
 
     @Override
     public void start() {
         server.health().add(List.of(HealthCheck.ofReadiness("release", () -> problem)));
         try {
-            boolean installed = standalone.install();
-            // Replicas of another release now depend on the webhooks of this one, so they must not wait for its caches.
-            boolean opensEarly = standalone.parts().releases().hasOtherReleases();
+            // Replicas of another release call the webhooks of this one from the moment at which it is installed.
+            boolean opensEarly = standalone.hasOtherReleases();
             if (opensEarly) {
                 ServerInternals.of(server).openPort();
             }
+            boolean installed = standalone.install();
             CompletableFuture<List<String>> controllers =
                     standalone.parts().assembly().startControllers(CompletableFuture.completedFuture(List.of()));
             follow(installed);
@@ -90,13 +92,32 @@ final class StandaloneLifecycle implements SmartLifecycle, AutoCloseable {
 
     @Override
     public void stop() {
-        stopped.countDown();
-        ServerInternals.of(server).closePort();
         try {
-            releaseWatcher.join();
+            if (isRunning() && shutdownDelay.isPositive()) {
+                handOver();
+                Thread.sleep(shutdownDelay);
+            }
+            stopFollowingReleases();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        ServerInternals.of(server).closePort();
+    }
+
+    /**
+     * Leaves the clients, the operators and the release to the other replicas, but keeps serving. If this is the last replica of
+     * its release, an older one can therefore roll back without a gap.
+     */
+    void handOver() throws InterruptedException {
+        stopFollowingReleases();
+        problem = "it is shutting down";
+        ServerInternals.of(server).announceShutdown();
+        operators.setSuspended(true);
+    }
+
+    private void stopFollowingReleases() throws InterruptedException {
+        stopped.countDown();
+        releaseWatcher.join();
     }
 
     @Override

@@ -16,6 +16,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     covers all interfaces, to an address of this machine.
  * @param rollbackDelay Time for which a replica that an upgrade has superseded waits for the newer release to return, before it
  *     installs its own again.
+ * @param shutdownDelay Time for which a stopping replica still serves requests while it reports that it is not ready, so that
+ *     load balancers and clients can move to the others.
  */
 @ConfigurationProperties("davit.standalone")
 record StandaloneProperties(
@@ -23,4 +25,5 @@ record StandaloneProperties(
         @DefaultValue("false") boolean workloads,
         @DefaultValue Set<String> additionalResources,
         @Nullable String advertiseAddress,
-        @DefaultValue("2m") Duration rollbackDelay) {}
+        @DefaultValue("2m") Duration rollbackDelay,
+        @DefaultValue("0s") Duration shutdownDelay) {}

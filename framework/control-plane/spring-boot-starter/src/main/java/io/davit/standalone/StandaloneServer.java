@@ -58,6 +58,7 @@ final class StandaloneServer implements ServerLauncher, HostedApplication, AutoC
     record Parts(
             Assembly assembly,
             Set<GroupResource> unserved,
+            Supplier<List<Replica>> replicas,
             Installer installer,
             ReleaseController releases,
             WebhookRouter webhooks,
@@ -100,7 +101,7 @@ final class StandaloneServer implements ServerLauncher, HostedApplication, AutoC
         try {
             parts = createParts(assembly);
             // Beans can then read while they are created. Other releases keep serving until this one has all its beans.
-            if (!parts().releases().hasOtherReleases()) {
+            if (!hasOtherReleases()) {
                 install();
             }
             return assembly.server();
@@ -124,10 +125,14 @@ final class StandaloneServer implements ServerLauncher, HostedApplication, AutoC
                 properties.workloads()
                         ? Set.of()
                         : ServedResources.findUnserved(registry, charts, properties.additionalResources()),
+                replicas,
                 installer,
                 new ReleaseController(
                         installer,
-                        () -> replicas.get().stream().map(Replica::release).toList(),
+                        () -> replicas.get().stream()
+                                .filter(replica -> !replica.stopping())
+                                .map(Replica::release)
+                                .toList(),
                         properties.rollbackDelay()),
                 new WebhookRouter(installer, localWebhooks, replicas, client),
                 new ExplainEndpoint(reports, host + ":" + server.port(), replicas, client),
@@ -159,6 +164,11 @@ final class StandaloneServer implements ServerLauncher, HostedApplication, AutoC
                     "The address of this replica is unknown: " + e.getMessage(),
                     "Correct davit.server.address or davit.standalone.advertise-address.");
         }
+    }
+
+    /** Returns whether replicas of another release would be affected by an installation. */
+    boolean hasOtherReleases() {
+        return !parts().replicas().get().stream().map(Replica::release).allMatch(release::equals);
     }
 
     /** Installs this release unless a newer one is in charge, and returns whether it is installed. */
@@ -216,7 +226,7 @@ final class StandaloneServer implements ServerLauncher, HostedApplication, AutoC
 
     @Override
     public Map<String, String> leaseAnnotations(int port) {
-        return new Replica(release, host + ":" + port).toAnnotations();
+        return Replica.annotations(release, host + ":" + port);
     }
 
     @Override

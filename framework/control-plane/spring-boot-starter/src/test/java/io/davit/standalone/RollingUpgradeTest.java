@@ -8,18 +8,12 @@ import io.davit.model.json.Json;
 import io.davit.operator.client.OperatorCluster;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
-import io.davit.storage.ForwardingStore;
-import io.davit.storage.SharedStore;
 import io.davit.storage.StoreException;
-import io.davit.storage.memory.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,36 +25,6 @@ class RollingUpgradeTest {
 
     private static final String CRD = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/databases.example.com";
     private static final String DATABASE = "/apis/example.com/v1/namespaces/default/databases/a";
-
-    private static final class TestStore extends ForwardingStore implements SharedStore {
-
-        final CompletableFuture<StoreException> loss = new CompletableFuture<>();
-        volatile boolean disconnected;
-
-        TestStore() {
-            super(MemoryStore.create());
-        }
-
-        @Override
-        public boolean isShared() {
-            return true;
-        }
-
-        @Override
-        public boolean isDisconnected() {
-            return disconnected;
-        }
-
-        @Override
-        public AutoCloseable compactKeeping(Duration retention) {
-            return () -> {};
-        }
-
-        @Override
-        public void whenLost(Consumer<StoreException> callback) {
-            var unused = loss.thenAccept(callback);
-        }
-    }
 
     @TempDir
     static Path temp;

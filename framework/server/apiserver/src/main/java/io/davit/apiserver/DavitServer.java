@@ -38,7 +38,7 @@ public final class DavitServer implements AutoCloseable {
         this.options = options;
         this.context = context;
         this.port = context.getBean(ServerPort.class);
-        this.internals = new ServerInternals(options, context);
+        this.internals = new ServerInternals(options, context, this::markLeaseStopping);
         this.certificateRenewal = CertificateRenewal.start(options.keyring());
     }
 
@@ -74,6 +74,12 @@ public final class DavitServer implements AutoCloseable {
         }
         ServerLease currentLease = lease;
         allocationRepair = registry().freeUnused(() -> currentLease == null || currentLease.isLeader());
+    }
+
+    private void markLeaseStopping() {
+        if (lease != null) {
+            lease.markStopping();
+        }
     }
 
     ServerInternals internals() {

@@ -7,6 +7,7 @@ import io.davit.apiserver.server.ServerPort;
 import io.davit.apiserver.server.ServerTls;
 import io.davit.registry.Registry;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.BeanFactory;
@@ -14,12 +15,16 @@ import org.springframework.beans.factory.BeanFactory;
 /** What Davit's own components need from a server in their process, beyond the public API. */
 public final class ServerInternals {
 
+    private static final Duration WRITE_GRACE_PERIOD = Duration.ofSeconds(10);
+
     private final DavitServerOptions options;
     private final BeanFactory beans;
     private final ServerPort port;
+    private final Runnable markLeaseStopping;
     private final CompletableFuture<Void> listening = new CompletableFuture<>();
 
-    ServerInternals(DavitServerOptions options, BeanFactory beans) {
+    ServerInternals(DavitServerOptions options, BeanFactory beans, Runnable markLeaseStopping) {
+        this.markLeaseStopping = markLeaseStopping;
         this.options = options;
         this.beans = beans;
         this.port = beans.getBean(ServerPort.class);
@@ -35,9 +40,15 @@ public final class ServerInternals {
         listening.complete(null);
     }
 
-    /** Disconnects all clients but those in the process. */
+    /** Tells the clients and the other servers that this one is about to stop. It still serves them. */
+    public void announceShutdown() {
+        port.drain();
+        markLeaseStopping.run();
+    }
+
+    /** Disconnects all clients but those in the process, once their running writes have finished. */
     public void closePort() {
-        port.stop();
+        port.stopAfterWrites(WRITE_GRACE_PERIOD);
     }
 
     /** Runs an action as soon as the port is open. */

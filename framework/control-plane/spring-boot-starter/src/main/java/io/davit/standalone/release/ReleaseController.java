@@ -28,16 +28,11 @@ public final class ReleaseController {
 
     private @Nullable Long abandonedAtNanos;
 
-    /** @param running returns the releases of the replicas that hold a Lease */
+    /** @param running returns the releases of the replicas that hold a Lease and are not stopping */
     public ReleaseController(Installer installer, Supplier<List<Release>> running, Duration rollbackDelay) {
         this.installer = installer;
         this.running = running;
         this.rollbackDelay = rollbackDelay;
-    }
-
-    /** Returns whether replicas of another release would be affected by an installation. */
-    public boolean hasOtherReleases() {
-        return !running.get().stream().allMatch(installer.release()::equals);
     }
 
     /**

@@ -38,7 +38,7 @@ public record ReleaseRecord(
         ROLL_BACK
     }
 
-    /** @param running the releases of the replicas that hold a Lease */
+    /** @param running the releases of the replicas that hold a Lease and are not stopping */
     Decision decide(Release own, Collection<Release> running) {
         if (installed == null || !isNewer(installed, own)) {
             return Decision.LEAD;

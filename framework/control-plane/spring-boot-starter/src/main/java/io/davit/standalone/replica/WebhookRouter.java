@@ -29,6 +29,7 @@ public final class WebhookRouter {
     private static final Duration FORWARDED_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+    private static final int NO_SUCH_WEBHOOK = 404;
     private static final int MISDIRECTED = 421;
 
     private final Installer installer;
@@ -56,9 +57,11 @@ public final class WebhookRouter {
         return LocalWebhooks.select(configuration, mutating);
     }
 
+    /** A write that began before an upgrade may need a webhook that only this replica's release has. */
     public Response review(String path, byte[] review, Duration timeout) {
         return otherRelease(installer.record())
                 .map(release -> forward(release, path, review, timeout))
+                .filter(response -> response.code() != NO_SUCH_WEBHOOK)
                 .orElseGet(() -> local.review(path, review, timeout));
     }
 

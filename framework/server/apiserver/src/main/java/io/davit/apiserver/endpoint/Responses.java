@@ -11,9 +11,6 @@ import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
-import io.netty.handler.codec.http2.Http2Error;
-import io.netty.handler.codec.http2.Http2StreamChannel;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -103,20 +100,6 @@ public final class Responses {
         return response.isCommitted()
                 || netty.hasSentHeaders()
                 || !((Connection) netty).channel().isActive();
-    }
-
-    /** Makes the client open a new connection for its next request, which a load balancer can send to another server. */
-    static void sendGoAway(ApiRequest request) {
-        ServerHttpResponse response = request.exchange().getResponse();
-        if (response instanceof LocalResponse) {
-            return;
-        }
-        HttpServerResponse netty = ServerHttpResponseDecorator.getNativeResponse(response);
-        if (((Connection) netty).channel() instanceof Http2StreamChannel stream) {
-            var unused = stream.parent().writeAndFlush(new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR));
-        } else {
-            netty.keepAlive(false);
-        }
     }
 
     static Mono<Void> writeText(ApiRequest request, int code, String text) {

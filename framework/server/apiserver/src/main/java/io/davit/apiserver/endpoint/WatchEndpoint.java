@@ -73,7 +73,7 @@ final class WatchEndpoint {
             throw ApiException.methodNotSupported(servedVersion.groupResource(), "watch");
         }
         if (store.isDisconnected()) {
-            Responses.sendGoAway(request);
+            GoAway.send(request.exchange().getResponse());
             throw new ApiException(
                     Reason.SERVICE_UNAVAILABLE,
                     "this server cannot watch for changes: its store is unreachable or has no leader",

@@ -36,6 +36,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ServerLease implements AutoCloseable {
 
+    /** Marks a server that still serves requests, but is about to stop. */
+    public static final String STOPPING_ANNOTATION = "davit.io/stopping";
+
     private static final Logger LOG = LoggerFactory.getLogger(ServerLease.class);
 
     private static final GroupVersionResource LEASES_RESOURCE =
@@ -59,6 +62,8 @@ public final class ServerLease implements AutoCloseable {
 
     /** The observed Leases by key. Expiry is measured on the local clock, from when a renewal was observed. */
     private Map<String, ObservedLease> observedLeases = new HashMap<>();
+
+    private volatile boolean stopping;
 
     private record ObservedLease(long revision, long observedAtNanos) {}
 
@@ -136,6 +141,12 @@ public final class ServerLease implements AutoCloseable {
 
     private static String annotation(CachedObject lease, String name) {
         return lease.tree().path("metadata").path("annotations").path(name).asString("");
+    }
+
+    /** Adds {@link #STOPPING_ANNOTATION} to the Lease. */
+    public void markStopping() {
+        stopping = true;
+        tryToRenew();
     }
 
     /** Deletes the Lease, so that the other servers notice the shutdown immediately. */
@@ -232,6 +243,9 @@ public final class ServerLease implements AutoCloseable {
         annotations.put(SIGNING_KEY_ID_ANNOTATION, accountKeys.fingerprint());
         if (!address.isEmpty()) {
             annotations.put(ADDRESS_ANNOTATION, address);
+        }
+        if (stopping) {
+            annotations.put(STOPPING_ANNOTATION, "true");
         }
         lease.withObjectProperty("spec")
                 .put("holderIdentity", leaseName)

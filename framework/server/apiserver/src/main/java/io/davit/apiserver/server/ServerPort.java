@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
 import org.springframework.boot.web.server.WebServer;
@@ -19,7 +20,7 @@ import org.springframework.http.server.reactive.HttpHandler;
 public final class ServerPort implements Lifecycle, AutoCloseable {
 
     private final NettyReactiveWebServerFactory factory;
-    private final HttpHandler handler;
+    private final DrainingHandler handler;
     private final String address;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private volatile int number;
@@ -29,7 +30,7 @@ public final class ServerPort implements Lifecycle, AutoCloseable {
     /** @param number 0 for any free port */
     public ServerPort(NettyReactiveWebServerFactory factory, HttpHandler handler, String address, int number) {
         this.factory = factory;
-        this.handler = handler;
+        this.handler = new DrainingHandler(handler);
         this.address = address;
         this.number = number;
         factory.addServerCustomizers(server -> server.bindAddress(this::socketAddress)
@@ -65,15 +66,31 @@ public final class ServerPort implements Lifecycle, AutoCloseable {
         webServer = created;
     }
 
-    /** Gives running requests a moment to finish, and then closes all connections. */
+    /** Keeps serving, but tells each client to open a new connection for its next request. */
+    public void drain() {
+        handler.drain();
+    }
+
     @Override
     public void stop() {
+        stopAfterWrites(Duration.ZERO);
+    }
+
+    /** Stops accepting connections, waits for the running writes, and then closes all connections. */
+    public void stopAfterWrites(Duration timeout) {
         WebServer running = webServer;
         webServer = null;
-        if (running != null) {
-            running.stop();
-            var unused = connections.close();
+        if (running == null) {
+            return;
         }
+        drain();
+        running.stop();
+        try {
+            handler.awaitWrites(timeout);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        var unused = connections.close();
     }
 
     @Override
