@@ -15,6 +15,14 @@
 {{- $strategy = dict "type" "RollingUpdate" "rollingUpdate" (mergeOverwrite (dict "maxSurge" "25%" "maxUnavailable" "25%") ($strategy.rollingUpdate | default dict)) }}
 {{- end }}
 {{- $webhooks := .Values.webhooks | default dict }}
+{{- /* A standalone application calls its webhooks in the process. Only one pod at a time can open its embedded store. */}}
+{{- $standalone := and (.Files.Get "files/standalone.yaml") (.Values.standalone).enabled }}
+{{- if $standalone }}
+{{- $webhooks = dict }}
+{{- if eq .Values.standalone.store "embedded" }}
+{{- $strategy = dict "type" "Recreate" }}
+{{- end }}
+{{- end }}
 {{- $converts := and $webhooks.enabled (.Files.Get "files/webhooks/converted.yaml" | fromYamlArray) }}
 apiVersion: apps/v1
 kind: Deployment
@@ -38,7 +46,11 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: {{ include "davit.serviceAccount" . }}
+      {{- if $standalone }}
+      {{- include "davit.standalone.pod" . | nindent 6 }}
+      {{- else }}
       {{- include "davit.pod" . | nindent 6 }}
+      {{- end }}
       containers:
       - name: operator
         {{- include "davit.container" . | nindent 8 }}
@@ -79,7 +91,7 @@ spec:
         {{- if include "davit.servesMetrics" . }}
         {{- include "davit.exposure" (list . "health,prometheus") | nindent 8 }}
         {{- end }}
-        {{- with .Values.webhooks }}
+        {{- with $webhooks }}
         - name: DAVIT_WEBHOOK_ENABLED
           value: {{ .enabled | quote }}
         - name: DAVIT_WEBHOOK_NAME
@@ -111,9 +123,13 @@ spec:
         ports:
         - name: management
           containerPort: {{ .Values.managementPort }}
-        {{- with .Values.webhooks }}
+        {{- with $webhooks }}
         - name: webhook
           containerPort: {{ .port }}
+        {{- end }}
+        {{- if $standalone }}
+        - name: api
+          containerPort: 6443
         {{- end }}
         {{- if .Values.probes }}
         startupProbe:
@@ -138,13 +154,16 @@ spec:
             port: management
           {{- end }}
           timeoutSeconds: 3
+        {{- else if $standalone }}
+        {{- include "davit.standalone.probes" . | nindent 8 }}
         {{- end }}
         resources: {{- toYaml .Values.resources | nindent 10 }}
         volumeMounts:
         - name: tmp
           mountPath: /tmp
+        {{- if $standalone }}{{ with include "davit.standalone.volumeMounts" . }}{{ nindent 8 . }}{{ end }}{{ end }}
         {{- with include "davit.trustedCAMount" . }}{{ nindent 8 . }}{{ end }}
-        {{- with .Values.webhooks }}
+        {{- with $webhooks }}
         {{- if and .enabled .certManager.enabled }}
         - name: webhook
           mountPath: /etc/davit/webhook
@@ -157,8 +176,9 @@ spec:
       volumes:
       - name: tmp
         emptyDir: {}
+      {{- if $standalone }}{{ with include "davit.standalone.volumes" . }}{{ nindent 6 . }}{{ end }}{{ end }}
       {{- with include "davit.trustedCAVolume" . }}{{ nindent 6 . }}{{ end }}
-      {{- with .Values.webhooks }}
+      {{- with $webhooks }}
       {{- if and .enabled .certManager.enabled }}
       - name: webhook
         secret:

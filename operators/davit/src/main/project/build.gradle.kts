@@ -87,6 +87,10 @@ davit {
 #end
     // Kubernetes types in a spec, such as a pod template, keep their required fields and list keys in the CRD.
     strictEmbeddedTypes = true
+#if standalone
+    // The Helm chart runs the application as its own API server, and not as an operator of the cluster.
+    standaloneChart = true
+#end
 }
 
 tasks.test {

@@ -21,6 +21,10 @@
     <davit.archiveTestDependencies>true</davit.archiveTestDependencies>
     <!-- Kubernetes types in a spec, such as a pod template, keep their required fields and list keys in the CRD. -->
     <davit.strictEmbeddedTypes>true</davit.strictEmbeddedTypes>
+#if standalone
+    <!-- The Helm chart runs the application as its own API server, and not as an operator of the cluster. -->
+    <davit.standaloneChart>true</davit.standaloneChart>
+#end
   </properties>
 #if bundled
 

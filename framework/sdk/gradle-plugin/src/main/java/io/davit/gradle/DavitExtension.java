@@ -18,6 +18,9 @@ public interface DavitExtension {
     /** Gives embedded Kubernetes types their list keys and required fields. This makes a released CRD stricter. */
     Property<Boolean> getStrictEmbeddedTypes();
 
+    /** Makes the chart of a standalone application run it as its own API server by default, and not as an operator of the cluster. */
+    Property<Boolean> getStandaloneChart();
+
     /** The output directory for the API reference, {@code api.md}. */
     DirectoryProperty getReference();
 

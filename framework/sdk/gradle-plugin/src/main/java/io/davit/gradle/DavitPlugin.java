@@ -173,6 +173,9 @@ public final class DavitPlugin implements Plugin<Project> {
         values.put(
                 "strictEmbeddedTypes",
                 davit.getStrictEmbeddedTypes().map(Object::toString).orElse(""));
+        values.put(
+                "standaloneChart",
+                davit.getStandaloneChart().map(Object::toString).orElse(""));
         values.put("reference", davit.getReference().map(DavitPlugin::toPathString));
         values.put("update", davit.getUpdateBaseline().map(String::valueOf));
         values.put("strict", davit.getStrict().map(String::valueOf));

@@ -51,6 +51,10 @@ public final class GenerateMojo extends AbstractMojo {
     @Parameter(property = "davit.strictEmbeddedTypes")
     Boolean strictEmbeddedTypes;
 
+    /** Makes the chart of a standalone application run it as its own API server by default, and not as an operator of the cluster. */
+    @Parameter(property = "davit.standaloneChart")
+    boolean standaloneChart;
+
     /** The output directory for the API reference, {@code api.md}. */
     @Parameter(defaultValue = "${project.build.directory}/davit/reference", required = true)
     File reference;
@@ -160,6 +164,9 @@ public final class GenerateMojo extends AbstractMojo {
         settings.put("apiGroups", String.join(",", apiGroups));
         if (strictEmbeddedTypes != null) {
             settings.put("strictEmbeddedTypes", strictEmbeddedTypes.toString());
+        }
+        if (standaloneChart) {
+            settings.put("standaloneChart", "true");
         }
         if (!skipManifests) {
             settings.put("manifests", manifests.getPath());

@@ -6,6 +6,7 @@ import io.davit.generator.change.OperatorBaseline;
 import io.davit.generator.change.StoredResult;
 import io.davit.generator.chart.Chart;
 import io.davit.generator.chart.ChartWebhooks;
+import io.davit.generator.chart.StandaloneMode;
 import io.davit.generator.crd.CrdGenerator;
 import io.davit.generator.crd.Descriptions;
 import io.davit.generator.crd.EmbeddedTypes;
@@ -69,6 +70,7 @@ public final class Generation {
      * <tr><td>{@code kubeVersion}</td><td>the minimum Kubernetes version, such as {@code 1.30}</td></tr>
      * <tr><td>{@code apiGroups}</td><td>the comma-separated API groups whose CRDs the project ships</td></tr>
      * <tr><td>{@code strictEmbeddedTypes}</td><td>whether Kubernetes types get their list keys and required fields</td></tr>
+     * <tr><td>{@code standaloneChart}</td><td>whether the chart runs the application as its own API server by default</td></tr>
      * <tr><td>{@code reference}</td><td>the output directory for the API reference</td></tr>
      * </table>
      *
@@ -102,6 +104,10 @@ public final class Generation {
         List<Permission> permissions = new ArrayList<>(collectPermissions(generatorSettings, classes, warnings));
         WebhookClasses webhooks = WebhookClasses.scan(classes, loader);
         boolean isStandalone = StandaloneChart.isNeeded(loader);
+        if (generatorSettings.standaloneChart() && !isStandalone) {
+            throw new IllegalArgumentException(
+                    "standaloneChart is set, but the project does not depend on io.davit:davit-standalone-spring-boot-starter");
+        }
         // A library of types gets no chart.
         boolean isLibrary = permissions.isEmpty() && !webhooks.hasWebhooks() && !isStandalone;
         MigratedKinds migrated = MigratedKinds.of(
@@ -127,11 +133,8 @@ public final class Generation {
                         .orElse(each))
                 .toList();
         if (!isLibrary) {
-            Map<String, String> chart =
-                    generateChart(generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, warnings);
-            if (isStandalone) {
-                StandaloneChart.selectHostCluster(chart);
-            }
+            Map<String, String> chart = generateChart(
+                    generatorSettings, shipped, RbacGenerator.merge(permissions), webhooks, isStandalone, warnings);
             generatorSettings
                     .resourceDirectory()
                     .ifPresent(directory -> StandaloneChart.write(directory, isStandalone ? chart : Map.of()));
@@ -258,18 +261,28 @@ public final class Generation {
             List<CustomResourceDefinition> crds,
             List<Permission> permissions,
             WebhookClasses webhooks,
+            boolean isStandalone,
             Consumer<String> warnings) {
         Map<String, String> chart = webhooks.hasWebhooks()
                 ? ChartWebhooks.generateChart(settings.application(), crds, permissions, webhooks.convertedCrds())
                 : Chart.generate(settings.application(), crds, permissions);
+        StandaloneMode.Store store = StandaloneMode.Store.EMBEDDED;
         try {
             List<Path> roots = Stream.concat(settings.classes().stream(), settings.sources().stream())
                     .toList();
-            ManagementEndpoints.of(new ApplicationProperties(roots)).applyTo(chart);
+            ApplicationProperties properties = new ApplicationProperties(roots);
+            store = StandaloneChart.configuredStore(properties);
+            ManagementEndpoints.of(properties).applyTo(chart);
         } catch (IllegalArgumentException e) {
             warnings.accept("the chart's probes use the default paths: " + e.getMessage());
         }
+        if (isStandalone) {
+            new StandaloneMode(settings.standaloneChart(), store).addTo(chart);
+        }
         ChartDirectory.overlayProjectFiles(chart, settings.chartFiles());
+        if (isStandalone) {
+            StandaloneMode.addVariables(chart);
+        }
         return chart;
     }
 

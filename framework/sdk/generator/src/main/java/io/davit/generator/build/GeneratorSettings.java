@@ -35,6 +35,7 @@ import org.springframework.util.StringUtils;
  * @param update whether to rewrite the baseline
  * @param apiGroups the API groups whose CRDs the project ships; empty if it does not declare them
  * @param strictEmbeddedTypes whether embedded Kubernetes types get their list keys and required fields; null if undecided
+ * @param standaloneChart whether the chart runs the application as its own API server by default
  * @param reference the output directory for the API reference
  */
 record GeneratorSettings(
@@ -55,6 +56,7 @@ record GeneratorSettings(
         boolean update,
         Set<String> apiGroups,
         @Nullable Boolean strictEmbeddedTypes,
+        boolean standaloneChart,
         @Nullable Path reference,
         Application application) {
 
@@ -76,6 +78,7 @@ record GeneratorSettings(
             "update",
             "apiGroups",
             "strictEmbeddedTypes",
+            "standaloneChart",
             "reference",
             "name",
             "version",
@@ -110,6 +113,7 @@ record GeneratorSettings(
                 settings.containsKey("strictEmbeddedTypes")
                         ? Boolean.valueOf(settings.get("strictEmbeddedTypes"))
                         : null,
+                Boolean.parseBoolean(settings.get("standaloneChart")),
                 parsePath(settings, "reference"),
                 new Application(
                         name,

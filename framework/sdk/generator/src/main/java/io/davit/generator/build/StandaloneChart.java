@@ -1,5 +1,6 @@
 package io.davit.generator.build;
 
+import io.davit.generator.chart.StandaloneMode;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -18,9 +19,13 @@ final class StandaloneChart {
         return loader.getResource(STARTER_CLASS) != null;
     }
 
-    /** Helm installs the CRDs and the permissions in a cluster, so the chart's pods must use that cluster. */
-    static void selectHostCluster(Map<String, String> chart) {
-        chart.merge("files/env.tpl", "\n- name: DAVIT_STANDALONE_ENABLED\n  value: \"false\"\n", String::concat);
+    static StandaloneMode.Store configuredStore(ApplicationProperties properties) {
+        if (Boolean.parseBoolean(properties.get("davit.server.postgresql.enabled", ""))) {
+            return StandaloneMode.Store.POSTGRESQL;
+        }
+        String servers =
+                properties.get("davit.server.etcd.servers", properties.get("davit.server.etcd.servers[0]", ""));
+        return servers.isEmpty() || servers.equals("[]") ? StandaloneMode.Store.EMBEDDED : StandaloneMode.Store.ETCD;
     }
 
     /** @param chart empty to remove the files of an earlier build */

@@ -6,6 +6,7 @@ import static io.davit.generator.manifest.RenderedObjects.name;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.generator.chart.StandaloneMode;
 import io.davit.generator.template.ChartRenderer;
 import io.davit.generator.yaml.Yaml;
 import io.davit.generator.yaml.YamlDocuments;
@@ -72,8 +73,14 @@ public final class OlmBundle {
     public static Map<String, String> generate(
             ChartRenderer chart, String values, List<?> webhooks, Map<String, String> projectFiles) {
         String namespace = PlainManifests.defaultNamespace(chart);
+        // OLM installs only operators of its own cluster.
+        String mode = chart.fileContent("values.yaml").contains("\nstandalone:\n")
+                        && !chart.fileContent(StandaloneMode.FILE).isEmpty()
+                ? "standalone: {enabled: false}"
+                : "";
         Map<String, List<ObjectNode>> templates = chart.render(
-                namespace, List.of(DEFAULT_VALUES, values, "watchNamespaces: [" + TARGET_NAMESPACE_PLACEHOLDER + "]"));
+                namespace,
+                List.of(DEFAULT_VALUES, values, mode, "watchNamespaces: [" + TARGET_NAMESPACE_PLACEHOLDER + "]"));
         // OLM creates the Service, the certificate and the webhook configurations.
         boolean servesWebhooks =
                 !templates.getOrDefault("templates/webhooks.yaml", List.of()).isEmpty();

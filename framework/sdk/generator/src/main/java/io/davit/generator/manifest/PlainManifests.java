@@ -38,14 +38,22 @@ public final class PlainManifests {
         }
         for (ObjectNode object : RenderedObjects.prepareForInstall(
                 chart.render(target, List.of(values)).values())) {
-            String file = RenderedObjects.kind(object).equals(RenderedObjects.CRD_KIND) ? "crds.yaml" : "operator.yaml";
-            files.merge(file, Yaml.serialize(object), (before, next) -> before + "---\n" + next);
+            files.merge(fileFor(object), Yaml.serialize(object), (before, next) -> before + "---\n" + next);
         }
         files.put(
                 "kustomization.yaml",
                 "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources:\n"
                         + Yaml.serialize(files.keySet().stream().sorted().toList()));
         return files;
+    }
+
+    /** Deleting what is in {@code operator.yaml} must delete no data. */
+    private static String fileFor(ObjectNode object) {
+        return switch (RenderedObjects.kind(object)) {
+            case RenderedObjects.CRD_KIND -> "crds.yaml";
+            case "PersistentVolumeClaim" -> "volumes.yaml";
+            default -> "operator.yaml";
+        };
     }
 
     /** Follows Kubebuilder's convention. */
