@@ -92,6 +92,10 @@ final class StandaloneServer implements ServerLauncher, HostedApplication, AutoC
     @Override
     public DavitServer launch(DavitServerOptions options) {
         host = advertisedHost(options.address());
+        if (!options.store().isInHeap()) {
+            // The data directory then has all the keys that replicas on etcd must share.
+            options.keyring().accountKeys().signing();
+        }
         Assembly assembly = Assembly.startServer(
                 options.withApplication(this).withServiceAccounts(),
                 controllers(),
