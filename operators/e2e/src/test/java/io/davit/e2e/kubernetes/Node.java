@@ -103,6 +103,10 @@ final class Node {
 
     /** Creates an empty local PersistentVolume, and returns its directory. */
     Path provisionVolume(String name) throws IOException, InterruptedException {
+        return provisionVolume(name, "1Gi");
+    }
+
+    Path provisionVolume(String name, String capacity) throws IOException, InterruptedException {
         Path data = Files.createDirectory(directory.resolve(name));
         apply("""
                 apiVersion: v1
@@ -110,11 +114,11 @@ final class Node {
                 metadata: {name: %s}
                 spec:
                   storageClassName: local
-                  capacity: {storage: 1Gi}
+                  capacity: {storage: %s}
                   accessModes: [ReadWriteOnce]
                   local: {path: %s}
                   nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}
-                """.formatted(name, data));
+                """.formatted(name, capacity, data));
         return data;
     }
 

@@ -36,28 +36,6 @@ abstract class ReplicasContract {
             }
             """;
 
-    private static final String VERSION_2 = """
-            import io.fabric8.kubernetes.model.annotation.*;
-
-            @Group("example.com") @Kind("Database") @Version(value = "v2", storage = false)
-            public class DatabaseV2 extends io.fabric8.kubernetes.client.CustomResource<DatabaseV2.Spec, Database.Status>
-                    implements io.fabric8.kubernetes.api.model.Namespaced {
-                public record Spec(int capacity, Integer backups) {}
-            }
-            """;
-
-    private static final String CONVERSION = """
-            import io.davit.operator.FieldConversion;
-            import org.springframework.context.annotation.*;
-
-            @Configuration
-            class Versions {
-                @Bean FieldConversion<Database, DatabaseV2> conversion() {
-                    return FieldConversion.between(Database.class, DatabaseV2.class).rename("spec.gigabytes", "spec.capacity");
-                }
-            }
-            """;
-
     @TempDir
     Path temp;
 
@@ -154,9 +132,7 @@ abstract class ReplicasContract {
                 String url(Database database, io.davit.operator.ExternalIdentity identity) throws Exception {
                     Provider.provision(id(database), identity.idempotencyKey());""");
         Path first = project.build("first", "-DskipTests");
-        project.editClass("Database", "int gigabytes", "int gigabytes, Integer backups");
-        project.addClass("DatabaseV2", VERSION_2);
-        project.addClass("Versions", CONVERSION);
+        project.addFieldAndApiVersion();
         Path second = project.build("second", "-DskipTests");
         project.editClass("Database", "@Version(\"v1\")", "@Version(value = \"v1\", storage = false)");
         project.editClass("DatabaseV2", "storage = false", "storage = true");

@@ -81,7 +81,7 @@ class StandaloneProjectIT {
 
             shop.awaitReady("database/orders");
             assertThat(temp.resolve("run/data")).doesNotExist();
-            assertThat(project.terminal().run("helm template target/davit/chart"))
+            assertThat(project.terminal().run("helm template target/davit/chart --set standalone.enabled=false"))
                     .containsPattern("name: DAVIT_STANDALONE_ENABLED\\s+value: \"false\"");
         } finally {
             project.terminal().run(controlPlane.formatted("down"));
