@@ -7,6 +7,7 @@ import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.reconcile.ObjectSettings;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -23,28 +24,7 @@ enum BenchmarkedOperator {
     ANNOTATED {
         @Override
         AutoCloseable start(Config config, String namespace) {
-            KubernetesJson json = new KubernetesJson();
-            OperatorCluster cluster = new OperatorCluster(
-                    "bench",
-                    new KubernetesClientBuilder()
-                            .withConfig(config)
-                            .withKubernetesSerialization(json.serialization())
-                            .build(),
-                    json,
-                    new Settings(
-                            Set.of(namespace),
-                            WORKER_COUNT,
-                            TIMEOUT,
-                            TIMEOUT,
-                            TIMEOUT,
-                            new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
-                            Optional.empty(),
-                            ControllerTokens.NONE),
-                    new OperatorClock(Clock.systemUTC()),
-                    Telemetry.none(),
-                    new OperatorBeans(Map.of(OperatorPlan.of(Parcels.class), new Parcels()), List.of(), List.of()));
-            cluster.start();
-            return cluster;
+            return startAnnotated(config, namespace, new Parcels(), ObjectSettings.NONE);
         }
     },
 
@@ -66,4 +46,30 @@ enum BenchmarkedOperator {
 
     /** Starts reconciling the resources in the namespace. */
     abstract AutoCloseable start(Config config, String namespace);
+
+    static OperatorCluster startAnnotated(Config config, String namespace, Object bean, ObjectSettings objects) {
+        KubernetesJson json = new KubernetesJson();
+        OperatorCluster cluster = new OperatorCluster(
+                "bench",
+                new KubernetesClientBuilder()
+                        .withConfig(config)
+                        .withKubernetesSerialization(json.serialization())
+                        .build(),
+                json,
+                new Settings(
+                        Set.of(namespace),
+                        WORKER_COUNT,
+                        TIMEOUT,
+                        TIMEOUT,
+                        TIMEOUT,
+                        new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
+                        Optional.empty(),
+                        ControllerTokens.NONE),
+                new OperatorClock(Clock.systemUTC()),
+                Telemetry.none(),
+                new OperatorBeans(Map.of(OperatorPlan.of(bean.getClass()), bean), List.of(), List.of())
+                        .withObjectSettings(objects));
+        cluster.start();
+        return cluster;
+    }
 }

@@ -19,6 +19,8 @@ public final class OperatorBench {
     /** With fewer objects, their heap usage is lost in the noise. */
     private static final int MIN_RESOURCES_FOR_HEAP_MEASUREMENT = 5_000;
 
+    private static final int MAX_RESOURCES_IN_TARGET = 500;
+
     private OperatorBench() {}
 
     /**
@@ -42,6 +44,8 @@ public final class OperatorBench {
         progress.println("  " + displayName(BenchmarkedOperator.ANNOTATED));
         Result annotated = new BenchmarkRound(config, displayName(BenchmarkedOperator.ANNOTATED), resources)
                 .run(BenchmarkedOperator.ANNOTATED);
+        progress.println("  a target");
+        TargetComparison.Costs costs = new TargetComparison(config, Math.min(resources, MAX_RESOURCES_IN_TARGET)).run();
         return String.format(Locale.ROOT, "%-38s %10s %18s %7s%n", "", "annotated", "java-operator-sdk", "ratio")
                 + formatRow(
                         resources + " resources reconciled, per s",
@@ -56,7 +60,9 @@ public final class OperatorBench {
                         : formatRow(
                                 "live heap per watched object, bytes",
                                 annotated.bytesPerObject(),
-                                plain.bytesPerObject()));
+                                plain.bytesPerObject()))
+                + String.format(Locale.ROOT, "%n%-38s %10s %18s %7s%n", "", "in a target", "at home", "ratio")
+                + formatRow("CPU time of a change, µs", costs.inTarget(), costs.atHome());
     }
 
     private static String formatRow(String title, double annotatedValue, double plainValue) {
