@@ -85,6 +85,7 @@ public final class ResourceDiagnosis {
                 new Section("Conditions", conditions()),
                 new Section("Rollout", rollout),
                 new Section("Objects", objects()),
+                new Section("Objects in targets, as the operator sees them", objectsInTargets()),
                 new Section("Could not be read, so objects may be missing above", gaps),
                 new Section("Recent reconciles that wrote or failed", reconciles()));
         for (Section section : sections) {
@@ -151,6 +152,20 @@ public final class ResourceDiagnosis {
     private List<String> objects() {
         TextTable table = new TextTable();
         addRows(root, "", "", table);
+        return table.toString().lines().toList();
+    }
+
+    private List<String> objectsInTargets() {
+        TextTable table = new TextTable();
+        operators.reports().stream()
+                .flatMap(each -> each.report().targets().stream())
+                .distinct()
+                .forEach(each -> {
+                    if (!each.problem().isEmpty()) {
+                        table.add(List.of(each.target(), "unknown: " + each.problem()));
+                    }
+                    each.statesByObject().forEach((object, state) -> table.add(List.of(each.target(), object, state)));
+                });
         return table.toString().lines().toList();
     }
 

@@ -69,6 +69,10 @@ public record SavedResource(String json, int objectCount, List<String> notes) {
             notes.add(
                     "Incomplete: no Davit operator has reported the related objects. Add what the operator reads with --include.");
         }
+        if (tree.operators().reports().stream()
+                .anyMatch(each -> !each.report().targets().isEmpty())) {
+            notes.add("Incomplete: the objects in targets are left out.");
+        }
         states.stream()
                 .filter(state -> state.content().isEmpty())
                 .forEach(state -> notes.add(

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.explain;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -11,15 +12,30 @@ import org.jspecify.annotations.Nullable;
  * @param reconciles the last ones that wrote or failed, oldest first
  * @param related what the {@code @Related} methods last returned
  * @param keySecret the namespace and name of the Secret whose keys encrypt the resource's state
+ * @param targets the other clusters that hold objects of the resource
  */
-public record ResourceReport(String operator, List<Reconcile> reconciles, List<Reference> related, String keySecret) {
+public record ResourceReport(
+        String operator,
+        List<Reconcile> reconciles,
+        List<Reference> related,
+        String keySecret,
+        List<TargetObjects> targets) {
 
     public ResourceReport {
         Objects.requireNonNull(operator);
         Objects.requireNonNull(keySecret);
         reconciles = List.copyOf(reconciles);
         related = List.copyOf(related);
+        targets = List.copyOf(Objects.requireNonNullElse(targets, List.of()));
     }
+
+    /**
+     * The objects of a resource in one target, which the reader may have no access to.
+     *
+     * @param problem why they are unknown, or empty
+     * @param statesByObject a few words about each, without any field values
+     */
+    public record TargetObjects(String target, String problem, Map<String, String> statesByObject) {}
 
     /**
      * One reconciliation, or several consecutive ones with the same result.

@@ -272,8 +272,7 @@ final class OperatorFactory {
                 queue,
                 calls,
                 reporter.explanations(),
-                home.related(),
-                targets,
+                objects.placements(),
                 cluster -> subscribe(cluster, queue, shared.eventRecorder()),
                 stateAnnotation,
                 new TaskShutdown(

@@ -7,8 +7,9 @@ import io.davit.operator.runtime.explain.ResourceReport;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.placement.ClusterObjects;
+import io.davit.operator.runtime.reconcile.placement.Placements;
 import io.davit.operator.runtime.reconcile.placement.TargetConnections;
-import io.davit.operator.runtime.reconcile.related.RelatedObjects;
+import io.davit.operator.runtime.reconcile.placement.TargetInventory;
 import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
@@ -26,8 +27,7 @@ public final class RunningOperator implements AutoCloseable {
     private final ResourceQueue queue;
     private final BackgroundWork calls;
     private final Explanations explanations;
-    private final RelatedObjects related;
-    private final TargetConnections targets;
+    private final Placements placements;
     private final Consumer<ClusterObjects> targetSubscriber;
     private final StateAnnotation stateAnnotation;
     private final TaskShutdown taskShutdown;
@@ -38,8 +38,7 @@ public final class RunningOperator implements AutoCloseable {
             ResourceQueue queue,
             BackgroundWork calls,
             Explanations explanations,
-            RelatedObjects related,
-            TargetConnections targets,
+            Placements placements,
             Consumer<ClusterObjects> targetSubscriber,
             StateAnnotation stateAnnotation,
             TaskShutdown taskShutdown) {
@@ -49,8 +48,7 @@ public final class RunningOperator implements AutoCloseable {
         this.queue = queue;
         this.calls = calls;
         this.explanations = explanations;
-        this.related = related;
-        this.targets = targets;
+        this.placements = placements;
         this.targetSubscriber = targetSubscriber;
         this.stateAnnotation = stateAnnotation;
     }
@@ -68,7 +66,7 @@ public final class RunningOperator implements AutoCloseable {
     }
 
     public TargetConnections targets() {
-        return targets;
+        return placements.connections();
     }
 
     public BackgroundWork calls() {
@@ -96,8 +94,13 @@ public final class RunningOperator implements AutoCloseable {
                 ? Optional.of(new ResourceReport(
                         plan.name(),
                         history,
-                        related.referencesOf(key),
-                        stateAnnotation.keys().location().toString()))
+                        placements.home().related().referencesOf(key),
+                        stateAnnotation.keys().location().toString(),
+                        resources()
+                                .get(key)
+                                .filter(each -> uid.equals(each.getMetadata().getUid()))
+                                .map(new TargetInventory(placements)::describe)
+                                .orElse(List.of())))
                 : Optional.empty();
     }
 
@@ -109,12 +112,12 @@ public final class RunningOperator implements AutoCloseable {
     public void start() {
         LOG.info("{} is watching {}", plan.name(), resources().scope());
         queue.start();
-        targets.start(targetSubscriber, queue::enqueue);
+        targets().start(targetSubscriber, queue::enqueue);
         caches.optionalKinds().startPolling(reason -> resources().keys().forEach(key -> queue.enqueue(key, reason)));
     }
 
     public boolean isIdle() {
-        return targets.isIdle()
+        return targets().isIdle()
                 && queue.isIdle()
                 && calls.isIdle()
                 && caches.served().allMatch(InformerCache::isCaughtUp);
@@ -130,6 +133,6 @@ public final class RunningOperator implements AutoCloseable {
         calls.stopAll();
         taskShutdown.storeOutcomes();
         caches.optionalKinds().close();
-        targets.close();
+        targets().close();
     }
 }

@@ -11,7 +11,10 @@ import io.davit.operator.Resources;
 import io.davit.operator.RestartOnChange;
 import io.davit.operator.TargetCluster;
 import io.davit.operator.Template;
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.TestServer;
+import io.davit.operator.runtime.explain.ResourceReport;
 import io.davit.operator.runtime.reconcile.Site;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -110,6 +113,9 @@ class TargetObjectsTest extends TargetFixture {
                         .as(ConfigMap.class))
                 .create();
         awaitCondition("a", "False", "in target eu: Deployment tenant-default/a");
+        assertThat(explain("a").statesByObject())
+                .containsEntry("Secret tenant-default/a", "exists")
+                .containsKeys("Deployment tenant-default/a", "ConfigMap tenant-default/settings (related)");
 
         eu.object(Deployment.class, "a")
                 .editStatus(it -> it.edit()
@@ -130,6 +136,16 @@ class TargetObjectsTest extends TargetFixture {
                 () -> eu.object(Deployment.class, "a").require().getMetadata().getGeneration() == 2);
     }
 
+    private ResourceReport.TargetObjects explain(String name) {
+        awaitIdle();
+        Site site = site(name).require();
+        return bean(Operators.class)
+                .reports(Key.of(site), site.getMetadata().getUid())
+                .getFirst()
+                .targets()
+                .getFirst();
+    }
+
     @Test
     void takesNoUnknownObjectForAbsent() {
         start(Servers.class);
@@ -141,6 +157,7 @@ class TargetObjectsTest extends TargetFixture {
         eu.setMode(TestTarget.Mode.CLOSING_CONNECTIONS);
         start(Servers.class);
         awaitCondition("a", "TargetUnavailable");
+        assertThat(explain("a").problem()).contains("the target eu is unavailable");
 
         assertThat(Resources.text(home.client().secrets().withName("a").require(), "password"))
                 .isEqualTo(password);
