@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TargetOwnershipMetadata extends OwnershipMetadata {
 
-    /** A resource's annotation with its UID at the time of its first write to a target. A restore keeps it. */
+    /** A resource's annotation with its key and its UID at the time of its first write to a target. A restore keeps it. */
     public static final String OWNER_ID_SUFFIX = "/target-owner-id";
 
     /** A resource's annotation with the targets that hold its objects. */
@@ -35,9 +34,16 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
     }
 
     public static String ownerIdOf(String operatorName, HasMetadata resource) {
-        return Objects.requireNonNullElse(
-                annotationValue(resource, operatorName + OWNER_ID_SUFFIX),
-                resource.getMetadata().getUid());
+        String recorded = annotationValue(resource, operatorName + OWNER_ID_SUFFIX);
+        return recorded == null || isCopy(operatorName, resource)
+                ? Key.of(resource) + "/" + resource.getMetadata().getUid()
+                : recorded;
+    }
+
+    /** Returns whether the resource has the annotations of one with another name or namespace. */
+    public static boolean isCopy(String operatorName, HasMetadata resource) {
+        return annotationValue(resource, operatorName + OWNER_ID_SUFFIX) instanceof String recorded
+                && !recorded.startsWith(Key.of(resource) + "/");
     }
 
     @Override
@@ -152,12 +158,7 @@ public final class TargetOwnershipMetadata extends OwnershipMetadata {
     }
 
     private String proof(Key object, HasMetadata resource) {
-        return digest(String.join(
-                " ",
-                target.installation(),
-                Key.of(resource).toString(),
-                object.toString(),
-                ownerIdOf(operatorName(), resource)));
+        return digest(String.join(" ", target.installation(), object.toString(), ownerIdOf(operatorName(), resource)));
     }
 
     private static String digest(String text) {

@@ -113,6 +113,20 @@ class TargetOwnershipTest extends TargetFixture {
     }
 
     @Test
+    void treatsACopyOfAResourceAsANewOne() {
+        start(Sites.class);
+        createReady("a", "eu");
+        Site copy = site("a").require();
+        copy.getMetadata().setName("b");
+        copy.setSpec(new Site.Spec("copy", 1, "us"));
+
+        restore(copy);
+
+        awaitReady("b");
+        assertThat(Arrays.asList(textOf(eu, "a"), textOf(us, "b"))).containsExactly("first", "copy");
+    }
+
+    @Test
     void movesObjectsOnlyAfterAConfirmation() {
         start(Sites.class);
         createReady("a", "eu");

@@ -15,45 +15,58 @@ import io.davit.operator.runtime.reconcile.step.Annotations;
 import io.davit.operator.runtime.reconcile.step.CurrentResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.springframework.util.ConcurrentLruCache;
 
 /** The annotation {@code <operator>/target-placements}: the placement of each {@code @TargetCluster} method by its name. */
-public record PlacementAnnotation(String operatorName, ApiClient api) {
+public final class PlacementAnnotation {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final ObjectReader READER = MAPPER.readerFor(new TypeReference<TreeMap<String, Placement>>() {});
 
-    private String key() {
-        return operatorName + TargetOwnershipMetadata.PLACEMENTS_SUFFIX;
+    /** All resources in one target have the same value. */
+    private static final int CACHED_VALUES = 128;
+
+    private final String operatorName;
+    private final String key;
+    private final ApiClient api;
+    private final ConcurrentLruCache<String, Map<String, Placement>> parsed =
+            new ConcurrentLruCache<>(CACHED_VALUES, this::parse);
+
+    public PlacementAnnotation(String operatorName, ApiClient api) {
+        this.operatorName = operatorName;
+        this.key = operatorName + TargetOwnershipMetadata.PLACEMENTS_SUFFIX;
+        this.api = api;
     }
 
-    /**
-     * Returns a modifiable map.
-     *
-     * @throws Stalled if the value is invalid, because the objects could be anywhere
-     */
+    /** @throws Stalled if the value is invalid, because the objects could be anywhere */
     Map<String, Placement> read(HasMetadata resource) {
+        String value = Annotations.get(resource, key).orElse(null);
+        return value == null || TargetOwnershipMetadata.isCopy(operatorName, resource) ? Map.of() : parsed.get(value);
+    }
+
+    private Map<String, Placement> parse(String value) {
         try {
-            Map<String, Placement> placements =
-                    READER.readValue(Annotations.get(resource, key()).orElse("{}"));
+            Map<String, Placement> placements = READER.readValue(value);
             if (placements == null || placements.containsValue(null)) {
                 throw invalid();
             }
-            return placements;
+            return Collections.unmodifiableMap(placements);
         } catch (JsonProcessingException e) {
             throw invalid();
         }
     }
 
     private Stalled invalid() {
-        return new Stalled("InvalidPlacement", "the annotation %s is invalid; restore or remove it".formatted(key()));
+        return new Stalled("InvalidPlacement", "the annotation %s is invalid; restore or remove it".formatted(key));
     }
 
     /** Returns the annotations that record the placements and the resource's owner ID. */
     Map<String, String> format(HasMetadata resource, Map<String, Placement> placements) {
         return new TreeMap<>(Map.of(
-                key(),
+                key,
                 MAPPER.valueToTree(placements).toString(),
                 operatorName + TargetOwnershipMetadata.OWNER_ID_SUFFIX,
                 TargetOwnershipMetadata.ownerIdOf(operatorName, resource)));

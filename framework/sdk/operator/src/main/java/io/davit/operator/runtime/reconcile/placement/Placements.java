@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Finds the cluster that holds a method's objects for a resource. Objects in a target are unknown while it is unavailable,
@@ -99,7 +100,7 @@ public record Placements(
         if (!plan.hasTargets()) {
             return Map.of();
         }
-        Map<String, Placement> placements = annotation.read(resource);
+        Map<String, Placement> placements = new TreeMap<>(annotation.read(resource));
         for (Step step : plan.steps()) {
             if (step.role() == Role.DESIRED && step.isInTarget() && !placements.containsKey(step.targetMethod())) {
                 connections.all().stream()
