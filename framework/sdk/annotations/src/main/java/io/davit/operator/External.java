@@ -24,7 +24,8 @@ import java.lang.annotation.Target;
  * progress.
  *
  * <p>After 3 seconds, the reconciliation continues with independent methods, and the call no longer counts toward
- * {@code max-concurrent-reconciles}. A call that has timed out is not repeated until it has returned.
+ * {@code max-concurrent-reconciles}. Unless it is endless, it counts toward {@code max-concurrent-calls} until it has
+ * returned. A call that has timed out is not repeated until it has returned.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -33,7 +34,8 @@ public @interface External {
 
     /**
      * The resync interval, such as {@code 30s}, {@code 10m} or {@code 1h}. External state cannot be watched, so the
-     * method is called this often even if nothing has changed.
+     * method is called this often even if nothing has changed. The first resync comes after a tenth to all of the
+     * interval, depending on the resource's name, so that the calls for many resources are spread evenly.
      */
     String every() default "10m";
 

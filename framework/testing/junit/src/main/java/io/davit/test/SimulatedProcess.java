@@ -118,6 +118,7 @@ final class SimulatedProcess implements AutoCloseable {
         Settings settings = new Settings(
                 namespaces,
                 4,
+                Settings.defaultMaxConcurrentCalls(4),
                 TIMEOUT,
                 TIMEOUT,
                 Duration.ofMillis(10),

@@ -23,6 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param namespaceSelector Label selector for the namespaces whose resources are reconciled, such as team=shop. Needs
  *     permission to list and watch namespaces.
  * @param maxConcurrentReconciles Maximum number of concurrent reconciliations.
+ * @param maxConcurrentCalls Maximum number of calls in flight of each external method, together with its cleanup, in
+ *     each replica and cluster. Defaults to twice max-concurrent-reconciles.
  * @param maxConcurrentDisruptions Maximum number of an operator's resources that a paced rollout updates at once. Without
  *     paced rollouts, it limits those whose guarded members are disrupted, in each replica.
  * @param cacheSyncTimeout Timeout for the initial sync of an informer cache.
@@ -49,6 +51,7 @@ public record OperatorProperties(
         @DefaultValue Set<String> namespaces,
         @DefaultValue("") String namespaceSelector,
         @DefaultValue("50") int maxConcurrentReconciles,
+        @Nullable Integer maxConcurrentCalls,
         @DefaultValue("1") int maxConcurrentDisruptions,
         @DefaultValue("2m") Duration cacheSyncTimeout,
         @DefaultValue("30s") Duration requestTimeout,
@@ -80,6 +83,10 @@ public record OperatorProperties(
         if (maxConcurrentDisruptions < 1) {
             throw new IllegalArgumentException(
                     "davit.operator.max-concurrent-disruptions must be at least 1, not " + maxConcurrentDisruptions);
+        }
+        if (maxConcurrentCalls != null && maxConcurrentCalls < 1) {
+            throw new IllegalArgumentException(
+                    "davit.operator.max-concurrent-calls must be at least 1, not " + maxConcurrentCalls);
         }
         if (maxConcurrentReconciles < 1) {
             throw new IllegalArgumentException(

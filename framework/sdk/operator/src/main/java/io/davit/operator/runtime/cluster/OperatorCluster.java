@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.cluster;
 
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.KubernetesJson;
@@ -153,6 +154,7 @@ public final class OperatorCluster implements AutoCloseable {
                         each.getValue(),
                         beans.externalCallInterceptor(),
                         settings.pacing(),
+                        settings.maxConcurrentCalls(),
                         settings.stateKeySecret(),
                         beans.objectSettings()))
                 .toList();
@@ -171,6 +173,15 @@ public final class OperatorCluster implements AutoCloseable {
                 settings.lease().map(Settings.Lease::name).orElse(name),
                 leadership,
                 each -> each.isLeading() ? 1 : 0);
+        operators.stream()
+                .filter(each -> each.plan().has(Role.EXTERNAL) || each.plan().has(Role.CLEANUP))
+                .forEach(each -> gauges.register(
+                        "davit.operator.waiting.calls",
+                        "The number of external calls that wait because of max-concurrent-calls",
+                        "controller",
+                        each.plan().name(),
+                        each,
+                        RunningOperator::waitingCallCount));
         if (sharding != null) {
             ShardMetrics.register(gauges, settings.lease().orElseThrow().name(), sharding, operators);
         }

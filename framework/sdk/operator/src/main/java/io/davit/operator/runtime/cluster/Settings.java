@@ -11,6 +11,7 @@ import java.util.Set;
  *
  * @param namespaces the namespaces to watch, or empty for all
  * @param maxConcurrentReconciles the maximum number of concurrent reconciliations
+ * @param maxConcurrentCalls the maximum number of calls in flight of each external method
  * @param cacheSyncTimeout the timeout for the initial cache sync
  * @param requestTimeout the timeout for API requests
  * @param shutdownTimeout the time to wait for running reconciliations on shutdown
@@ -23,6 +24,7 @@ import java.util.Set;
 public record Settings(
         Set<String> namespaces,
         int maxConcurrentReconciles,
+        int maxConcurrentCalls,
         Duration cacheSyncTimeout,
         Duration requestTimeout,
         Duration shutdownTimeout,
@@ -45,6 +47,7 @@ public record Settings(
         this(
                 namespaces,
                 maxConcurrentReconciles,
+                defaultMaxConcurrentCalls(maxConcurrentReconciles),
                 cacheSyncTimeout,
                 requestTimeout,
                 shutdownTimeout,
@@ -54,6 +57,11 @@ public record Settings(
                 Pacing.DEFAULT,
                 "",
                 "");
+    }
+
+    /** Returns a limit that calls do not reach as long as they end within their reconciliations. */
+    public static int defaultMaxConcurrentCalls(int maxConcurrentReconciles) {
+        return (int) Math.min(2L * maxConcurrentReconciles, Integer.MAX_VALUE);
     }
 
     /** The retry backoff. */

@@ -24,6 +24,7 @@ import io.davit.operator.runtime.monitoring.ResourceMeters;
 import io.davit.operator.runtime.preview.DryRunWrites;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.BoundedCalls;
+import io.davit.operator.runtime.reconcile.call.CallLimiter;
 import io.davit.operator.runtime.reconcile.dependent.ChangeExecutor;
 import io.davit.operator.runtime.reconcile.dependent.ChangePlanner;
 import io.davit.operator.runtime.reconcile.dependent.DependentCaches;
@@ -210,7 +211,8 @@ final class OperatorFactory {
                 new MethodTimer(plan.name(), observations));
     }
 
-    RunningOperator newOperator(SharedRuntime shared, Pacing pacing) {
+    RunningOperator newOperator(SharedRuntime shared, Pacing pacing, int maxConcurrentCalls) {
+        CallLimiter limiter = new CallLimiter(maxConcurrentCalls, calls::enqueue);
         TargetConnections targets =
                 newTargetConnections(shared.leaderGuard()::isLeading, shared.workerPool(), (name, client) -> client);
         targets.registerMeters(shared.telemetry());
@@ -251,13 +253,14 @@ final class OperatorFactory {
                 api,
                 caches.resources(),
                 states,
-                newMethodStates(shared.backoffFactory().get()),
+                newMethodStates(shared.backoffFactory().get(), limiter),
                 reconciliation,
                 finalization,
                 installation,
                 new UnselectedResources(plan, finalization, installation, statusWriter, newTaskCopies(), reporter),
                 objects,
                 calls,
+                limiter,
                 statusWriter,
                 reporter);
         ResourceQueue queue = new ResourceQueue(
@@ -300,7 +303,7 @@ final class OperatorFactory {
                         newObserver(),
                         newFinalization(objects),
                         new Installation(plan, api),
-                        newExternalStates(new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(1), 1)),
+                        newExternalStates(new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(1), 1), new CallLimiter(1, calls::enqueue)),
                         clock));
     }
 
@@ -410,8 +413,8 @@ final class OperatorFactory {
                 plan, rosters, slots, new Guards(resolver, invoker, boundedCalls, api), memberClient, events, calls);
     }
 
-    private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff) {
-        ExternalStates external = newExternalStates(backoff);
+    private Function<HasMetadata, MethodStates> newMethodStates(Backoff<?> backoff, CallLimiter limiter) {
+        ExternalStates external = newExternalStates(backoff, limiter);
         TaskCalls taskCalls = new TaskCalls(plan, invoker, calls, api, statusWriter, caches.resources());
         SpecRevisions revisions = plan.storesAcceptedSpec() ? new SpecRevisions(api, home.metadata()) : null;
         Map<Step, TaskTransitions> transitions = new LinkedHashMap<>();
@@ -424,12 +427,12 @@ final class OperatorFactory {
         };
     }
 
-    private ExternalStates newExternalStates(Backoff<?> backoff) {
+    private ExternalStates newExternalStates(Backoff<?> backoff, CallLimiter limiter) {
         return new ExternalStates(
                 plan,
                 api,
                 stateAnnotation,
-                new ExternalCalls(invoker, calls, api),
+                new ExternalCalls(invoker, calls, limiter, statusWriter, api),
                 events,
                 caches.resources(),
                 statusWriter,

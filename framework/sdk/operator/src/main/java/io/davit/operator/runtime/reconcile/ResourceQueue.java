@@ -193,6 +193,7 @@ public final class ResourceQueue {
 
     /** Stops working on a resource as a shutdown would. Each call that is still running enqueues it again. */
     private void release(Key key) {
+        reconciler.limiter().withdraw(key);
         BackgroundWork calls = reconciler.backgroundWork();
         calls.interruptLongRunningCalls(key);
         if (calls.activeCallsFor(key).findAny().isEmpty()) {
@@ -260,6 +261,11 @@ public final class ResourceQueue {
         @Override
         public boolean isSuspended(Key key) {
             return !started || (!shared.namespaces().isEmpty() && caches.isForbidden(key.namespace()));
+        }
+
+        @Override
+        public void onSuspended(Key key) {
+            reconciler.limiter().withdraw(key);
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
+import io.davit.operator.runtime.reconcile.call.CallLimiter;
 import io.davit.operator.runtime.reconcile.finalization.Finalization;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage.Cause;
 import io.davit.operator.runtime.reconcile.finalization.Installation;
@@ -48,6 +49,7 @@ record ResourceReconciler(
         UnselectedResources unselected,
         ObjectSteps objects,
         BackgroundWork backgroundWork,
+        CallLimiter limiter,
         StatusWriter<HasMetadata> statusWriter,
         ResultReporter reporter) {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceReconciler.class);
@@ -63,6 +65,7 @@ record ResourceReconciler(
 
     ReconcileResult reconcile(Key key, Instant now) {
         if (states.getOrCreate(key).isExpired()) {
+            limiter.withdraw(key);
             if (isCacheBehind(key)) {
                 return RETRY_WITH_BACKOFF;
             }
@@ -88,6 +91,7 @@ record ResourceReconciler(
             return fail(key, e, now);
         } finally {
             state.setReconciling(false);
+            limiter.onReconciled(key);
         }
     }
 
@@ -113,6 +117,7 @@ record ResourceReconciler(
 
     /** Discards what is in memory about a resource. */
     void forget(Key key) {
+        limiter.withdraw(key);
         objects.forget(key);
         reconciliation.diagnosis().forget(key);
         reconciliation.rollouts().forget(key);

@@ -73,6 +73,11 @@ public final class RunningOperator implements AutoCloseable {
         return calls;
     }
 
+    /** Returns the number of external calls that wait for a slot. */
+    public int waitingCallCount() {
+        return queue.reconciler().limiter().waitingCount();
+    }
+
     public Explanations explanations() {
         return explanations;
     }

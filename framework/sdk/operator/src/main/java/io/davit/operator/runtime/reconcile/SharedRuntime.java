@@ -91,6 +91,7 @@ public record SharedRuntime(
             Object bean,
             ExternalCallInterceptor externalCalls,
             Pacing pacing,
+            int maxConcurrentCalls,
             String stateKeySecret,
             ObjectSettings settings) {
         MethodInvoker invoker =
@@ -105,6 +106,6 @@ public record SharedRuntime(
                         settings,
                         eventRecorder,
                         clock)
-                .newOperator(this, pacing);
+                .newOperator(this, pacing, maxConcurrentCalls);
     }
 }

@@ -41,6 +41,9 @@ public final class ControllerLoop implements AutoCloseable {
         /** Called after each reconciliation, also if it has thrown. */
         default void onReconciled(Key key, ReconcileOutcome outcome) {}
 
+        /** Called instead of a reconciliation while the key is suspended. */
+        default void onSuspended(Key key) {}
+
         /** Called before a scheduled requeue. */
         default void onRequeueDue(Key key) {}
 
@@ -159,6 +162,7 @@ public final class ControllerLoop implements AutoCloseable {
 
     private void process(Key key) {
         if (handler.isSuspended(key)) {
+            handler.onSuspended(key);
             suspendedKeys.add(key);
             resume(key); // in case the suspension ended before the key was added
             return;

@@ -62,6 +62,7 @@ public final class SteppedOperator implements AfterEachCallback {
     private @Nullable SharedRuntime shared;
     private @Nullable RunningOperator operator;
     private List<InformerCache<?>> caches = List.of();
+    private int maxConcurrentCalls = 100;
 
     public SteppedOperator(TestNamespace namespace) {
         this.namespace = namespace;
@@ -69,6 +70,11 @@ public final class SteppedOperator implements AfterEachCallback {
 
     public void start(Object bean) {
         start(bean, Pacing.DEFAULT);
+    }
+
+    /** Applies to the processes that start from now on. */
+    public void limitCalls(int limit) {
+        maxConcurrentCalls = limit;
     }
 
     /** Starts a new process, after it has stopped the last one. */
@@ -93,6 +99,7 @@ public final class SteppedOperator implements AfterEachCallback {
                         bean,
                         ExternalCallInterceptor.NONE,
                         pacing,
+                        maxConcurrentCalls,
                         namespace.name() + "/key",
                         ObjectSettings.NONE);
         caches = running().discoverCaches();

@@ -44,6 +44,10 @@ public final class BackgroundWork {
         enqueueListener = enqueue;
     }
 
+    public void enqueue(Key resource, String reason) {
+        enqueueListener.accept(resource, reason);
+    }
+
     /** @throws NotLeadingException after {@link #stopAll}, even for a reconciliation that was already in progress */
     public synchronized Call startCall(Arguments arguments, Call.Body body) {
         if (closed) {
@@ -56,7 +60,7 @@ public final class BackgroundWork {
                 clock,
                 platform,
                 (self, given) -> Observation.tryScopedChecked(parent, () -> body.run(self, given)),
-                reason -> enqueueListener.accept(resource, reason),
+                reason -> enqueue(resource, reason),
                 finished -> remove(resource, finished));
         call.start();
         callsByResource.put(

@@ -4,8 +4,9 @@ import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.status.Problem;
-import io.davit.operator.runtime.workqueue.Backoff;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,14 +21,18 @@ public record CallFailure(
         int consecutiveCount,
         @Nullable Instant retryAt) {
 
-    /** Schedules the retry after {@code now}, so that the failure is reported at least once. */
+    /**
+     * Schedules the retry after {@code now}, so that the failure is reported at least once.
+     *
+     * @param backoff returns the delay after a failure that follows this many others
+     */
     public static CallFailure of(
-            CallState.Failed call, @Nullable CallFailure previous, Backoff<?> backoff, Instant now) {
+            CallState.Failed call, @Nullable CallFailure previous, IntFunction<Duration> backoff, Instant now) {
         int before = previous == null ? 0 : previous.consecutiveCount();
         Failure failure = call.failure();
         Instant due = failure.retry()
                 .and(call.next())
-                .dueAt(call.time().isAfter(now) ? call.time() : now, backoff.delayAfter(before));
+                .dueAt(call.time().isAfter(now) ? call.time() : now, backoff.apply(before));
         return new CallFailure(
                 failure.type(),
                 failure.problem(),

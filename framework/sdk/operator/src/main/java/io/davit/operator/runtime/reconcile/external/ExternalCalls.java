@@ -4,16 +4,24 @@ import io.davit.operator.Gone;
 import io.davit.operator.Progress;
 import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Input;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.reconcile.call.BackgroundWork;
 import io.davit.operator.runtime.reconcile.call.Call;
+import io.davit.operator.runtime.reconcile.call.CallLimiter;
+import io.davit.operator.runtime.reconcile.call.CallLimiter.Priority;
+import io.davit.operator.runtime.reconcile.call.CallLimiter.Slot;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.step.Arguments;
 import io.davit.operator.runtime.reconcile.step.MethodInvoker;
+import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.client.CustomResource;
+import java.util.Optional;
 
 /** Starts the calls of an operator's {@code @External} and {@code @Cleanup} methods. */
-public record ExternalCalls(MethodInvoker invoker, BackgroundWork backgroundWork, ApiClient api) {
+public record ExternalCalls(
+        MethodInvoker invoker, BackgroundWork backgroundWork, CallLimiter limiter, StatusWriter<?> statusWriter, ApiClient api) {
 
     ExternalPhase.Inputs inputsOf(Arguments arguments, ExternalResult result) {
         Long generation = arguments.resource() instanceof CustomResource<?, ?> custom
@@ -29,14 +37,44 @@ public record ExternalCalls(MethodInvoker invoker, BackgroundWork backgroundWork
                 : CallState.NONE;
     }
 
-    /** Stores the intent, and then starts the call, which stores its result. */
-    Call start(Arguments arguments, ExternalResult result) {
-        ExternalResult.Intent intent = result.persistCallStart(arguments.resource());
-        return backgroundWork.startCall(result.injectArguments(arguments), (call, injected) -> {
+    /** Returns a slot unless the call must wait. A cleanup shares the slots of the method that it names. */
+    Optional<Slot> tryAcquire(Arguments arguments, Priority priority) {
+        Step step = arguments.step();
+        Key resource = Key.of(arguments.resource());
+        if (step.role() == Role.CLEANUP) {
+            String undone = step.cleanupAnnotation().value();
+            return limiter.tryAcquire(undone.isEmpty() ? step.name() : undone, step.name(), resource, Priority.CHANGE);
+        }
+        if (step.externalAnnotation().endless()) {
+            return Optional.of(() -> {});
+        }
+        // A call for a deleted resource finds what its cleanup needs.
+        boolean deleted = arguments.resource().isMarkedForDeletion();
+        return limiter.tryAcquire(step.name(), step.name(), resource, deleted ? Priority.CHANGE : priority);
+    }
+
+    /** Stores the intent, and then starts the call, which stores its result and releases the slot. */
+    Call start(Arguments arguments, ExternalResult result, Slot slot) {
+        try {
+            ExternalResult.Intent intent = result.persistCallStart(arguments.resource());
+            return backgroundWork.startCall(result.injectArguments(arguments), (call, injected) -> {
+                try {
+                    return invoke(call, injected, result, intent);
+                } finally {
+                    slot.release();
+                }
+            });
+        } catch (RuntimeException | Error e) {
+            slot.release();
+            throw e;
+        }
+    }
+
+    private Object invoke(Call call, Arguments arguments, ExternalResult result, ExternalResult.Intent intent) throws Exception {
             Progress<Object> progress = call::reportProgress;
             Object value;
             try {
-                value = invoker.callForValue(injected.with(Input.Progress.class, progress));
+                value = invoker.callForValue(arguments.with(Input.Progress.class, progress));
             } catch (Gone gone) {
                 throw result.recordGone(intent, gone);
             }
@@ -46,6 +84,5 @@ public record ExternalCalls(MethodInvoker invoker, BackgroundWork backgroundWork
                 result.recordResult(intent, value);
             }
             return value;
-        });
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.external;
 
 import io.davit.operator.runtime.reconcile.call.Call;
+import io.davit.operator.runtime.reconcile.call.CallLimiter.Slot;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.external.ExternalTransitions.Transition;
 import io.davit.operator.runtime.reconcile.step.Arguments;
@@ -24,10 +25,13 @@ public final class ExternalMethod {
     private final ExternalTransitions transitions;
     private final ExternalCalls calls;
     private final ExternalResult result;
+    private final Spread spread;
     private ExternalPhase phase = ExternalPhase.INITIAL;
     private @Nullable Call call;
+    private boolean postponed;
 
-    ExternalMethod(ExternalTransitions transitions, ExternalCalls calls, ExternalResult result) {
+    ExternalMethod(ExternalTransitions transitions, ExternalCalls calls, ExternalResult result, Spread spread) {
+        this.spread = spread;
         this.transitions = transitions;
         this.calls = calls;
         this.result = result;
@@ -44,14 +48,22 @@ public final class ExternalMethod {
                 Objects.requireNonNull(call).interrupt();
                 yield outcome;
             }
-            case START -> {
-                call = calls.start(arguments, result);
-                call.awaitOrContinueInBackground(
-                        transitions.expectsSlowCall(phase) ? SLOW_CALL_BLOCKING_WAIT : MAX_BLOCKING_WAIT);
-                yield enter(transitions.started(phase, facts(arguments, inputs, now)))
-                        .after(outcome.report());
-            }
+            case START -> start(arguments, inputs, now).after(outcome.report());
         };
+    }
+
+    private StepOutcome start(Arguments arguments, ExternalPhase.Inputs inputs, Instant now) {
+        boolean wasReady = calls.statusWriter().isReady(arguments.resource());
+        Optional<Slot> slot = calls.tryAcquire(arguments, transitions.priority(phase, inputs, wasReady));
+        // If the call has had to wait, the service is slow.
+        boolean slow = postponed || transitions.expectsSlowCall(phase);
+        postponed = slot.isEmpty();
+        if (slot.isEmpty()) {
+            return transitions.postponed(phase, facts(arguments, inputs, now));
+        }
+        call = calls.start(arguments, result, slot.get());
+        call.awaitOrContinueInBackground(slow ? SLOW_CALL_BLOCKING_WAIT : MAX_BLOCKING_WAIT);
+        return enter(transitions.started(phase, facts(arguments, inputs, now)));
     }
 
     private StepOutcome enter(Transition transition) {
@@ -67,7 +79,7 @@ public final class ExternalMethod {
         CallState state = call == null ? calls.stateOfEarlierCall(arguments) : call.state();
         Object value = latestReport().filter(any -> transitions.isEndless()).orElse(result.returnedValue());
         return new ExternalTransitions.Facts(
-                inputs, state, new StepResult.Value(value, value == null ? Permit.UPDATE : arguments.permit()), now);
+                inputs, state, new StepResult.Value(value, value == null ? Permit.UPDATE : arguments.permit()), spread, now);
     }
 
     boolean isRestored(HasMetadata resource) {

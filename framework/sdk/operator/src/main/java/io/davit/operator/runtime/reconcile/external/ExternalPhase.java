@@ -28,8 +28,11 @@ public sealed interface ExternalPhase {
     /** There was none, or it was interrupted. */
     record NoOutcome() implements LastCall {}
 
-    /** @param dueAt when the method is called again, or null for never */
-    record Succeeded(Inputs inputs, @Nullable Instant dueAt) implements LastCall {}
+    /**
+     * @param dueAt when the method is called again, or null for never
+     * @param resyncAt the next resync, before which the method may be due for a time that it waits for
+     */
+    record Succeeded(Inputs inputs, @Nullable Instant dueAt, Instant resyncAt) implements LastCall {}
 
     /** @param expiresAt when a reconciliation may repeat a call for which no retry is scheduled */
     record Failed(Inputs inputs, CallFailure failure, Instant expiresAt) implements LastCall {}

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile.external;
 
 import io.davit.operator.Events;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
@@ -61,6 +62,7 @@ public final class ExternalStates {
     }
 
     public ExternalState create(HasMetadata resource) {
+        Key key = Key.of(resource);
         StateStore store = new StateStore(api, annotation, this::canEncrypt, resource);
         return new ExternalState(
                 externalPlan,
@@ -74,7 +76,8 @@ public final class ExternalStates {
                 step -> new ExternalMethod(
                         Objects.requireNonNull(transitions.get(step)),
                         calls,
-                        new ExternalResult(plan, externalPlan, step, store, api::lastRewind)));
+                        new ExternalResult(plan, externalPlan, step, store, api::lastRewind),
+ Spread.of(key, step.name())));
     }
 
     /** A second key would split the records between two Secrets, and keep a backup of the first from being restored. */

@@ -4,6 +4,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.reconcile.call.CallFailure;
+import io.davit.operator.runtime.reconcile.call.CallLimiter.Priority;
 import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.external.ExternalPhase.Calling;
 import io.davit.operator.runtime.reconcile.external.ExternalPhase.Failed;
@@ -18,12 +19,12 @@ import io.davit.operator.runtime.reconcile.step.Requeue;
 import io.davit.operator.runtime.reconcile.step.StepOutcome;
 import io.davit.operator.runtime.reconcile.step.StepResult;
 import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.workqueue.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Decides when an {@code @External} or {@code @Cleanup} method is called, and what its outcome is. All methods are pure. */
 public final class ExternalTransitions {
@@ -45,16 +46,17 @@ public final class ExternalTransitions {
      * @param call the method's call, which may be one from before the resource moved between shards
      * @param value the last report of an endless call, or else the last return value
      */
-    public record Facts(Inputs inputs, CallState call, StepResult.Value value, Instant now) {}
+    public record Facts(Inputs inputs, CallState call, StepResult.Value value, Spread spread, Instant now) {}
 
     private final Step step;
     private final Backoff<?> backoff;
     private final Report called;
     private final Problem inProgress;
+    private final Problem queued;
     private final boolean background;
     private final boolean endless;
     private final boolean awaited;
-    private final @Nullable Duration resyncInterval;
+    private final Duration resyncInterval;
 
     public ExternalTransitions(Step step, String qualifiedName, Backoff<?> backoff) {
         boolean external = step.role() == Role.EXTERNAL;
@@ -62,10 +64,12 @@ public final class ExternalTransitions {
         this.backoff = backoff;
         this.called = Report.of(new Action(step.name(), "called", qualifiedName, List.of()));
         this.inProgress = StepResult.InProgress.of(step, false).cause();
+        this.queued = new Problem(
+                step.name(), Severity.WAITING, Problem.PROGRESSING, "waits for the calls of other resources to end");
         this.background = step.runsInBackground();
         this.endless = external && step.externalAnnotation().endless();
         this.awaited = !external || step.externalAnnotation().awaited();
-        this.resyncInterval = external ? step.resyncInterval() : null;
+        this.resyncInterval = external ? step.resyncInterval() : SHORT_DELAY;
     }
 
     public Transition next(ExternalPhase phase, Facts facts) {
@@ -75,6 +79,27 @@ public final class ExternalTransitions {
     /** Continues after {@link Command#START}. A reconciliation starts at most one call. */
     public Transition started(ExternalPhase phase, Facts facts) {
         return next(new Calling(facts.inputs(), facts.now(), phase.last(), false), facts, false);
+    }
+
+    /** Continues if {@link Command#START} must wait for a slot. The last outcome holds as it would during the call. */
+    public StepOutcome postponed(ExternalPhase phase, Facts facts) {
+        return switch (phase.last()) {
+            case Succeeded last when last.inputs().equals(facts.inputs()) -> StepOutcome.of(facts.value());
+            case Failed last
+            when last.inputs().equals(facts.inputs()) ->
+                StepOutcome.unavailable(last.failure().problem());
+            default -> pending(queued, phase.last() instanceof NoOutcome);
+        };
+    }
+
+    /** @param wasReady whether the resource's stored status says that it is ready */
+    public Priority priority(ExternalPhase phase, Inputs inputs, boolean wasReady) {
+        boolean repeated = switch (phase.last()) {
+            case Succeeded last -> last.inputs().equals(inputs);
+            case Failed last -> last.inputs().equals(inputs);
+            case NoOutcome ignored -> wasReady;
+        };
+        return repeated ? Priority.RESYNC : Priority.CHANGE;
     }
 
     /** Makes the method due, unless it is running in the background. */
@@ -111,10 +136,11 @@ public final class ExternalTransitions {
     }
 
     private Transition afterReturn(Calling call, CallState.Returned returned, Facts facts, boolean mayStart) {
-        Instant dueAt = resyncInterval == null
-                ? null
-                : returned.next().and(Requeue.at(resyncTime(call, facts))).time();
-        Idle idle = new Idle(new Succeeded(call.inputs(), dueAt), call.triggered());
+        Instant resyncAt = nextResync(call, facts);
+        Instant dueAt = step.role() == Role.EXTERNAL
+                ? returned.next().and(Requeue.at(resyncAt)).time()
+                : null;
+        Idle idle = new Idle(new Succeeded(call.inputs(), dueAt, resyncAt), call.triggered());
         if (background && !facts.inputs().equals(call.inputs())) {
             // An outdated result is passed on once, so that frequent changes cannot starve its readers.
             Report report = called.and(inProgress(false).report()).and(Requeue.after(SHORT_DELAY));
@@ -125,13 +151,27 @@ public final class ExternalTransitions {
 
     private Transition afterFailure(Calling call, CallState.Failed failed, Facts facts, boolean mayStart) {
         CallFailure failure = CallFailure.of(
-                failed, call.last() instanceof Failed last ? last.failure() : null, backoff, facts.now());
-        Idle idle = new Idle(new Failed(call.inputs(), failure, resyncTime(call, facts)), call.triggered());
+                failed, call.last() instanceof Failed last ? last.failure() : null,
+                count -> facts.spread().retryDelay(backoff.delayAfter(count)), facts.now());
+        Idle idle = new Idle(new Failed(call.inputs(), failure, intervalStart(call, facts).plus(resyncInterval)), call.triggered());
         return whileIdle(idle, facts, mayStart, failure.retryAt() == null ? Report.EMPTY : Report.CALL_RETRY);
     }
 
-    private Instant resyncTime(Calling call, Facts facts) {
-        return (endless ? call.startTime() : facts.now()).plus(resyncInterval == null ? SHORT_DELAY : resyncInterval);
+    /** Resyncs keep their rhythm, so that those which a slow service has held up do not stay together. */
+    private Instant nextResync(Calling call, Facts facts) {
+        Instant start = intervalStart(call, facts);
+        if (!(call.last() instanceof Succeeded last && last.inputs().equals(call.inputs()))) {
+            return start.plus(facts.spread().firstResyncDelay(resyncInterval));
+        }
+        return start.isBefore(last.resyncAt())
+                ? last.resyncAt()
+                : last.resyncAt()
+                        .plus(resyncInterval.multipliedBy(
+                                Duration.between(last.resyncAt(), start).dividedBy(resyncInterval) + 1));
+    }
+
+    private Instant intervalStart(Calling call, Facts facts) {
+        return endless ? call.startTime() : facts.now();
     }
 
     private Transition whileIdle(Idle idle, Facts facts, boolean mayStart, Report earlier) {
@@ -200,7 +240,10 @@ public final class ExternalTransitions {
     }
 
     private StepOutcome inProgress(boolean first) {
-        return new StepOutcome(
-                new StepResult.InProgress(inProgress, first), awaited ? Report.of(inProgress) : Report.EMPTY);
+        return pending(inProgress, first);
+    }
+
+    private StepOutcome pending(Problem cause, boolean first) {
+        return new StepOutcome(new StepResult.InProgress(cause, first), awaited ? Report.of(cause) : Report.EMPTY);
     }
 }

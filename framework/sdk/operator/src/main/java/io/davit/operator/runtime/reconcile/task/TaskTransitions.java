@@ -200,7 +200,7 @@ public final class TaskTransitions {
     }
 
     private Transition afterFailure(History before, CallState.Failed failed, TaskRecord current, Facts facts) {
-        CallFailure failure = CallFailure.of(failed, before.lastFailure(), backoff, facts.now());
+        CallFailure failure = CallFailure.of(failed, before.lastFailure(), backoff::delayAfter, facts.now());
         History history = new History(failure, before.argumentsDigest(), before.run());
         if (failure.type() == Failure.Type.WAITING) {
             return ended(history, current.withRunning(false), facts);

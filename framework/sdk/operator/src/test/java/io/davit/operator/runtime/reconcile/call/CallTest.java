@@ -222,7 +222,7 @@ class CallTest {
         CallFailure next = CallFailure.of(
                 new CallState.Failed(failure, Instant.ofEpochSecond(failedAt), Requeue.NEVER),
                 previous,
-                new Backoff<>(Duration.ofSeconds(10), Duration.ofHours(1), 2),
+                new Backoff<>(Duration.ofSeconds(10), Duration.ofHours(1), 2)::delayAfter,
                 Instant.EPOCH);
 
         assertThat(next.retryAt()).isEqualTo(Instant.ofEpochSecond(retryAt));

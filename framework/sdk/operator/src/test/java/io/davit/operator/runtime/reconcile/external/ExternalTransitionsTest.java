@@ -1,15 +1,19 @@
 package io.davit.operator.runtime.reconcile.external;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.Cleanup;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.CallStates;
 import io.davit.operator.runtime.Item;
 import io.davit.operator.runtime.reconcile.call.CallFailure;
+import io.davit.operator.runtime.reconcile.call.CallLimiter.Priority;
 import io.davit.operator.runtime.reconcile.step.Failure;
 import io.davit.operator.runtime.reconcile.step.Permit;
 import io.davit.operator.runtime.reconcile.step.StepResult;
@@ -18,7 +22,11 @@ import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.workqueue.Backoff;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -137,6 +145,67 @@ class ExternalTransitionsTest {
                 .isEqualTo(slow);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # phase   | edited | was ready | priority | result      | reported
+        Initial   | false  | false     | CHANGE   | InProgress  | true
+        Initial   | false  | true      | RESYNC   | InProgress  | true
+        Succeeded | false  | true      | RESYNC   | Value       | false
+        Succeeded | true   | true      | CHANGE   | InProgress  | true
+        Retry     | false  | false     | RESYNC   | Unavailable | true
+        Retry     | true   | false     | CHANGE   | InProgress  | true
+        """)
+    void callThatWaitsForASlotKeepsTheLastOutcomeAndSetsNoTimer(
+            String phase, boolean edited, boolean wasReady, Priority priority, String result, boolean reported) {
+        ExternalPhase.Inputs inputs = edited ? new ExternalPhase.Inputs(2, 2L) : BEFORE;
+
+        var outcome = transitions("plain").postponed(phase(phase), facts(inputs, "None"));
+
+        assertThat(transitions("plain").priority(phase(phase), inputs, wasReady)).isEqualTo(priority);
+        assertThat(outcome.result().getClass().getSimpleName()).isEqualTo(result);
+        assertThat(outcome.report().hasProblems()).isEqualTo(reported);
+        assertThat(outcome.report().requeue().dueAt(Instant.EPOCH, BACKOFF)).isNull();
+    }
+
+    @Test
+    void resyncsOfCallsThatEndTogetherAreSpreadOverTheInterval() {
+        List<Instant> times = dueTimes("Returned");
+
+        assertThat(times).allSatisfy(time -> assertThat(time.getEpochSecond()).isBetween(60L, 600L));
+        assertThat(times.stream().collect(groupingBy(time -> time.getEpochSecond() / 60, counting())))
+                .allSatisfy((minute, count) -> assertThat(count).isLessThan(270));
+    }
+
+    @Test
+    void retriesOfCallsThatFailTogetherAreSpreadOverHalfTheBackoff() {
+        List<Instant> times = dueTimes("ERROR");
+
+        assertThat(times).allSatisfy(time -> assertThat(time.toEpochMilli()).isBetween(500L, 1000L));
+        assertThat(times.stream().collect(groupingBy(time -> time.toEpochMilli() / 100, counting())))
+                .allSatisfy((tenth, count) -> assertThat(count).isLessThan(460));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 600", "-100, 500", "-1900, 500", "60, 60"})
+    void resyncsKeepTheirRhythmIfACallIsLateOrEarly(int scheduled, int next) {
+        Instant time = Instant.ofEpochSecond(scheduled);
+        var call = new ExternalPhase.Calling(BEFORE, Instant.EPOCH, new ExternalPhase.Succeeded(BEFORE, time, time), false);
+
+        assertThat(dueTime(call, "Returned", new Spread(0.5))).isEqualTo(Instant.ofEpochSecond(next));
+    }
+
+    private static List<Instant> dueTimes(String end) {
+        return IntStream.range(0, 2000)
+                .mapToObj(number -> dueTime(phase("First"), end, Spread.of(new Key("shop", "n" + number), "plain")))
+                .toList();
+    }
+
+    private static Instant dueTime(ExternalPhase phase, String end, Spread spread) {
+        var facts = new ExternalTransitions.Facts(
+                BEFORE, CallStates.named(end), new StepResult.Value("value", Permit.DELETE), spread, Instant.EPOCH);
+        return Objects.requireNonNull(transitions("plain").next(phase, facts).outcome().report().requeue().time());
+    }
+
     private static ExternalTransitions transitions(String method) {
         return new ExternalTransitions(
                 OperatorPlan.of(Methods.class).step(method), method, new Backoff<>(BACKOFF, BACKOFF, 1));
@@ -144,7 +213,7 @@ class ExternalTransitionsTest {
 
     private static ExternalTransitions.Facts facts(ExternalPhase.Inputs inputs, String call) {
         return new ExternalTransitions.Facts(
-                inputs, CallStates.named(call), new StepResult.Value("value", Permit.DELETE), Instant.EPOCH);
+                inputs, CallStates.named(call), new StepResult.Value("value", Permit.DELETE), Spread.NONE, Instant.EPOCH);
     }
 
     private static ExternalPhase.Failed failed(Failure.Type type) {
@@ -153,7 +222,7 @@ class ExternalTransitionsTest {
     }
 
     private static ExternalPhase phase(String name) {
-        var succeeded = new ExternalPhase.Succeeded(BEFORE, Instant.ofEpochSecond(60));
+        var succeeded = new ExternalPhase.Succeeded(BEFORE, Instant.ofEpochSecond(60), Instant.ofEpochSecond(60));
         return switch (name) {
             case "Succeeded" -> new ExternalPhase.Idle(succeeded, false);
             case "First" -> new ExternalPhase.Calling(BEFORE, A_MINUTE_AGO, new ExternalPhase.NoOutcome(), false);

@@ -13,6 +13,7 @@ import io.davit.operator.runtime.reconcile.call.CallState;
 import io.davit.operator.runtime.reconcile.external.ExternalPhase;
 import io.davit.operator.runtime.reconcile.external.ExternalTransitions;
 import io.davit.operator.runtime.reconcile.external.Obstacle;
+import io.davit.operator.runtime.reconcile.external.Spread;
 import io.davit.operator.runtime.reconcile.external.StateRules;
 import io.davit.operator.runtime.reconcile.finalization.CleanupRules;
 import io.davit.operator.runtime.reconcile.finalization.FinalizationStage;
@@ -475,6 +476,7 @@ final class ExternalModel extends Model<ExternalModel.Event> {
                             null),
                     state,
                     new StepResult.Value(Done.INSTANCE, Permit.DELETE),
+                    Spread.NONE,
                     now);
         }
 
