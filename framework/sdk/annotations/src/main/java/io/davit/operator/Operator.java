@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
  * <p>The methods must depend only on their arguments. They may be called again at any time and concurrently, so fields
  * should hold beans, not state.
  *
- * <p>Parameters of the types {@link Now}, {@link Events}, {@link Progress}, {@link TaskContext},
+ * <p>Parameters of the types {@link Now}, {@link Events}, {@link Progress}, {@link TaskContext}, {@link HomeCluster},
  * {@link ExternalIdentity}, {@link Admission} and {@link Disruption} are resolved by type. The second parameter of a
  * {@link BeforeDisruption} or {@link Join} method is the member. Any other parameter after the resource receives the
  * result of the method with the same name.

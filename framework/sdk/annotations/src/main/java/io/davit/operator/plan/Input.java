@@ -15,6 +15,9 @@ public sealed interface Input {
     /** The identity of an external resource. */
     record ExternalIdentityInput() implements Input {}
 
+    /** The cluster in which the resource is stored. */
+    record HomeClusterInput() implements Input {}
+
     /** The state of the task with this name. */
     record TaskStateInput(String stepName) implements Input {}
 

@@ -6,6 +6,7 @@ import io.davit.operator.Disruption;
 import io.davit.operator.Done;
 import io.davit.operator.Events;
 import io.davit.operator.ExternalIdentity;
+import io.davit.operator.HomeCluster;
 import io.davit.operator.Now;
 import io.davit.operator.Operator;
 import io.davit.operator.Outcome;
@@ -213,6 +214,9 @@ final class PlanReader {
         }
         if (parameter.getType() == Events.class) {
             return new Input.EventRecorderInput();
+        }
+        if (parameter.getType() == HomeCluster.class) {
+            return new Input.HomeClusterInput();
         }
         if (parameter.getType() == ExternalIdentity.class) {
             return new Input.ExternalIdentityInput();

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.boot;
 
+import io.davit.operator.HomeCluster;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.ControllerTokens;
 import io.davit.operator.runtime.cluster.MissingKinds;
@@ -34,8 +35,6 @@ record ClusterFactory(
         Optional<OwnServer> ownServer,
         String applicationName) {
 
-    private static final String DEFAULT_CLUSTER_NAME = "default";
-
     /** Returns one supplier per cluster. Each call opens a new connection. */
     Map<String, Supplier<OperatorCluster>> clusterConnectors(Supplier<Config> config) {
         if (operatorBeans.isEmpty()) {
@@ -60,7 +59,7 @@ record ClusterFactory(
                 .clusters()
                 .forEach((name, cluster) ->
                         configs.put(name, ClusterConfigs.fromKubeconfig(cluster.kubeconfig(), cluster.context())));
-        return configs.isEmpty() ? Map.of(DEFAULT_CLUSTER_NAME, defaultConfig.get()) : configs;
+        return configs.isEmpty() ? Map.of(HomeCluster.DEFAULT.name(), defaultConfig.get()) : configs;
     }
 
     private OperatorCluster connect(String name, Config config, Telemetry clusterTelemetry) {
@@ -98,6 +97,7 @@ record ClusterFactory(
         return properties.clusters().isEmpty()
                 ? settings
                 : new ObjectSettings(
+                        new HomeCluster(cluster),
                         settings.targets().stream()
                                 .map(target -> target.usedFrom(cluster))
                                 .toList(),

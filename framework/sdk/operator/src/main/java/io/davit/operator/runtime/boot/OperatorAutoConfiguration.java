@@ -7,6 +7,7 @@ import io.davit.operator.CommonMetadata;
 import io.davit.operator.Conversion;
 import io.davit.operator.Events;
 import io.davit.operator.FieldConversion;
+import io.davit.operator.HomeCluster;
 import io.davit.operator.Operator;
 import io.davit.operator.ReconcileTrigger;
 import io.davit.operator.client.ResourceController;
@@ -325,6 +326,7 @@ public final class OperatorAutoConfiguration {
                         josdkCustomizers(beans),
                         externalCalls.getIfAvailable(() -> ExternalCallInterceptor.NONE),
                         new ObjectSettings(
+                                HomeCluster.DEFAULT,
                                 beans.getBeanProvider(TargetSource.class)
                                         .getIfAvailable(() -> new ConfiguredTargets(targets))
                                         .targets(clients::createClient),

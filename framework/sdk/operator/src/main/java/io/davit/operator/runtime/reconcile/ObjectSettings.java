@@ -1,12 +1,13 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.CommonMetadata;
+import io.davit.operator.HomeCluster;
 import io.davit.operator.runtime.reconcile.placement.Target;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the application has set for the objects of all its operators. */
-public record ObjectSettings(List<Target> targets, @Nullable CommonMetadata commonMetadata) {
+/** What the application has set for the objects of all its operators in one cluster. */
+public record ObjectSettings(HomeCluster home, List<Target> targets, @Nullable CommonMetadata commonMetadata) {
 
-    public static final ObjectSettings NONE = new ObjectSettings(List.of(), null);
+    public static final ObjectSettings NONE = new ObjectSettings(HomeCluster.DEFAULT, List.of(), null);
 }

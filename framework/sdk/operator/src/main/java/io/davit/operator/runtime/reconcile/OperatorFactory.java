@@ -166,7 +166,7 @@ final class OperatorFactory {
                 others,
                 home.optionalKinds());
         this.readiness = new ReadinessRules(plan, invoker, copier, ownership.adoptedDeployments());
-        this.resolver = new ArgumentResolver(plan, readiness, copier, events);
+        this.resolver = new ArgumentResolver(plan, readiness, copier, events, settings.home());
         this.checks = new SpecChecks(plan, invoker);
         this.stateAnnotation = new StateAnnotation(
                 plan.name(),

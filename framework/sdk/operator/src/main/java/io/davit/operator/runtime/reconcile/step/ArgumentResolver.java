@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.step;
 
 import io.davit.operator.Done;
 import io.davit.operator.Events;
+import io.davit.operator.HomeCluster;
 import io.davit.operator.Now;
 import io.davit.operator.TaskState;
 import io.davit.operator.plan.Input;
@@ -55,14 +56,16 @@ public final class ArgumentResolver {
     private final ReadinessRules readiness;
     private final UnaryOperator<HasMetadata> copier;
     private final Events events;
+    private final HomeCluster home;
 
     /** @param copier copies cached objects, so that methods cannot modify the cache */
     public ArgumentResolver(
-            OperatorPlan plan, ReadinessRules readiness, UnaryOperator<HasMetadata> copier, Events events) {
+            OperatorPlan plan, ReadinessRules readiness, UnaryOperator<HasMetadata> copier, Events events, HomeCluster home) {
         this.plan = plan;
         this.readiness = readiness;
         this.copier = copier;
         this.events = events;
+        this.home = home;
     }
 
     /**
@@ -128,6 +131,7 @@ public final class ArgumentResolver {
                 Resolved.of(scope.resource(), scope.hasCurrentSpec() ? Permit.DELETE : Permit.COMPARE);
             case Input.Time ignored -> Resolved.known(now);
             case Input.EventRecorderInput ignored -> Resolved.known(events);
+            case Input.HomeClusterInput ignored -> Resolved.known(home);
             case Input.Progress placeholder -> Resolved.known(placeholder);
             case Input.ExternalIdentityInput placeholder -> Resolved.known(placeholder);
             case Input.MemberInput placeholder -> Resolved.known(placeholder);

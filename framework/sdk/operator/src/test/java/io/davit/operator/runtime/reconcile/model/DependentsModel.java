@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile.model;
 
 import io.davit.operator.Desired;
 import io.davit.operator.External;
+import io.davit.operator.HomeCluster;
 import io.davit.operator.Operator;
 import io.davit.operator.Ref;
 import io.davit.operator.Related;
@@ -84,7 +85,8 @@ final class DependentsModel extends Model<DependentsModel.Event> {
                     object -> object,
                     new AdoptedDeployments()),
             object -> object,
-            (object, type, reason, message) -> {});
+            (object, type, reason, message) -> {},
+            HomeCluster.DEFAULT);
     private static final DeletionPlanner PLANNER =
             new DeletionPlanner(PLAN, new OwnershipMetadata("sites", Kind.of(Item.class)));
     private static final Failure FAILURE = failure(Failure.Type.WAITING);

@@ -15,6 +15,7 @@ import io.davit.operator.Done;
 import io.davit.operator.Events;
 import io.davit.operator.External;
 import io.davit.operator.ExternalIdentity;
+import io.davit.operator.HomeCluster;
 import io.davit.operator.Now;
 import io.davit.operator.Observed;
 import io.davit.operator.Operator;
@@ -479,6 +480,6 @@ class ArgumentResolverTest {
         UnaryOperator<HasMetadata> copier = object -> DeepCopy.copy(API, object);
         MethodInvoker invoker = new MethodInvoker(plan.type(), List.of(), new Object());
         return new ArgumentResolver(
-                plan, new ReadinessRules(plan, invoker, copier, new AdoptedDeployments()), copier, EVENTS);
+                plan, new ReadinessRules(plan, invoker, copier, new AdoptedDeployments()), copier, EVENTS, HomeCluster.DEFAULT);
     }
 }
