@@ -81,7 +81,9 @@ class SeveralClustersTest {
             assertThat(new Items(us).get(ConfigMap.class, "orders").getData()).containsEntry("cluster", "us");
 
             eu.client().resource(european).delete();
-            TestServer.await("the deletion", () -> new Items(eu).find(Item.class, "orders").isEmpty());
+            TestServer.await(
+                    "the deletion",
+                    () -> new Items(eu).find(Item.class, "orders").isEmpty());
             assertThat(operator.databases).containsOnlyKeys("us_orders");
         }
     }
@@ -116,7 +118,8 @@ class SeveralClustersTest {
             contexts: [{name: test, context: {cluster: test, user: test, namespace: default}}]
             clusters: [{name: test, cluster: {server: "%s", insecure-skip-tls-verify: true}}]
             users: [{name: test, user: {token: "%s"}}]
-            """.formatted(server.config().getMasterUrl(), server.config().getOauthToken()));
+            """.formatted(
+                        server.config().getMasterUrl(), server.config().getOauthToken()));
         return "davit.operator.clusters.%s.kubeconfig=%s".formatted(name, kubeconfig);
     }
 }

@@ -117,7 +117,9 @@ record ClusterFactory(
         return new Settings(
                 namespaces.names(),
                 properties.maxConcurrentReconciles(),
-                Objects.requireNonNullElse(properties.maxConcurrentCalls(), Settings.defaultMaxConcurrentCalls(properties.maxConcurrentReconciles())),
+                Objects.requireNonNullElse(
+                        properties.maxConcurrentCalls(),
+                        Settings.defaultMaxConcurrentCalls(properties.maxConcurrentReconciles())),
                 properties.cacheSyncTimeout(),
                 properties.requestTimeout(),
                 properties.shutdownTimeout(),

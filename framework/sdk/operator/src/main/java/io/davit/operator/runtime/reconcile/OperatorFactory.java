@@ -303,7 +303,9 @@ final class OperatorFactory {
                         newObserver(),
                         newFinalization(objects),
                         new Installation(plan, api),
-                        newExternalStates(new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(1), 1), new CallLimiter(1, calls::enqueue)),
+                        newExternalStates(
+                                new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(1), 1),
+                                new CallLimiter(1, calls::enqueue)),
                         clock));
     }
 

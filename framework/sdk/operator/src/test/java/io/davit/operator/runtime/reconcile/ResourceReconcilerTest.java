@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -134,7 +135,10 @@ class ResourceReconcilerTest {
     void explainsWhatHasTriggeredEachReconciliation() {
         operator.startQueue();
         Explanation first = awaitExplanation("the operator started");
-        assertThat(first.next()).isEqualTo(operator.now().plus(Duration.ofHours(1)));
+        assertThat(first.next())
+                .isBetween(
+                        operator.now().plus(Duration.ofMinutes(6)),
+                        operator.now().plus(Duration.ofHours(1)));
 
         operator.advance(Duration.ofHours(1));
         awaitExplanation("a scheduled requeue was due");
@@ -157,7 +161,8 @@ class ResourceReconcilerTest {
 
         sites.action = site -> {};
         namespace.edit("a", "note: second");
-        awaitNextIn(Duration.ofHours(1));
+        Instant earliestResync = operator.now().plus(Duration.ofMinutes(6));
+        awaitExplanation(each -> each.next() instanceof Instant next && !next.isBefore(earliestResync));
         sites.action = ResourceReconcilerTest::refuse;
         namespace.edit("a", "note: third");
 

@@ -21,7 +21,11 @@ import java.util.Optional;
 
 /** Starts the calls of an operator's {@code @External} and {@code @Cleanup} methods. */
 public record ExternalCalls(
-        MethodInvoker invoker, BackgroundWork backgroundWork, CallLimiter limiter, StatusWriter<?> statusWriter, ApiClient api) {
+        MethodInvoker invoker,
+        BackgroundWork backgroundWork,
+        CallLimiter limiter,
+        StatusWriter<?> statusWriter,
+        ApiClient api) {
 
     ExternalPhase.Inputs inputsOf(Arguments arguments, ExternalResult result) {
         Long generation = arguments.resource() instanceof CustomResource<?, ?> custom
@@ -70,19 +74,20 @@ public record ExternalCalls(
         }
     }
 
-    private Object invoke(Call call, Arguments arguments, ExternalResult result, ExternalResult.Intent intent) throws Exception {
-            Progress<Object> progress = call::reportProgress;
-            Object value;
-            try {
-                value = invoker.callForValue(arguments.with(Input.Progress.class, progress));
-            } catch (Gone gone) {
-                throw result.recordGone(intent, gone);
-            }
-            // An interrupted background method returns early. Any other late result identifies what was created.
-            if (!call.isInterrupted() || !arguments.step().runsInBackground()) {
-                Thread.interrupted();
-                result.recordResult(intent, value);
-            }
-            return value;
+    private Object invoke(Call call, Arguments arguments, ExternalResult result, ExternalResult.Intent intent)
+            throws Exception {
+        Progress<Object> progress = call::reportProgress;
+        Object value;
+        try {
+            value = invoker.callForValue(arguments.with(Input.Progress.class, progress));
+        } catch (Gone gone) {
+            throw result.recordGone(intent, gone);
+        }
+        // An interrupted background method returns early. Any other late result identifies what was created.
+        if (!call.isInterrupted() || !arguments.step().runsInBackground()) {
+            Thread.interrupted();
+            result.recordResult(intent, value);
+        }
+        return value;
     }
 }

@@ -79,7 +79,11 @@ public final class ExternalMethod {
         CallState state = call == null ? calls.stateOfEarlierCall(arguments) : call.state();
         Object value = latestReport().filter(any -> transitions.isEndless()).orElse(result.returnedValue());
         return new ExternalTransitions.Facts(
-                inputs, state, new StepResult.Value(value, value == null ? Permit.UPDATE : arguments.permit()), spread, now);
+                inputs,
+                state,
+                new StepResult.Value(value, value == null ? Permit.UPDATE : arguments.permit()),
+                spread,
+                now);
     }
 
     boolean isRestored(HasMetadata resource) {

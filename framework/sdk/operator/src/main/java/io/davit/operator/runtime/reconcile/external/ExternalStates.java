@@ -77,7 +77,7 @@ public final class ExternalStates {
                         Objects.requireNonNull(transitions.get(step)),
                         calls,
                         new ExternalResult(plan, externalPlan, step, store, api::lastRewind),
- Spread.of(key, step.name())));
+                        Spread.of(key, step.name())));
     }
 
     /** A second key would split the records between two Secrets, and keep a backup of the first from being restored. */

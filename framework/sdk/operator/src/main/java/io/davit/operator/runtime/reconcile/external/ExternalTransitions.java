@@ -151,9 +151,12 @@ public final class ExternalTransitions {
 
     private Transition afterFailure(Calling call, CallState.Failed failed, Facts facts, boolean mayStart) {
         CallFailure failure = CallFailure.of(
-                failed, call.last() instanceof Failed last ? last.failure() : null,
-                count -> facts.spread().retryDelay(backoff.delayAfter(count)), facts.now());
-        Idle idle = new Idle(new Failed(call.inputs(), failure, intervalStart(call, facts).plus(resyncInterval)), call.triggered());
+                failed,
+                call.last() instanceof Failed last ? last.failure() : null,
+                count -> facts.spread().retryDelay(backoff.delayAfter(count)),
+                facts.now());
+        Idle idle = new Idle(
+                new Failed(call.inputs(), failure, intervalStart(call, facts).plus(resyncInterval)), call.triggered());
         return whileIdle(idle, facts, mayStart, failure.retryAt() == null ? Report.EMPTY : Report.CALL_RETRY);
     }
 
@@ -196,7 +199,7 @@ public final class ExternalTransitions {
     private static boolean isDue(LastCall lastCall, Facts facts) {
         return switch (lastCall) {
             case NoOutcome ignored -> true;
-            case Succeeded(Inputs inputs, Instant dueAt) ->
+            case Succeeded(Inputs inputs, Instant dueAt, Instant ignored) ->
                 !inputs.equals(facts.inputs()) || (dueAt != null && !facts.now().isBefore(dueAt));
             case Failed last ->
                 !last.inputs().equals(facts.inputs())

@@ -60,7 +60,11 @@ public final class ArgumentResolver {
 
     /** @param copier copies cached objects, so that methods cannot modify the cache */
     public ArgumentResolver(
-            OperatorPlan plan, ReadinessRules readiness, UnaryOperator<HasMetadata> copier, Events events, HomeCluster home) {
+            OperatorPlan plan,
+            ReadinessRules readiness,
+            UnaryOperator<HasMetadata> copier,
+            Events events,
+            HomeCluster home) {
         this.plan = plan;
         this.readiness = readiness;
         this.copier = copier;

@@ -80,7 +80,8 @@ class CallLimiterTest {
     @Test
     void hungCallsOfOneNamespaceLeaveSlotsForOthers() {
         limiter = newLimiter(10);
-        assertThat(IntStream.range(0, 20).filter(number -> reconcile("hung/" + number, CHANGE).isPresent()))
+        assertThat(IntStream.range(0, 20)
+                        .filter(number -> reconcile("hung/" + number, CHANGE).isPresent()))
                 .hasSize(8);
 
         Slot other = reconcile("a/1", RESYNC).orElseThrow();
@@ -97,7 +98,8 @@ class CallLimiterTest {
         limiter = newLimiter(10);
 
         assertThat(IntStream.range(0, 20)
-                        .filter(number -> limiter.tryAcquire("sync", "sync", new Key(null, "n" + number), CHANGE).isPresent()))
+                        .filter(number -> limiter.tryAcquire("sync", "sync", new Key(null, "n" + number), CHANGE)
+                                .isPresent()))
                 .hasSize(10);
     }
 

@@ -161,7 +161,8 @@ class ExternalTransitionsTest {
 
         var outcome = transitions("plain").postponed(phase(phase), facts(inputs, "None"));
 
-        assertThat(transitions("plain").priority(phase(phase), inputs, wasReady)).isEqualTo(priority);
+        assertThat(transitions("plain").priority(phase(phase), inputs, wasReady))
+                .isEqualTo(priority);
         assertThat(outcome.result().getClass().getSimpleName()).isEqualTo(result);
         assertThat(outcome.report().hasProblems()).isEqualTo(reported);
         assertThat(outcome.report().requeue().dueAt(Instant.EPOCH, BACKOFF)).isNull();
@@ -189,7 +190,8 @@ class ExternalTransitionsTest {
     @CsvSource({"0, 600", "-100, 500", "-1900, 500", "60, 60"})
     void resyncsKeepTheirRhythmIfACallIsLateOrEarly(int scheduled, int next) {
         Instant time = Instant.ofEpochSecond(scheduled);
-        var call = new ExternalPhase.Calling(BEFORE, Instant.EPOCH, new ExternalPhase.Succeeded(BEFORE, time, time), false);
+        var call = new ExternalPhase.Calling(
+                BEFORE, Instant.EPOCH, new ExternalPhase.Succeeded(BEFORE, time, time), false);
 
         assertThat(dueTime(call, "Returned", new Spread(0.5))).isEqualTo(Instant.ofEpochSecond(next));
     }
@@ -203,7 +205,12 @@ class ExternalTransitionsTest {
     private static Instant dueTime(ExternalPhase phase, String end, Spread spread) {
         var facts = new ExternalTransitions.Facts(
                 BEFORE, CallStates.named(end), new StepResult.Value("value", Permit.DELETE), spread, Instant.EPOCH);
-        return Objects.requireNonNull(transitions("plain").next(phase, facts).outcome().report().requeue().time());
+        return Objects.requireNonNull(transitions("plain")
+                .next(phase, facts)
+                .outcome()
+                .report()
+                .requeue()
+                .time());
     }
 
     private static ExternalTransitions transitions(String method) {
@@ -213,7 +220,11 @@ class ExternalTransitionsTest {
 
     private static ExternalTransitions.Facts facts(ExternalPhase.Inputs inputs, String call) {
         return new ExternalTransitions.Facts(
-                inputs, CallStates.named(call), new StepResult.Value("value", Permit.DELETE), Spread.NONE, Instant.EPOCH);
+                inputs,
+                CallStates.named(call),
+                new StepResult.Value("value", Permit.DELETE),
+                Spread.NONE,
+                Instant.EPOCH);
     }
 
     private static ExternalPhase.Failed failed(Failure.Type type) {

@@ -25,7 +25,7 @@ class WaitingCallsTest {
     @Operator(name = "sites")
     final class Accounts {
         @External
-        void open(Site site, Progress<String> progress) throws InterruptedException {
+        void open(Site site, Progress<Void> progress) throws InterruptedException {
             log.add("open " + Resources.name(site));
             if (Resources.name(site).equals("slow")) {
                 response.await();
@@ -51,7 +51,7 @@ class WaitingCallsTest {
     @Operator(name = "sites")
     final class Hasty {
         @External(keep = true, timeout = "1m")
-        void open(Site site, Progress<String> progress) throws InterruptedException {
+        void open(Site site, Progress<Void> progress) throws InterruptedException {
             new Accounts().open(site, progress);
         }
     }

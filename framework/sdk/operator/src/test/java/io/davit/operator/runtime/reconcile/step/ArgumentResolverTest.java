@@ -480,6 +480,10 @@ class ArgumentResolverTest {
         UnaryOperator<HasMetadata> copier = object -> DeepCopy.copy(API, object);
         MethodInvoker invoker = new MethodInvoker(plan.type(), List.of(), new Object());
         return new ArgumentResolver(
-                plan, new ReadinessRules(plan, invoker, copier, new AdoptedDeployments()), copier, EVENTS, HomeCluster.DEFAULT);
+                plan,
+                new ReadinessRules(plan, invoker, copier, new AdoptedDeployments()),
+                copier,
+                EVENTS,
+                HomeCluster.DEFAULT);
     }
 }
