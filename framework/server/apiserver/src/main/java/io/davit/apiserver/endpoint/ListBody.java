@@ -5,9 +5,10 @@ import io.davit.kinds.ResourceDefinition;
 import io.davit.model.json.Json;
 import io.davit.registry.watchcache.ServedObjects;
 import io.davit.registry.watchcache.StoredJson;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.ToIntFunction;
 import reactor.core.publisher.Flux;
 
 /** Assembles a JSON list from the serialized items. Items of built-in kinds omit apiVersion and kind. */
@@ -38,24 +39,23 @@ final class ListBody {
 
     /** Returns one chunk of a list whose length is unknown, because its objects are converted as they are sent. */
     static byte[] encodeChunk(ResourceDefinition definition, ListMeta meta, ListChunks list, int chunk) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        if (chunk == 0) {
-            out.writeBytes(encodeListPrefix(definition, meta));
+        byte[] prefix = chunk == 0 ? encodeListPrefix(definition, meta) : new byte[] {','};
+        byte[] suffix = chunk == list.count() - 1 ? LIST_SUFFIX : new byte[0];
+        List<byte[]> items = List.copyOf(list.render(chunk));
+        ToIntFunction<byte[]> start = item -> definition.isCustomResource() ? 1 : StoredJson.metadataOffset(item);
+        int size = prefix.length + Math.max(0, items.size() - 1) + suffix.length;
+        for (byte[] item : items) {
+            size += 1 + item.length - start.applyAsInt(item);
         }
-        boolean first = chunk == 0;
-        for (byte[] item : list.render(chunk)) {
-            if (!first) {
-                out.write(',');
+        ByteBuffer out = ByteBuffer.allocate(size).put(prefix);
+        for (byte[] item : items) {
+            if (out.position() > prefix.length) {
+                out.put((byte) ',');
             }
-            first = false;
-            int from = definition.isCustomResource() ? 1 : StoredJson.metadataOffset(item);
-            out.write('{');
-            out.write(item, from, item.length - from);
+            int from = start.applyAsInt(item);
+            out.put((byte) '{').put(item, from, item.length - from);
         }
-        if (chunk == list.count() - 1) {
-            out.writeBytes(LIST_SUFFIX);
-        }
-        return out.toByteArray();
+        return out.put(suffix).array();
     }
 
     long length() {

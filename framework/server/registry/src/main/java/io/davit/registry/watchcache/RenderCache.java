@@ -2,11 +2,14 @@ package io.davit.registry.watchcache;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A size-bounded cache of objects that cannot be served as their stored bytes. Entries are keyed by object revision
- * and view, so they are never stale.
+ * and view, so they are never stale. Each holds only its difference from the stored bytes, so that the cache fits
+ * all objects of a large list.
  */
 public final class RenderCache {
 
@@ -14,15 +17,19 @@ public final class RenderCache {
             Math.max(8L << 20, Runtime.getRuntime().maxMemory() / 16);
 
     /** The memory overhead of an entry. */
-    private static final int OVERHEAD_BYTES = 128;
+    private static final int OVERHEAD_BYTES = 192;
 
-    private final Cache<Key, byte[]> entries;
+    /** Each change of a CRD creates new views, which displace the old ones. */
+    private static final int MAX_VIEWS = 4;
+
+    private final Cache<CachedObject, List<Rendering>> entries;
 
     /**
      * @param capacityBytes the maximum size in bytes
      */
     RenderCache(long capacityBytes) {
         this.entries = Caffeine.newBuilder()
+                .weakKeys()
                 .maximumWeight(capacityBytes)
                 .weigher(RenderCache::entrySize)
                 .executor(Runnable::run)
@@ -35,18 +42,37 @@ public final class RenderCache {
     }
 
     public byte @Nullable [] get(CachedObject object, ObjectView view) {
-        return entries.getIfPresent(new Key(object, view));
+        List<Rendering> renderings = entries.getIfPresent(object);
+        if (renderings != null) {
+            for (Rendering rendering : renderings) {
+                if (rendering.view().equals(view)) {
+                    return Delta.apply(object.json(), rendering.delta());
+                }
+            }
+        }
+        return null;
     }
 
     public void put(CachedObject object, ObjectView view, byte[] rendered) {
-        entries.put(new Key(object, view), rendered);
+        Rendering added = new Rendering(view, Delta.encode(object.json(), rendered));
+        entries.asMap()
+                .merge(
+                        object,
+                        List.of(added),
+                        (earlier, ignored) -> Stream.concat(
+                                        Stream.of(added),
+                                        earlier.stream()
+                                                .filter(each -> !each.view().equals(view)))
+                                .limit(MAX_VIEWS)
+                                .toList());
     }
 
-    /** Includes the stored bytes, because the entry may hold the last reference to a replaced object. */
-    private static int entrySize(Key key, byte[] rendered) {
-        return OVERHEAD_BYTES + key.object().size() + rendered.length;
+    private static int entrySize(CachedObject object, List<Rendering> renderings) {
+        return renderings.stream()
+                .mapToInt(each -> OVERHEAD_BYTES + each.delta().length)
+                .sum();
     }
 
-    /** Both components are compared by identity. */
-    private record Key(CachedObject object, ObjectView view) {}
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Rendering(ObjectView view, byte[] delta) {}
 }

@@ -104,7 +104,7 @@ class ConversionTest {
         assertThat(receivedReviews.getFirst().path("request").path("objects")).hasSize(20);
         List<byte[]> second = v2.render(objects);
         assertThat(receivedReviews).hasSize(1);
-        assertThat(second.getFirst()).isSameAs(first.getFirst());
+        assertThat(second.getFirst()).isEqualTo(first.getFirst());
         assertThat(new String(first.getLast(), java.nio.charset.StandardCharsets.UTF_8))
                 .contains("\"host\":\"h\",\"port\":\"9\"");
     }

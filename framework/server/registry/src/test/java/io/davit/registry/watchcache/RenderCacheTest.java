@@ -3,8 +3,11 @@ package io.davit.registry.watchcache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.storage.Entry;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RenderCacheTest {
@@ -39,6 +42,43 @@ class RenderCacheTest {
         CachedObject object = createObject("large");
         renderCache.put(object, VIEW, new byte[5_000]);
         assertThat(renderCache.get(object, VIEW)).isNull();
+    }
+
+    @Test
+    void holdsManyMoreRenderingsThanWouldFitAsTheyAre() {
+        RenderCache renderCache = new RenderCache(30_000);
+        List<CachedObject> objects = IntStream.range(0, 100)
+                .mapToObj(number -> createObject(number + "-" + "name".repeat(500)))
+                .toList();
+        objects.forEach(each -> renderCache.put(each, VIEW, inVersion2(each)));
+
+        assertThat(objects)
+                .allSatisfy(each -> assertThat(renderCache.get(each, VIEW)).isEqualTo(inVersion2(each)));
+    }
+
+    @Test
+    void restoresAnyRendering() {
+        Random random = new Random(1);
+        for (int round = 0; round < 2_000; round++) {
+            byte[] base = new byte[random.nextInt(300)];
+            int alphabet = 1 + random.nextInt(256);
+            IntStream.range(0, base.length).forEach(at -> base[at] = (byte) random.nextInt(alphabet));
+            ByteArrayOutputStream target = new ByteArrayOutputStream();
+            for (int piece = random.nextInt(6); piece > 0; piece--) {
+                int from = random.nextInt(base.length + 1);
+                target.write(base, from, random.nextInt(base.length - from + 1));
+                random.ints(random.nextInt(3)).forEach(target::write);
+            }
+
+            assertThat(Delta.apply(base, Delta.encode(base, target.toByteArray())))
+                    .isEqualTo(target.toByteArray());
+        }
+    }
+
+    private static byte[] inVersion2(CachedObject object) {
+        return new String(object.json(), StandardCharsets.UTF_8)
+                .replace("\"v1\"", "\"v2beta1\"")
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private static CachedObject createObject(String name) {
