@@ -7,7 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the application has set for the objects of all its operators in one cluster. */
-public record ObjectSettings(HomeCluster home, List<Target> targets, @Nullable CommonMetadata commonMetadata) {
+public record ObjectSettings(
+        HomeCluster home, List<Target> targets, @Nullable CommonMetadata commonMetadata) {
 
     public static final ObjectSettings NONE = new ObjectSettings(HomeCluster.DEFAULT, List.of(), null);
 }
