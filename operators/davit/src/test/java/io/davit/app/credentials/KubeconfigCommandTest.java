@@ -19,11 +19,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -104,10 +106,10 @@ class KubeconfigCommandTest {
                 .isZero();
 
         ClientConfig joe = ClientConfig.read(outputFile());
-        assertThat(joe.credential().certificate().getNotAfter().toInstant())
+        X509Certificate certificate = Objects.requireNonNull(joe.credential()).certificate();
+        assertThat(certificate.getNotAfter().toInstant())
                 .isCloseTo(Instant.now().plus(2, ChronoUnit.HOURS), within(10, ChronoUnit.MINUTES));
-        assertThat(joe.credential().certificate().getSubjectX500Principal().getName())
-                .isEqualTo("CN=joe,O=ops");
+        assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=joe,O=ops");
         assertThat(output).doesNotContain("PRIVATE KEY", "client-key-data");
         try (RawApiClient api = new RawApiClient(joe)) {
             Await.atMost(Duration.ofSeconds(30))
