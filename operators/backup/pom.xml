@@ -16,7 +16,6 @@
     <java.version>25</java.version>
     <!-- The remaining modules wait for this one, whose long tests use one core at most. -->
     <forkCount>2</forkCount>
-    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

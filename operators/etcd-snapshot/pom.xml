@@ -14,7 +14,6 @@
 
   <properties>
     <java.version>25</java.version>
-    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

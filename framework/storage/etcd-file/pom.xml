@@ -12,10 +12,6 @@
   <name>Davit etcd database files</name>
   <description>Reads, verifies and writes etcd database files without etcd.</description>
 
-  <properties>
-    <maven.deploy.skip>true</maven.deploy.skip>
-  </properties>
-
   <dependencies>
     <!-- Parses etcdctl output. -->
     <dependency>

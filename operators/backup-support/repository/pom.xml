@@ -16,7 +16,6 @@
     <java.version>25</java.version>
     <!-- These tests mostly encrypt and hash, and only the optimizing compiler uses the CPU's instructions for that. -->
     <tests.jit>-XX:+TieredCompilation</tests.jit>
-    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
