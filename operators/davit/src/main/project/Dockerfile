@@ -16,10 +16,10 @@ USER 0
 WORKDIR /operator
 COPY --from=builder /builder/extracted/lib lib
 COPY --from=builder /builder/extracted/operator.jar ./
-COPY src/main/image/jvm.options ./
+COPY src/main/image/ ./
 # The training run for the AOT cache. It creates all beans, but starts no operator and needs no cluster.
 # Without cached adapters, the cache has no machine code for the CPU of the build machine.
-RUN ["java", "@jvm.options", "-XX:+UseSerialGC", "-XX:-AOTRecordTraining", "-XX:-AOTAdapterCaching", "-Xlog:aot=error", "-XX:AOTCacheOutput=operator.aot", "-Dspring.context.exit=onRefresh", "-jar", "operator.jar"]
+RUN ["java", "@jvm.options", "@training.options", "-XX:+UseSerialGC", "-XX:-AOTRecordTraining", "-XX:-AOTAdapterCaching", "-Xlog:aot=error", "-XX:AOTCacheOutput=operator.aot", "-Dspring.context.exit=onRefresh", "-jar", "operator.jar"]
 #if standalone
 RUN ["install", "-d", "-o", "1000", "data"]
 ENV DAVIT_SERVER_ADDRESS=0.0.0.0

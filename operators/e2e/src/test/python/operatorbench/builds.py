@@ -55,6 +55,7 @@ def build_image(image: Path, java_options: list[str], aot_cache: bool) -> Progra
     directory = image / "extracted"
     options = (PROJECT / "src/main/image/jvm.options").read_text()
     (directory / "jvm.options").write_text(options + "\n".join(java_options))
+    shutil.copy(PROJECT / "src/main/image/training.options", directory)
     if aot_cache:
         run(*train, cwd=directory)
     else:
