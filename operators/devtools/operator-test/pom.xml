@@ -37,7 +37,7 @@
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-hpa</artifactId>
-      <!-- The HPA controller does not need these. Tests would install the CRDs, Spring Boot would switch to that HTTP client, and Jedis brings a second org.json. -->
+      <!-- The HPA controller does not need these. Tests would install the CRDs and run the HPA operator, Spring Boot would switch to that HTTP client, and Jedis brings a second org.json. -->
       <exclusions>
         <exclusion>
           <groupId>io.davit</groupId>
@@ -50,6 +50,10 @@
         <exclusion>
           <groupId>com.fasterxml.jackson.dataformat</groupId>
           <artifactId>jackson-dataformat-csv</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.ongres.scram</groupId>
+          <artifactId>scram-client</artifactId>
         </exclusion>
         <exclusion>
           <groupId>redis.clients</groupId>

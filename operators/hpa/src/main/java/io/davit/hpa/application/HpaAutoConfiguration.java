@@ -10,9 +10,19 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** Runs the HPA operator in a standalone application, which installs the chart's CRDs and permissions from this jar. */
-@AutoConfiguration
-@ConditionalOnClass(name = "io.davit.standalone.StandaloneAutoConfiguration")
+/**
+ * Runs the HPA operator in a standalone application, which installs the chart's CRDs and permissions from this jar.
+ *
+ * <p>{@code davit-operator-test} brings this jar for its HPA controller, but without the operator's dependencies.
+ */
+@AutoConfiguration("davit-hpa-operator")
+@ConditionalOnClass(
+        name = {
+            "io.davit.standalone.StandaloneAutoConfiguration",
+            "io.davit.crds.autoscaling.Autoscaler",
+            "org.apache.hc.client5.http.classic.HttpClient",
+            "com.ongres.scram.client.ScramClient"
+        })
 @ConditionalOnBooleanProperty("davit.standalone.enabled")
 @EnableConfigurationProperties(HpaProperties.class)
 @Import(AutoscalerConfiguration.class)

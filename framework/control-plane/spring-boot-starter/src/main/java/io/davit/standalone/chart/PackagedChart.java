@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.Resource;
-import org.springframework.core.io.support.ResourcePatternResolver;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -26,10 +26,13 @@ public record PackagedChart(String name, SortedMap<String, List<JsonNode>> docum
 
     private static final String DIRECTORY = "META-INF/davit/charts/";
 
-    /** Returns the charts on the class path, sorted by name. */
-    public static List<PackagedChart> findAll(ResourcePatternResolver resources) throws IOException {
+    /**
+     * Returns the application's chart and those of the bundled operators that it runs, sorted by name. The auto-configuration of the
+     * operator with the chart NAME is the bean {@code davit-NAME-operator}.
+     */
+    public static List<PackagedChart> findAll(ApplicationContext context) throws IOException {
         Map<String, PackagedChart> charts = new TreeMap<>();
-        for (Resource file : resources.getResources("classpath*:" + DIRECTORY + "*/**/*.yaml")) {
+        for (Resource file : context.getResources("classpath*:" + DIRECTORY + "*/**/*.yaml")) {
             String url = file.getURL().toString();
             String[] chartAndPath = url.substring(url.lastIndexOf(DIRECTORY) + DIRECTORY.length())
                     .split("/", 2);
@@ -42,7 +45,10 @@ public record PackagedChart(String name, SortedMap<String, List<JsonNode>> docum
                     "The application's CRDs and permissions are not on its class path.",
                     "Build it with Davit's Maven or Gradle plugin, which generates them.");
         }
-        return List.copyOf(charts.values());
+        return charts.values().stream()
+                .filter(chart ->
+                        chart.name().equals(APPLICATION) || context.containsBean("davit-" + chart.name() + "-operator"))
+                .toList();
     }
 
     private static List<JsonNode> parse(Resource file) throws IOException {
