@@ -106,7 +106,7 @@ final class StandaloneServer implements ServerLauncher, HostedApplication, AutoC
             parts = createParts(assembly);
             // Beans can then read while they are created. Other releases keep serving until this one has all its beans.
             if (!hasOtherReleases()) {
-                install();
+                install(null); // the webhooks need a client, and so this server
             }
             return assembly.server();
         } catch (RuntimeException e) {
@@ -177,8 +177,12 @@ final class StandaloneServer implements ServerLauncher, HostedApplication, AutoC
 
     /** Installs this release unless a newer one is in charge, and returns whether it is installed. */
     boolean install() {
+        return install(localWebhooks.configuration());
+    }
+
+    private boolean install(@Nullable JsonNode webhooks) {
         try {
-            return parts().releases().reconcile(localWebhooks.configuration());
+            return parts().releases().reconcile(webhooks);
         } catch (ApiException e) {
             throw new StartFailure(
                     "The release %s cannot be installed: %s".formatted(release, e.getMessage()),

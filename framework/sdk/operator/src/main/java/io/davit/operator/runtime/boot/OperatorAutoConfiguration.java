@@ -61,6 +61,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -95,6 +96,12 @@ import org.springframework.util.ClassUtils;
 public final class OperatorAutoConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorAutoConfiguration.class);
+
+    /** Some of Davit's beans listen or clean up without being used by any other, so lazy initialization would leave them out. */
+    @Bean
+    static LazyInitializationExcludeFilter davitEagerBeans() {
+        return (name, definition, type) -> type.getName().startsWith("io.davit.");
+    }
 
     @Bean
     OperatorMode davitOperatorMode(

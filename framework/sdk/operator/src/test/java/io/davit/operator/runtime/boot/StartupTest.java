@@ -58,6 +58,19 @@ class StartupTest {
     }
 
     @Test
+    void lazyInitializationStillCreatesTheBeansThatNoOtherUses() {
+        try (ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .lazyInitialization(true)
+                .properties("davit.operator.kubeconfig=/no/such/file")
+                .run()) {
+            assertThat(application.getBeanFactory().getSingletonNames())
+                    .contains("davitExplainServer")
+                    .doesNotContain("davitClusterClient");
+        }
+    }
+
+    @Test
     void reportsUnreadableKubeconfig() {
         Throwable failure = catchThrowable(() -> startApplication(Application.class, Twins.class));
 
