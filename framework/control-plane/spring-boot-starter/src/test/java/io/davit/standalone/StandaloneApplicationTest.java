@@ -9,6 +9,7 @@ import io.davit.operator.client.OperatorCluster;
 import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.SmartLifecycle;
 
@@ -130,6 +132,35 @@ class StandaloneApplicationTest {
                 .contains("example.com", "coordination.k8s.io")
                 .doesNotContain("batch", "autoscaling");
         assertThat(shop.admin.raw("/apis/apps/v1/deployments")).isNull();
+    }
+
+    @Test
+    @Tag("slow")
+    void startsLazilyEvenIfTheWebhooksAreCreatedBeforeTheServer() throws IOException {
+        BeanFactoryPostProcessor order =
+                beans -> beans.getBeanDefinition("davitServer").setDependsOn("davitWebhooks");
+
+        try (RunningShop lazy = build.start(List.of(order), "--spring.main.lazy-initialization=true")) {
+            lazy.createDatabase("v1", "default", "a", Map.of("size", 1));
+
+            lazy.awaitReconciledBy("first", "default", "a");
+            assertThatThrownBy(() -> lazy.createDatabase("v1", "default", "large", Map.of("size", 101)))
+                    .hasMessageContaining("too large");
+        }
+    }
+
+    @Test
+    void actuatorHasTheMetricsOfTheServerAndItsStoreButNoNamespaces() {
+        shop.createDatabase("v1", "default", "measured", Map.of("size", 1));
+
+        eventually(() -> assertThat(
+                        shop.context.getBean(PrometheusMeterRegistry.class).scrape())
+                .containsPattern("apiserver_request_duration_seconds_bucket.*resource=.databases")
+                .containsPattern("etcd_request_duration_seconds_count.*resource=.databases")
+                .containsPattern("apiserver_resource_objects.*resource=.databases")
+                .containsPattern("davit_server_store_requests_total [1-9]")
+                .contains("davit_server_store_connected 1")
+                .doesNotContain("namespace=\"default\""));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.davit.starter;
 
+import io.davit.apiserver.security.ApplicationUsers;
 import io.davit.apiserver.security.AuthenticationManagerAdapter;
 import io.davit.apiserver.security.Authenticator;
 import java.time.Clock;
@@ -24,7 +25,8 @@ final class AuthenticationManagers {
 
     private AuthenticationManagers() {}
 
-    static Authenticator createAuthenticator(ListableBeanFactory beans, String name, String prefix, Clock clock) {
+    static Authenticator createAuthenticator(
+            ListableBeanFactory beans, String name, ApplicationUsers users, Clock clock) {
         if (!beans.containsBean(name) || !(beans.getBean(name) instanceof ReactiveAuthenticationManager manager)) {
             List<String> candidates = List.of(
                     BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ReactiveAuthenticationManager.class));
@@ -39,7 +41,7 @@ final class AuthenticationManagers {
         boolean hasResourceServer =
                 ClassUtils.isPresent(BEARER_TOKEN_CLASS_NAME, AuthenticationManagers.class.getClassLoader());
         return new AuthenticationManagerAdapter(
-                manager, hasResourceServer ? BearerTokens.converter() : null, prefix, clock);
+                manager, hasResourceServer ? BearerTokens.converter() : null, users, clock);
     }
 
     /** Loaded only if the optional spring-security-oauth2-resource-server is on the class path. */

@@ -6,6 +6,7 @@ import io.davit.apiserver.ServerInternals;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.apiserver.files.TokenFile;
 import io.davit.apiserver.replicas.StoredKeys;
+import io.davit.apiserver.security.ApplicationUsers;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.pki.HostNames;
@@ -20,6 +21,7 @@ import io.davit.storage.compaction.CompactionSchedule;
 import io.davit.storage.embedded.EmbeddedStore;
 import io.davit.storage.memory.MemoryStore;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -190,6 +193,11 @@ public final class DavitServerAutoConfiguration {
         return environment.getProperty(PASSPHRASE_PROPERTY, "");
     }
 
+    @Bean
+    ApplicationUsers davitApplicationUsers(DavitServerProperties properties) {
+        return new ApplicationUsers(properties.authenticationManager().prefix());
+    }
+
     /** A fallback bean, so that an application's own authorizer takes precedence. */
     @Bean
     @Fallback
@@ -207,6 +215,7 @@ public final class DavitServerAutoConfiguration {
             Keyring keyring,
             ObjectProvider<Clock> clock,
             ObjectProvider<Authenticator> authenticators,
+            ApplicationUsers users,
             RbacAuthorizer rbac,
             Authorizer authorizer,
             ObjectProvider<AdmissionStep> steps,
@@ -220,8 +229,7 @@ public final class DavitServerAutoConfiguration {
                 new ArrayList<>(authenticators.orderedStream().toList());
         String manager = properties.authenticationManager().beanName();
         if (manager != null && !manager.isEmpty()) {
-            additional.add(AuthenticationManagers.createAuthenticator(
-                    beans, manager, properties.authenticationManager().prefix(), time));
+            additional.add(AuthenticationManagers.createAuthenticator(beans, manager, users, time));
         }
         DavitServerOptions options = new DavitServerOptions(
                         store,
@@ -309,8 +317,14 @@ public final class DavitServerAutoConfiguration {
 
         @Bean
         DavitServerMetrics davitServerMetrics(ObjectProvider<DavitServer> server) {
-            return new DavitServerMetrics(
-                    () -> server.getObject().registry().catalog().memory());
+            return new DavitServerMetrics(server::getObject);
+        }
+
+        /** Micrometer cannot adopt histograms, so these go directly to the registry of Actuator's Prometheus endpoint. */
+        @Bean
+        SmartInitializingSingleton davitServerPrometheusMetrics(
+                DavitServer server, ObjectProvider<PrometheusRegistry> registry) {
+            return () -> registry.ifUnique(server.metrics()::registerServerMetricsIn);
         }
     }
 }

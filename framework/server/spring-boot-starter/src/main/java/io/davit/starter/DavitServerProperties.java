@@ -74,8 +74,7 @@ record DavitServerProperties(
      *
      * @param beanName Name of the ReactiveAuthenticationManager bean that authenticates bearer tokens and HTTP Basic
      *     credentials. By default none is used.
-     * @param prefix Prefix for the usernames and groups that the bean returns, which keeps them apart from those of
-     *     Kubernetes, such as system:masters.
+     * @param prefix Prefix for the usernames and groups of the application's users, which keeps them apart from other users.
      */
     record AuthenticationManager(
             @Nullable String beanName, @DefaultValue("app:") String prefix) {}

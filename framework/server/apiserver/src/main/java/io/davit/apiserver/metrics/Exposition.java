@@ -47,10 +47,7 @@ public final class Exposition {
         PrometheusRegistry cached = registry;
         if (cached == null) {
             cached = new PrometheusRegistry();
-            cached.register(Metric.collectorOf(Metrics.ALL));
-            cached.register(Metric.collectorOf(AuditMetrics.ALL));
-            cached.register(Metric.collectorOf(FlowControlMetrics.ALL));
-            cached.register(new StoredObjectsCollector(catalog));
+            registerServerMetricsIn(cached);
             cached.register(new ObjectMemoryCollector(catalog.memory()));
             ProcessMetrics.builder().register(cached);
             JvmMemoryMetrics.builder().register(cached);
@@ -59,6 +56,14 @@ public final class Exposition {
             registry = cached;
         }
         return cached;
+    }
+
+    /** Adds the metrics of the server and its store to a registry. They name no namespace, because its endpoint may be public. */
+    public void registerServerMetricsIn(PrometheusRegistry target) {
+        target.register(Metric.collectorOf(Metrics.ALL));
+        target.register(Metric.collectorOf(AuditMetrics.ALL));
+        target.register(Metric.collectorOf(FlowControlMetrics.ALL));
+        target.register(new StoredObjectsCollector(catalog));
     }
 
     /** Renders the current values. */

@@ -5,11 +5,13 @@ import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.StoredResource;
 import io.davit.storage.Page;
+import io.davit.storage.StoreException;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -36,21 +38,28 @@ final class StoredObjectsCollector implements MultiCollector {
                 .filter(servedVersion -> servedVersion.definition().supportsVerb("list"))
                 .map(ServedVersion::storage)
                 .distinct();
-        resources.forEach(stored -> {
+        resources.forEach(stored -> countObjects(stored).ifPresent(count -> {
             GroupResource resource = stored.resource();
-            long count = countObjects(stored);
             byGroup.dataPoint(dataPoint(count, Labels.of("group", resource.group(), "resource", resource.resource())));
             byName.dataPoint(dataPoint(count, Labels.of("resource", resource.toString())));
-        });
+        }));
         return new MetricSnapshots(byGroup.build(), byName.build());
     }
 
-    private static long countObjects(StoredResource stored) {
+    /** Returns nothing if the store does not respond, because the other metrics are needed most at that time. */
+    private static OptionalLong countObjects(StoredResource stored) {
         if (stored.isCached()) {
-            return stored.cache().countWithPrefix(stored.prefix());
+            return OptionalLong.of(stored.cache().countWithPrefix(stored.prefix()));
         }
-        Page first = stored.store().list(stored.prefix(), null, 1, 0);
-        return first.entries().size() + first.remaining();
+        if (stored.store().isDisconnected()) {
+            return OptionalLong.empty();
+        }
+        try {
+            Page first = stored.store().list(stored.prefix(), null, 1, 0);
+            return OptionalLong.of(first.entries().size() + first.remaining());
+        } catch (StoreException e) {
+            return OptionalLong.empty();
+        }
     }
 
     private static GaugeDataPointSnapshot dataPoint(long count, Labels labels) {

@@ -2,28 +2,19 @@ package io.davit.apiserver.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.registry.request.Caller;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.authentication.AuthenticationServiceException;
-import org.springframework.security.authentication.AuthenticationTrustResolver;
-import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
 import org.springframework.security.authentication.ReactiveAuthenticationManager;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
-import org.springframework.security.core.GrantedAuthority;
-import org.springframework.security.core.authority.FactorGrantedAuthority;
 
-/**
- * Authenticates bearer tokens and HTTP Basic credentials with Spring Security. The name of the resulting {@link
- * Authentication} becomes the username, and its authorities become the groups.
- */
+/** Authenticates bearer tokens and HTTP Basic credentials with Spring Security. */
 public final class AuthenticationManagerAdapter implements Authenticator {
 
     private static final String BASIC_PREFIX = "basic ";
@@ -33,26 +24,24 @@ public final class AuthenticationManagerAdapter implements Authenticator {
     private static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
     private static final int CACHE_SIZE = 10_000;
-    private static final AuthenticationTrustResolver TRUST_RESOLVER = new AuthenticationTrustResolverImpl();
 
     private final ReactiveAuthenticationManager authenticationManager;
     private final @Nullable Function<String, Authentication> bearerTokenConverter;
-    private final String namePrefix;
+    private final ApplicationUsers users;
     private final ResponseCache<String, Identity> identityCache;
 
     /**
      * @param bearerTokenConverter converts a bearer token to an authentication request; null leaves tokens to other
      *     authenticators
-     * @param namePrefix prepended to usernames and groups
      */
     public AuthenticationManagerAdapter(
             ReactiveAuthenticationManager authenticationManager,
             @Nullable Function<String, Authentication> bearerTokenConverter,
-            String namePrefix,
+            ApplicationUsers users,
             Clock clock) {
         this.authenticationManager = authenticationManager;
         this.bearerTokenConverter = bearerTokenConverter;
-        this.namePrefix = namePrefix;
+        this.users = users;
         this.identityCache = new ResponseCache<>(CACHE_SIZE, clock);
     }
 
@@ -96,28 +85,15 @@ public final class AuthenticationManagerAdapter implements Authenticator {
     private @Nullable Identity authenticate(Authentication request) {
         try {
             Authentication result = authenticationManager.authenticate(request).block(AUTHENTICATION_TIMEOUT);
-            return result != null && TRUST_RESOLVER.isAuthenticated(result) ? toIdentity(result) : null;
+            return result == null
+                    ? null
+                    : users.toCaller(result).map(Identity::of).orElse(null);
         } catch (AuthenticationServiceException unavailable) {
             // not the client's mistake, so the caller logs it
             throw unavailable;
         } catch (AuthenticationException rejected) {
             return null;
         }
-    }
-
-    private @Nullable Identity toIdentity(Authentication user) {
-        String name = user.getName();
-        if (name == null || name.isEmpty()) {
-            return null;
-        }
-        // A factor, such as FACTOR_PASSWORD, states how the user was authenticated, not who the user is.
-        String[] groups = user.getAuthorities().stream()
-                .filter(authority -> !(authority instanceof FactorGrantedAuthority))
-                .map(GrantedAuthority::getAuthority)
-                .filter(Objects::nonNull)
-                .map(authority -> namePrefix + authority)
-                .toArray(String[]::new);
-        return Identity.of(Caller.of(namePrefix + name, groups));
     }
 
     /** Returns the encoded Basic credentials; empty if there are none. */
